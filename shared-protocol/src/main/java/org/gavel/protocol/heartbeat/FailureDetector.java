@@ -259,7 +259,7 @@ public final class FailureDetector {
         }
         trace("cleared", peer, peer.peer + (byProbe ? " answered" : " was heard"));
         listener.onCleared(peer.peer);
-        dropIfOnlyVerified(peer);
+        forget(peer.peer, VERIFYING);
     }
 
     /**
@@ -279,18 +279,12 @@ public final class FailureDetector {
         peer.knownEnded = knownEnded;
         trace("dead", peer, peer.peer + " is dead: " + why + (isSeenToEnd(peer) ? TraceEvent.KNOWN_ENDED : ""));
         listener.onDead(peer.peer, knownEnded, why);
-        dropIfOnlyVerified(peer);
+        forget(peer.peer, VERIFYING);
     }
 
     /** For people, who ask about the process: the protocols' "known ended" is of its memory, which a disk keeps. */
     private boolean isSeenToEnd(Watched peer) {
         return peer.knownEnded || peer.saidGoodbye || host.processState(peer.peer.process()) == Host.ProcessState.ENDED;
-    }
-
-    private void dropIfOnlyVerified(Watched peer) {
-        if (peer.reasons.size() == 1) {
-            forget(peer.peer, VERIFYING);
-        }
     }
 
     private void endVerification(Watched peer) {

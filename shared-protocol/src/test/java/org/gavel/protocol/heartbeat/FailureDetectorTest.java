@@ -333,4 +333,20 @@ class FailureDetectorTest {
         assertThat(pair.network.traces).extracting(event -> event.kind()).containsExactly("suspected", "cleared", "suspected", "dead");
         assertThat(pair.network.traces.get(0).sentence()).endsWith("its port is unreachable");
     }
+
+    /** Its node joins a ring anew, which knows nothing of the first verdict: without a second one the dead member would stay in the view. */
+    @Test
+    void shouldJudgeAnewWhomADutyCameToWatchWhileItWasAccused() {
+        DetectorPair pair = new DetectorPair(3);
+        pair.member(2).party.crash();
+        pair.member(1).party.pass(() -> pair.member(1).detector.verifyNow(pair.member(2).ref(), "3 says so"));
+        pair.watch(2);
+        pair.network.runFor(100);
+        pair.member(1).detector.forget(pair.member(2).ref(), "test");
+
+        pair.watch(2);
+        pair.network.runFor(QUIET);
+
+        assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2", "suspected 2", "dead 2");
+    }
 }
