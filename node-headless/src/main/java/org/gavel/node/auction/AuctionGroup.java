@@ -290,7 +290,7 @@ public final class AuctionGroup {
             pausedSentence = "";
             election.concluded(epoch);
             active = roster.member(leader);
-            lastWord.heardActive();
+            beats.onLed();
             clock.follow();
             listener.onChanged();
         }

@@ -10,12 +10,8 @@ import org.gavel.protocol.wire.Message;
  * whoever knows it does: the end is committed, and true whoever tells it.
  */
 final class LastWord {
-    /** An active that says nothing for so many heartbeats leads no more, as far as this node knows. */
-    private static final int SILENT_BEATS = 3;
-
     private final NodeContext context;
     private final AuctionGroup auction;
-    private long heardActiveMs;
 
     LastWord(NodeContext context, AuctionGroup auction) {
         this.context = context;
@@ -24,7 +20,7 @@ final class LastWord {
 
     void beat() {
         NodeRef inm = auction.listener().inm();
-        if (inm != null && state().phase().isOver() && !auction.leftBehind().isSettled() && !isLedByAnother()) {
+        if (inm != null && state().phase().isOver() && !auction.leftBehind().isSettled() && !auction.beats().isLedByAnother()) {
             context.links().send(inm, auction.number(), finished());
         }
     }
@@ -42,15 +38,5 @@ final class LastWord {
 
     private Message.Finished finished() {
         return new Message.Finished(auction.auctionId(), state().resultJson());
-    }
-
-    /** An active that was deposed may live on, and says no more: its followers cannot wait for its end. */
-    private boolean isLedByAnother() {
-        return auction.active() != null && !auction.isActive() && context.host().nowMs() - heardActiveMs <= SILENT_BEATS * context.settings().heartbeatMs();
-    }
-
-    /** The active, or who has just become that, spoke as such. */
-    void heardActive() {
-        heardActiveMs = context.host().nowMs();
     }
 }

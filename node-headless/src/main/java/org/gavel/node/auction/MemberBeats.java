@@ -12,9 +12,13 @@ import org.gavel.protocol.wire.Message;
  * whoever takes over goes on from there, and a majority may have been unheard for a while.
  */
 final class MemberBeats {
+    /** An active that has not spoken as one for so many heartbeats leads no more, as far as this node knows. */
+    private static final int SILENT_BEATS = 3;
+
     private final NodeContext context;
     private final AuctionGroup auction;
     private final AuctioneerElection election;
+    private long ledAtMs;
 
     MemberBeats(NodeContext context, AuctionGroup auction, AuctioneerElection election) {
         this.context = context;
@@ -25,15 +29,38 @@ final class MemberBeats {
     void hear(NodeRef sender, Message.Heartbeat beat) {
         if (auction.active() == null) {
             election.catchUpWith(beat.view());
-        } else if (auction.active().sameStart(sender) && beat.epoch() >= auction.group().epoch()) {
-            auction.clock().heardBeat(beat.epoch(), beat.timeMs());
-            auction.lastWord().heardActive();
+        } else if (auction.active().sameStart(sender)) {
+            hearActive(sender, beat);
         }
         if (!auction.isMember(sender.peer())) {
             auction.leftBehind().answer(sender);
         } else if (auction.isActive() && beat.epoch() < auction.group().epoch()) {
             auction.group().peerUp(sender); // it has been away, and does not know who leads
         }
+    }
+
+    /** One that is back from a power cut answers every probe, and leads no more. If its disk lacks the newest configuration, nobody takes its tokens either. */
+    private void hearActive(NodeRef active, Message.Heartbeat beat) {
+        if (beat.epoch() >= auction.group().epoch()) {
+            auction.clock().heardBeat(beat.epoch(), beat.timeMs());
+        }
+        if (!beat.members().isEmpty()) {
+            onLed();
+        } else if (!isLedByAnother() && !auction.isLeading()) { // sooner, it may be a late word from before its election
+            auction.loseActive();
+            election.startForSuccessor(active + " leads no more");
+            auction.listener().onChanged();
+        }
+    }
+
+    /** An active that was deposed may live on, and says no more: its followers cannot wait for its end. */
+    boolean isLedByAnother() {
+        return auction.active() != null && !auction.isActive() && context.host().nowMs() - ledAtMs <= SILENT_BEATS * context.settings().heartbeatMs();
+    }
+
+    /** The active has spoken as only one that leads does. */
+    void onLed() {
+        ledAtMs = context.host().nowMs();
     }
 
     /** The active's, with the members that it counts on. */

@@ -91,6 +91,28 @@ class ElectionAfterAChangeTest {
         cluster.await("three whole copies", () -> cluster.isWhole(LAMP), 20_000);
     }
 
+    /** Its followers have committed a configuration that never reached its own disk. They take no token of the view before, and hear that it lives. */
+    @Test
+    void shouldElectWhenTheActiveIsBackFromAPowerCutWithAnOlderConfiguration() {
+        cluster.lasting().withoutCrashHints();
+        startLamp(6);
+        cluster.run(1_000);
+        Running active = cluster.active(LAMP);
+        List<Running> followers = cluster.followers(LAMP);
+        ReplicatedGroup log = cluster.group(active, LAMP).group();
+        Configuration before = log.committedConfiguration();
+        active.host.storeDelay(60_000);
+        active.host.execute(() -> log.reconfigure(before.acceptors(), before.payload()));
+        cluster.await("committed", () -> followers.stream().allMatch(f -> cluster.group(f, LAMP).group().committedConfiguration().index() > before.index()), 1_000);
+
+        active.host.powerOff();
+        Running back = cluster.restartWithDisk(active);
+        cluster.run(10);
+        assertThat(latest(back, LAMP).index()).isEqualTo(before.index());
+
+        cluster.await("an active and three whole copies", () -> cluster.isWhole(LAMP), 20_000);
+    }
+
     private void allElectThoughOnlyTheDeposedActiveKnowsCommitted(List<Acceptor> acceptors, String payload) {
         Running active = cluster.active(LAMP);
         List<Running> followers = cluster.followers(LAMP);
