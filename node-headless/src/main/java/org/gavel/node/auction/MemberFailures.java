@@ -50,9 +50,7 @@ final class MemberFailures {
     }
 
     void onNoCopy(NodeRef node) {
-        for (Configuration configuration : auction.group().configurations()) {
-            configuration.acceptors().stream().filter(a -> a.node().sameStart(node)).forEach(this::markLost);
-        }
+        markLostBut(node, 0);
         if (auction.roster().contains(node.peer())) {
             withoutCopy.add(node.peer());
         }
@@ -63,10 +61,20 @@ final class MemberFailures {
         }
     }
 
-    /** Whoever leads must not wait for it as for one that is there. */
-    private void markLost(Acceptor copy) {
-        auction.roster().markLost(copy);
-        auction.group().dropped(copy.logId());
+    /**
+     * Whoever leads must not wait for a lost copy as for one that is there.
+     *
+     * @param keptLogId of the copy that this node has; 0: it has none
+     */
+    private void markLostBut(NodeRef node, long keptLogId) {
+        for (Configuration configuration : auction.group().configurations()) {
+            for (Acceptor copy : configuration.acceptors()) {
+                if (copy.logId() != keptLogId && copy.node().sameStart(node)) {
+                    auction.roster().markLost(copy);
+                    auction.group().dropped(copy.logId());
+                }
+            }
+        }
     }
 
     /** Whoever speaks as only one that holds a copy does has one: what it said of having none was of before an assignment that came late, or of another copy. */
@@ -90,8 +98,7 @@ final class MemberFailures {
     private void onHolder(NodeRef node, long logId) {
         if (logId != 0) {
             // A node has one copy of a group at a time: the one that a configuration names is gone if this is another.
-            auction.group().configurations().stream().flatMap(c -> c.acceptors().stream()).filter(a -> a.node().sameStart(node) && a.logId() != logId)
-                .forEach(this::markLost);
+            markLostBut(node, logId);
             auction.roster().markThere(logId);
         }
         if (withoutCopy.remove(node.peer())) {

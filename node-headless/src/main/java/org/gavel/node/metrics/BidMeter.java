@@ -7,9 +7,8 @@ import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.gavel.node.replication.CommandMeter;
-import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.wire.LogEntry;
-import org.gavel.protocol.wire.MalformedException;
 
 /** Bids, as the active of their auction sees them: so that all nodes together count each once. */
 final class BidMeter implements CommandMeter {
@@ -52,25 +51,20 @@ final class BidMeter implements CommandMeter {
     @Override
     public void committed(LogEntry entry, byte[] outcome) {
         Long sinceNs = takenNs.poll();
-        Outcome result;
-        try {
-            result = Outcome.fromJson(outcome);
-        } catch (MalformedException e) {
-            return; // no bid
-        }
-        if (sinceNs != null && result.type().equals("bid")) {
+        Outcome result = Outcome.of(outcome);
+        if (sinceNs != null && result.isBid()) {
             latency.observe(Unit.nanosToSeconds(System.nanoTime() - sinceNs));
             count(result, entry.timeMs());
         }
     }
 
     private void count(Outcome bid, long atMs) {
-        if (bid.accepted()) {
+        if (bid.result().equals("accepted")) {
             accepted.inc();
-        } else if (atMs >= bid.standing().endsAtMs()) {
+        } else if (atMs >= bid.endsAtMs()) {
             refused.labelValues("not_open").inc();
         } else {
-            refused.labelValues(bid.amountCents() < bid.standing().minimumCents() ? "too_low" : "other").inc();
+            refused.labelValues(bid.amountCents() < bid.minimumCents() ? "too_low" : "other").inc();
         }
     }
 }

@@ -20,7 +20,18 @@ import org.gavel.protocol.wire.MalformedException;
  */
 final class SessionTable {
     /** One process start of one client. */
-    record Key(Uid client, long session) { }
+    record Key(Uid client, long session) {
+        /** By hand, like {@link Uid#equals}. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Key that && session == that.session && client.equals(that.client);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * client.hashCode() + Long.hashCode(session);
+        }
+    }
 
     /** An answer that the client may still ask for. */
     record Answer(long sequence, long index, byte[] outcome) { }

@@ -1,5 +1,6 @@
 package org.gavel.protocol.auction;
 
+import java.nio.charset.StandardCharsets;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -19,6 +20,8 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     public static final int NOTE_CHARS_MAX = 500;
     private static final int TYPE_CHARS_MAX = 20;
     private static final int NAME_CHARS_READ_MAX = 1_000;
+    /** How {@link #bid} begins. */
+    private static final byte[] USUAL_BID = "{\"type\":\"bid\",\"amountCents\":".getBytes(StandardCharsets.US_ASCII);
 
     private AuctionCommand(String type, String name, long amountCents, AuctionTerms terms) {
         this(type, name, amountCents, terms, null);
@@ -36,7 +39,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
         return new FlatJsonWriter().field("type", "leave").bytes();
     }
 
-    /** @param note null or empty: none */
+    /** @param note null: none */
     public static byte[] bid(long amountCents, String note) {
         return bid(amountCents, note, null);
     }
@@ -44,12 +47,12 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     /**
      * A bid that joins under this name where the client has not joined yet.
      *
-     * @param note null or empty: none
+     * @param note null: none
      * @param name null or empty: the uid's short form
      */
     public static byte[] bid(long amountCents, String note, String name) {
         FlatJsonWriter json = new FlatJsonWriter().field("type", "bid").field("amountCents", amountCents);
-        if (note != null && !note.isEmpty()) {
+        if (note != null) {
             json.field("note", note);
         }
         if (name != null && !name.isEmpty()) {
@@ -76,9 +79,9 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     /** The hot path: null unless the body is a bid without anything unusual. */
     private static AuctionCommand parsePlainBid(byte[] body) {
         FlatJsonReader in = new FlatJsonReader(body);
-        boolean bid = false;
-        boolean amount = false;
-        long amountCents = 0;
+        boolean bid = in.takes(USUAL_BID);
+        boolean amount = bid;
+        long amountCents = amount ? in.number() : 0;
         String name = "";
         String lot = null;
         long paddle = 0;

@@ -1,6 +1,8 @@
 package org.gavel.protocol.auction;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.gavel.protocol.wire.JsonBytes;
 
 /**
  * Reads one flat JSON object as our own programs write it (no white space, no escapes, whole numbers): a tenth of the time of a general
@@ -45,34 +47,26 @@ final class FlatJsonReader {
         return null;
     }
 
+    /** Passes over these very bytes if they come next. */
+    boolean takes(byte[] expected) {
+        boolean next = bytes.length - at >= expected.length && Arrays.equals(bytes, at, at + expected.length, expected, 0, expected.length);
+        at += next ? expected.length : 0;
+        return next;
+    }
+
     String text() {
-        expect('"');
-        int from = at;
-        while (plain) {
-            int c = peek();
-            if (c == '"') {
-                return new String(bytes, from, at++ - from, StandardCharsets.UTF_8);
-            }
-            // Bytes of a longer UTF-8 character are negative here.
-            plain = c != '\\' && (c >= ' ' || c < -1);
-            at++;
-        }
-        return "";
+        int length = skipText();
+        return plain ? new String(bytes, at - 1 - length, length, StandardCharsets.UTF_8) : "";
     }
 
     /** Skips a text without making it; returns its length in bytes. */
     int skipText() {
         expect('"');
         int from = at;
-        while (plain) {
-            int c = peek();
-            if (c == '"') {
-                return at++ - from;
-            }
-            plain = c != '\\' && (c >= ' ' || c < -1);
-            at++;
-        }
-        return 0;
+        int to = JsonBytes.plainUntil(bytes, from);
+        at = to;
+        expect('"');
+        return to - from;
     }
 
     long number() {
@@ -89,14 +83,6 @@ final class FlatJsonReader {
         int digits = at - from;
         plain &= digits >= 1 && digits <= DIGITS_MAX && !(digits > 1 && bytes[from] == '0');
         return negative ? -value : value;
-    }
-
-    boolean flag() {
-        boolean value = peek() == 't';
-        for (char c : (value ? "true" : "false").toCharArray()) {
-            expect(c);
-        }
-        return value;
     }
 
     /** The byte at the cursor, or -1 at the end (no UTF-8 byte of a text: 0xff never occurs in UTF-8). */

@@ -1,60 +1,92 @@
 package org.gavel.protocol.auction;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.JsonBytes;
 
-/** Writes one flat JSON object without white space, as {@link FlatJsonReader} reads it fastest. */
+/** Writes one flat JSON object without white space, as {@link FlatJsonReader} reads it fastest. Straight as bytes: every copy of an auction writes one for each bid. */
 final class FlatJsonWriter {
-    private static final String HEX = "0123456789abcdef";
-    private final StringBuilder out = new StringBuilder(320);
+    /** Around a name and its value, with the object's last brace. */
+    private static final int PUNCTUATION_BYTES = 7;
+    /** Of a control character; no other needs more. */
+    private static final int ESCAPE_BYTES = 6;
+
+    private byte[] out = new byte[320];
+    private int at;
 
     FlatJsonWriter field(String name, String value) {
-        name(name);
-        out.append('"');
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (c < ' ') {
-                out.append("\\u00").append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
-            } else {
-                out.append(c);
-            }
+        byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+        int plain = JsonBytes.plainUntil(utf8, 0);
+        name(name, plain + ESCAPE_BYTES * (utf8.length - plain));
+        out[at++] = '"';
+        System.arraycopy(utf8, 0, out, at, plain);
+        at += plain;
+        for (int i = plain; i < utf8.length; i++) {
+            escape(utf8[i]);
         }
-        out.append('"');
+        out[at++] = '"';
         return this;
     }
 
     FlatJsonWriter field(String name, long value) {
-        name(name);
-        out.append(value);
+        name(name, JsonBytes.SCALAR_BYTES_MAX);
+        at = JsonBytes.putNumber(out, at, value);
         return this;
     }
 
     FlatJsonWriter field(String name, boolean value) {
-        name(name);
-        out.append(value);
+        name(name, JsonBytes.SCALAR_BYTES_MAX);
+        ascii(Boolean.toString(value));
         return this;
     }
 
     /** Sixteen hex digits, or an empty text for nobody. */
     FlatJsonWriter field(String name, Uid uid) {
-        name(name);
-        out.append('"');
+        name(name, JsonBytes.SCALAR_BYTES_MAX);
+        out[at++] = '"';
         if (!uid.isNobody()) {
-            for (int shift = 60; shift >= 0; shift -= 4) {
-                out.append(HEX.charAt((int) (uid.value() >>> shift) & 15));
-            }
+            at = JsonBytes.putHex(out, at, uid.value());
         }
-        out.append('"');
+        out[at++] = '"';
         return this;
     }
 
-    private void name(String name) {
-        out.append(out.length() == 0 ? '{' : ',').append('"').append(name).append("\":");
+    /** Makes room for the whole field. */
+    private void name(String name, int valueBytesMax) {
+        int needed = at + name.length() + valueBytesMax + PUNCTUATION_BYTES;
+        if (needed > out.length) {
+            out = Arrays.copyOf(out, Math.max(needed, 2 * out.length));
+        }
+        out[at++] = ',';
+        out[at++] = '"';
+        ascii(name);
+        out[at++] = '"';
+        out[at++] = ':';
+    }
+
+    @SuppressWarnings("deprecation") // it takes each character's low byte, which is right for ASCII, and is the one way that makes no array
+    private void ascii(String text) {
+        text.getBytes(0, text.length(), out, at);
+        at += text.length();
+    }
+
+    private void escape(byte b) {
+        if (b >= 0 && b < ' ') {
+            ascii("\\u00" + HexFormat.of().toHexDigits(b));
+            return;
+        }
+        if (b == '"' || b == '\\') {
+            out[at++] = '\\';
+        }
+        out[at++] = b;
     }
 
     byte[] bytes() {
-        return (out.length() == 0 ? "{}" : out.append('}').toString()).getBytes(StandardCharsets.UTF_8);
+        byte[] json = Arrays.copyOf(out, Math.max(at, 1) + 1);
+        json[0] = '{'; // in place of the first field's comma
+        json[json.length - 1] = '}';
+        return json;
     }
 }

@@ -1,6 +1,5 @@
 package org.gavel.protocol.auction;
 
-import com.google.gson.JsonElement;
 import java.nio.charset.StandardCharsets;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.JsonFields;
@@ -121,12 +120,17 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
 
     /** Reads what {@link #toJson} wrote; fields that are missing have their empty value, unknown ones are ignored. */
     public static Outcome fromJson(byte[] json) throws MalformedException {
-        Draft draft = new Draft();
-        if (!draft.readPlain(new FlatJsonReader(json))) {
-            draft = new Draft();
-            draft.readGeneral(JsonFields.parse(json, "the outcome"));
+        JsonFields in = JsonFields.parse(json, "the outcome");
+        Result result = Result.ofWord(in.textOr("result", TEXT_CHARS_MAX, "accepted"));
+        if (text(in, "type").isEmpty() || result == null) {
+            throw new MalformedException("the outcome names no type or an unknown result");
         }
-        return draft.outcome();
+        Standing standing = new Standing(number(in, "priceCents"), uid(in, "leader"), text(in, "leaderName"), number(in, "minimumCents"), number(in, "bids"),
+            number(in, "endsAtMs"));
+        long sequence = number(in, LEADER_SEQUENCE);
+        CommandId leadingBid = sequence == 0 ? CommandId.NONE : new CommandId(standing.leader(), uid(in, LEADER_SESSION).value(), sequence);
+        return new Outcome(text(in, "type"), result, uid(in, "by"), text(in, "name"), number(in, "amountCents"), standing, in.flagOr("sold", false), text(in, "reason"),
+            leadingBid, text(in, "lot"), (int) number(in, "paddle"));
     }
 
     /** The same from text. */
@@ -134,101 +138,20 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
         return fromJson(json.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Fields as they come. */
-    private static final class Draft {
-        private String type = "";
-        private String result = "accepted";
-        private String by = "";
-        private String name = "";
-        private String leader = "";
-        private String leaderName = "";
-        private String reason = "";
-        private String leaderSession = "";
-        private String lot = "";
-        private long leaderSequence;
-        private long amountCents;
-        private long paddle;
-        private long priceCents;
-        private long minimumCents;
-        private long bids;
-        private long endsAtMs;
-        private boolean sold;
+    private static String text(JsonFields in, String field) throws MalformedException {
+        return in.textOr(field, TEXT_CHARS_MAX, "");
+    }
 
-        boolean readPlain(FlatJsonReader in) {
-            for (String field = in.nextName(); field != null; field = in.nextName()) {
-                if (field.equals("sold")) {
-                    sold = in.flag();
-                } else if (!readNumber(field, in)) {
-                    set(field, in.text());
-                }
-            }
-            return in.plain();
-        }
+    private static long number(JsonFields in, String field) throws MalformedException {
+        return in.numberOr(field, 0L);
+    }
 
-        private boolean readNumber(String field, FlatJsonReader in) {
-            switch (field) {
-                case "amountCents" -> amountCents = in.number();
-                case "paddle" -> paddle = in.number();
-                case "priceCents" -> priceCents = in.number();
-                case "minimumCents" -> minimumCents = in.number();
-                case "bids" -> bids = in.number();
-                case "endsAtMs" -> endsAtMs = in.number();
-                case LEADER_SEQUENCE -> leaderSequence = in.number();
-                default -> {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        void readGeneral(JsonFields in) throws MalformedException {
-            for (String field : in.names()) {
-                JsonElement value = in.raw(field);
-                if (value != null && value.isJsonPrimitive() && value.getAsJsonPrimitive().isString()) {
-                    set(field, in.text(field, TEXT_CHARS_MAX));
-                }
-            }
-            sold = in.flagOr("sold", false);
-            amountCents = in.numberOr("amountCents", 0L);
-            paddle = in.numberOr("paddle", 0L);
-            priceCents = in.numberOr("priceCents", 0L);
-            minimumCents = in.numberOr("minimumCents", 0L);
-            bids = in.numberOr("bids", 0L);
-            endsAtMs = in.numberOr("endsAtMs", 0L);
-            leaderSequence = in.numberOr(LEADER_SEQUENCE, 0L);
-        }
-
-        private void set(String field, String value) {
-            switch (field) {
-                case "type" -> type = value;
-                case "result" -> result = value;
-                case "by" -> by = value;
-                case "name" -> name = value;
-                case "leader" -> leader = value;
-                case "leaderName" -> leaderName = value;
-                case "reason" -> reason = value;
-                case LEADER_SESSION -> leaderSession = value;
-                case "lot" -> lot = value;
-                default -> { }
-            }
-        }
-
-        Outcome outcome() throws MalformedException {
-            Result parsed = Result.ofWord(result);
-            if (type.isEmpty() || parsed == null) {
-                throw new MalformedException("the outcome names no type or an unknown result");
-            }
-            CommandId leadingBid = leaderSequence == 0 ? CommandId.NONE : new CommandId(uid(leader), uid(leaderSession).value(), leaderSequence);
-            return new Outcome(type, parsed, uid(by), name, amountCents,
-                    new Standing(priceCents, uid(leader), leaderName, minimumCents, bids, endsAtMs), sold, reason, leadingBid, lot, (int) paddle);
-        }
-
-        private static Uid uid(String hex) throws MalformedException {
-            try {
-                return hex.isEmpty() ? Uid.NOBODY : Uid.parseHex(hex);
-            } catch (NumberFormatException e) {
-                throw new MalformedException("the outcome's uid is not hex digits", e);
-            }
+    private static Uid uid(JsonFields in, String field) throws MalformedException {
+        String hex = text(in, field);
+        try {
+            return hex.isEmpty() ? Uid.NOBODY : Uid.parseHex(hex);
+        } catch (NumberFormatException e) {
+            throw new MalformedException("the outcome's uid is not hex digits", e);
         }
     }
 }

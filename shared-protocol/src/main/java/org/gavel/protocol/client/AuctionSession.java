@@ -2,6 +2,7 @@ package org.gavel.protocol.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
+import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -137,7 +138,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
 
     /** @param note null for none */
     CompletableFuture<BidResult> bid(long amountCents, String note) {
-        return submit(Command.bid(Commands.bid(amountCents, note), amountCents), true);
+        return submit(Command.bid(AuctionCommand.bid(amountCents, note), amountCents), true);
     }
 
     private CompletableFuture<BidResult> submit(Command<BidResult> command, boolean joins) {
@@ -304,7 +305,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
 
     @Override
     public void onEntry(LogEntry entry, byte[] answer) {
-        Outcome outcome = new Outcome(answer, 0, answer.length);
+        Outcome outcome = Outcome.of(answer);
         boolean own = commands.isOwn(entry.client(), entry.session());
         Command<?> answered = own ? commands.answered(entry.sequence()) : null;
         if (!news.onEntry(entry, answer, outcome, own)) {

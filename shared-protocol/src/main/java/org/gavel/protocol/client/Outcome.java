@@ -1,6 +1,7 @@
 package org.gavel.protocol.client;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.Uid;
@@ -16,6 +17,7 @@ public final class Outcome {
     public static final long ABSENT = -1;
 
     private static final byte[] BID_PREFIX = "{\"type\":\"bid\"".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] ACCEPTED_BID_PREFIX = "{\"type\":\"bid\",\"result\":\"accepted\"".getBytes(StandardCharsets.UTF_8);
 
     private final byte[] bytes;
     private final int offset;
@@ -30,8 +32,12 @@ public final class Outcome {
 
     /** An outcome from its JSON text. */
     public static Outcome of(String json) {
-        byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
-        return new Outcome(bytes, 0, bytes.length);
+        return of(json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The same from UTF-8, which is kept and must not change. */
+    public static Outcome of(byte[] json) {
+        return new Outcome(json, 0, json.length);
     }
 
     /** @param fields as {@link Json#object} takes them */
@@ -61,15 +67,11 @@ public final class Outcome {
 
     /** True for the outcome of a bid, without reading the rest. */
     public boolean isBid() {
-        if (length <= BID_PREFIX.length) {
-            return false;
-        }
-        for (int i = 0; i < BID_PREFIX.length; i++) {
-            if (bytes[offset + i] != BID_PREFIX[i]) {
-                return false;
-            }
-        }
-        return true;
+        return startsWith(BID_PREFIX);
+    }
+
+    private boolean startsWith(byte[] prefix) {
+        return length > prefix.length && Arrays.equals(bytes, offset, offset + prefix.length, prefix, 0, prefix.length);
     }
 
     /** open, join, leave, bid, closed, cancelled, config or empty; "unreadable" if these bytes are no flat JSON object. */
@@ -79,7 +81,7 @@ public final class Outcome {
 
     /** accepted, rejected or void; empty if the outcome has none. */
     public String result() {
-        return text("result", "");
+        return startsWith(ACCEPTED_BID_PREFIX) ? "accepted" : text("result", "");
     }
 
     boolean isRejected() {

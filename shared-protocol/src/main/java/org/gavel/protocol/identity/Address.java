@@ -39,6 +39,17 @@ public record Address(int ipv4, int port) {
         return (ipv4 >>> 24) + "." + (ipv4 >>> 16 & 255) + "." + (ipv4 >>> 8 & 255) + "." + (ipv4 & 255);
     }
 
+    /** By hand, like {@link Uid#equals}. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Address that && ipv4 == that.ipv4 && port == that.port;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * ipv4 + port;
+    }
+
     @Override
     public String toString() {
         return host() + ":" + port;

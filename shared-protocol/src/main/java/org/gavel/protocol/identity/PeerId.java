@@ -4,6 +4,17 @@ package org.gavel.protocol.identity;
 public record PeerId(Uid uid, long incarnation) {
     public static final PeerId UNKNOWN = new PeerId(Uid.NOBODY, 0);
 
+    /** By hand, like {@link Uid#equals}. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PeerId that && incarnation == that.incarnation && uid.equals(that.uid);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * uid.hashCode() + Long.hashCode(incarnation);
+    }
+
     @Override
     public String toString() {
         return uid.shortForm() + "@" + incarnation;

@@ -45,6 +45,17 @@ public record Uid(long value) implements Comparable<Uid> {
         return Long.compareUnsigned(value, other.value);
     }
 
+    /** By hand, as each message is looked up by it: a record's own goes through method handles, which deep in a call chain are not inlined. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Uid that && value == that.value;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(value);
+    }
+
     @Override
     public String toString() {
         return HEX.toHexDigits(value); // not String.format: uids are written in every message that names one

@@ -19,8 +19,6 @@ final class HotJson {
     private static final byte[][] DELIVERED = keys("firstIndex", "count", "timeMs");
     private static final byte[][] HEARTBEAT = keys("view", "epoch", "lastIndex", "commitIndex", "timeMs", "members");
     private static final byte[][] VIEW = keys("foundation", "epoch", "number");
-    private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] LEAST = Long.toString(Long.MIN_VALUE).getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NOTHING = new byte[0];
     /** Longest key, number, hex and punctuation together: what one step may write. */
     private static final int STEP_BYTES_MAX = 64;
@@ -109,31 +107,13 @@ final class HotJson {
 
     private HotJson put(byte[] key, long number) {
         put(key);
-        if (number == Long.MIN_VALUE) {
-            return put(LEAST);
-        }
-        long rest = number;
-        if (rest < 0) {
-            buffer[at++] = '-';
-            rest = -rest;
-        }
-        int digits = 1;
-        for (long power = 10; digits < 19 && rest >= power; power *= 10) {
-            digits++;
-        }
-        for (int i = at + digits - 1; i >= at; i--) {
-            buffer[i] = (byte) ('0' + rest % 10);
-            rest /= 10;
-        }
-        at += digits;
+        at = JsonBytes.putNumber(buffer, at, number);
         return this;
     }
 
     private HotJson put(Uid uid) {
         put((byte) '"');
-        for (int shift = 60; shift >= 0; shift -= 4) {
-            buffer[at++] = HEX[(int) (uid.value() >>> shift) & 15];
-        }
+        at = JsonBytes.putHex(buffer, at, uid.value());
         buffer[at++] = '"';
         return this;
     }
