@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.gavel.protocol.wire.DatagramCodec;
 
 /**
  * The sending direction of a link: a window of messages, of which the oldest are in flight as numbered datagrams. Knows no host: what to
@@ -18,6 +19,8 @@ final class SendHalf {
     /** Acknowledged datagrams for each one more in flight. Quick, since a LAN's losses are rarely congestion. */
     private static final int GROWTH_DATAGRAMS = 4;
     private static final int RING = 64;
+    /** More would overflow the receiver's socket as Linux comes. Only the long datagrams within a machine get there. */
+    private static final int FLIGHT_BYTES_MAX = 8 * DatagramCodec.LOCAL_DATAGRAM_BYTES_MAX;
 
     private final LinkSettings settings;
     final RoundTrip roundTrip;
@@ -38,6 +41,8 @@ final class SendHalf {
     private long lowest = 1;
     private long next = 1;
     private int inFlight;
+    /** Of the datagrams from {@code lowest} on. */
+    private int flightBytes;
     private int congestionWindow;
     private long recoveryEnds;
     private int growth;
@@ -121,6 +126,7 @@ final class SendHalf {
         lowest = 1;
         next = 1;
         inFlight = 0;
+        flightBytes = 0;
         due = 0;
         number = 0;
         congestionWindow = settings.datagramsInFlightMax();
@@ -144,11 +150,12 @@ final class SendHalf {
                 }
             }
         }
-        if (pending.isEmpty() || inFlight >= congestionWindow || next - lowest >= settings.datagramsInFlightMax()) {
+        if (pending.isEmpty() || inFlight >= congestionWindow || next - lowest >= settings.datagramsInFlightMax() || flightBytes >= FLIGHT_BYTES_MAX) {
             return null;
         }
         SendUnit unit = pack();
         units[(int) next & RING - 1] = unit;
+        flightBytes += unit.bytes();
         next++;
         inFlight++;
         return unit;
@@ -169,7 +176,7 @@ final class SendHalf {
         int room = first.room;
         for (Outgoing m = first; m != null && m.isWhole() && 2 + m.frame.length <= room; m = pending.peek()) {
             room -= 2 + m.frame.length;
-            unit.messages.add(m);
+            unit.add(m);
             pending.remove();
         }
         return unit;
@@ -279,6 +286,7 @@ final class SendHalf {
 
     private void progressed(int settled, long nowMs) {
         while (lowest < next && units[(int) lowest & RING - 1].acknowledged) {
+            flightBytes -= units[(int) lowest & RING - 1].bytes();
             units[(int) lowest & RING - 1] = null;
             lowest++;
         }

@@ -11,6 +11,7 @@ final class SendUnit {
     final long settledBefore;
     /** Whole messages, or one of which this is a fragment. */
     final List<Outgoing> messages = new ArrayList<>(8);
+    private int messageBytes;
     private boolean fragment;
     private int fragmentOffset;
     private int fragmentLength;
@@ -30,6 +31,11 @@ final class SendUnit {
         this.settledBefore = settledBefore;
     }
 
+    void add(Outgoing whole) {
+        messages.add(whole);
+        messageBytes += whole.frame.length;
+    }
+
     void becomeFragment(Outgoing of, int offset, int length) {
         messages.add(of);
         fragment = true;
@@ -39,6 +45,11 @@ final class SendUnit {
 
     boolean isFragment() {
         return fragment;
+    }
+
+    /** Of the messages, or the fragment, that it carries. */
+    int bytes() {
+        return fragment ? fragmentLength : messageBytes;
     }
 
     /** Writes its content at {@code offset}; returns the offset behind it. */

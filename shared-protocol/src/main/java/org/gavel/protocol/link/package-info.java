@@ -14,7 +14,7 @@
  * 'acknowledged' means received, never held.
  * <p>A peer that is heard elsewhere than it is looked for, since its machine has another address, is asked there ({@code Whereabouts}) and followed once it has answered.
  * <p>Limits: {@link org.gavel.protocol.link.LinkSettings}: 1,024 messages and 4 MiB per peer, 64 datagrams in flight and as many early
- * ones kept (8 MiB of them on all links together), datagrams of 8 KiB within one machine, 20,000 links (idle ones are forgotten to make room), 64 unfinished unnumbered messages of at most 64 KiB.
+ * ones kept (8 MiB of them on all links together), datagrams of 32 KiB within one machine (256 KiB of them in flight), 20,000 links (idle ones are forgotten to make room), 64 unfinished unnumbered messages of at most 64 KiB.
  * <p>Tested in {@code MovingTest} of the nodes, {@code LinkLayerTest}, {@code LinkFaultsTest}, {@code LinkPropertyTest}, {@code SendHalfTest}, {@code ReceiveHalfTest}, {@code RoundTripTest}.
  */
 package org.gavel.protocol.link;

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -28,11 +29,11 @@ public final class TotalOrderMulticast {
     }
 
     /**
-     * @param batchBytes      entries and outcomes in one message: as many as one datagram holds
+     * @param batchBytes      entries and outcomes in one message
      * @param participantsMax attached at once
      */
     public record Settings(int batchBytes, int participantsMax) {
-        public static final Settings DEFAULTS = new Settings(1180, 10_000);
+        public static final Settings DEFAULTS = new Settings(DatagramCodec.BATCH_BYTES, 10_000);
     }
 
     private static final class Cursor {

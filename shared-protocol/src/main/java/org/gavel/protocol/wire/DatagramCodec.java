@@ -2,17 +2,21 @@ package org.gavel.protocol.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 import org.gavel.protocol.text.Names;
 
 /** The outside of a datagram: its limits, the prefix that every version shares, the framing of what stands behind the header. */
 public final class DatagramCodec {
     public static final short MAGIC = 0x6A7E;
     /** Of datagrams and of all that they carry. Nodes of which some would pass over what others say must not be one cluster: whoever makes them so raises it. */
-    public static final byte VERSION = 10;
+    public static final byte VERSION = 11;
     /** Fits an Ethernet frame (1,472) with room for a tunnel's or a seal's bytes. */
     public static final int DATAGRAM_BYTES_MAX = 1350;
-    /** Between two parties of one machine: a datagram costs the same whatever its size, and no system splits or refuses one of this size there. */
-    public static final int LOCAL_DATAGRAM_BYTES_MAX = 8 << 10;
+    /** Between two parties of one machine, where a datagram costs much the same whatever its size. Eight of them fit a socket's buffer as Linux comes. */
+    public static final int LOCAL_DATAGRAM_BYTES_MAX = 32 << 10;
+    /** Entries that travel in one message: it fills six datagrams between machines. */
+    public static final int BATCH_BYTES = 7_300;
     /** The longest message frame that travels unsplit everywhere. */
     public static final int WHOLE_MESSAGE_BYTES_MAX = DATAGRAM_BYTES_MAX - DatagramHeader.BYTES - 2;
     public static final int FRAGMENT_HEADER_BYTES = 12;
@@ -86,9 +90,20 @@ public final class DatagramCodec {
         ByteBuffer.wrap(datagram).putLong(CHECKSUM_AT, checksum(datagram, length));
     }
 
-    /** Of a whole datagram but the checksum itself. */
+    /**
+     * Of a whole datagram but the checksum itself. What is longer than any datagram by which two versions first meet goes through two CRCs instead, of 32 bits each and
+     * with different polynomials: processors have instructions for those.
+     */
     private static long checksum(byte[] datagram, int length) {
-        return Checksum64.of(Checksum64.of(0, datagram, 0, CHECKSUM_AT), datagram, PREFIX_BYTES, length - PREFIX_BYTES);
+        long ofPrefix = Checksum64.of(0, datagram, 0, CHECKSUM_AT);
+        if (length <= DATAGRAM_BYTES_MAX) {
+            return Checksum64.of(ofPrefix, datagram, PREFIX_BYTES, length - PREFIX_BYTES);
+        }
+        CRC32 ethernet = new CRC32();
+        CRC32C castagnoli = new CRC32C();
+        ethernet.update(datagram, PREFIX_BYTES, length - PREFIX_BYTES);
+        castagnoli.update(datagram, PREFIX_BYTES, length - PREFIX_BYTES);
+        return ofPrefix ^ (ethernet.getValue() << 32 | castagnoli.getValue());
     }
 
     /** A datagram that any version can read: a sentence, cut at what fits. */

@@ -81,7 +81,7 @@ class LinkLayerTest {
                 here.links.send(there.ref, 5, large(n, 300));
                 here.links.send(b.ref, 5, large(n, 300));
             }
-            here.links.send(there.ref, 5, large(21, 20_000));
+            here.links.send(there.ref, 5, large(21, 80_000));
         });
         network.run(100);
 
@@ -95,7 +95,7 @@ class LinkLayerTest {
         Party here = new Party(network.newHost("here", "one machine"), 0xC, 100);
         Party there = new Party(network.newHost("there", "one machine"), 0xD, 100);
         network.cut(here.host, there.host);
-        here.send(there, large(1, 20_000));
+        here.send(there, large(1, 80_000));
         here.send(there, large(2, 5_000));
         network.run(50);
         there.host.move();

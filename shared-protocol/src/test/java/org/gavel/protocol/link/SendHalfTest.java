@@ -165,4 +165,14 @@ class SendHalfTest {
         ack(send.highestSent(), 0);
         assertThat(flush()).hasSize(64);
     }
+
+    @Test
+    void shouldKeepNoMoreLongDatagramsInFlightThanASocketHolds() {
+        Message message = Party.large(1, 1 << 20);
+        send.add(new Outgoing(5, message, codec.encode(5, message), DatagramCodec.LOCAL_DATAGRAM_BYTES_MAX), now);
+
+        assertThat(flush()).isEqualTo(Party.range(1, 9));
+        ack(4, 0);
+        assertThat(flush()).isEqualTo(Party.range(10, 13));
+    }
 }

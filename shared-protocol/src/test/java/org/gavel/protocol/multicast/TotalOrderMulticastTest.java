@@ -12,6 +12,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -154,15 +155,15 @@ class TotalOrderMulticastTest {
     }
 
     @Test
-    void shouldBuildOnceWhatSeveralNeedAtTheSamePlaceAndFitItIntoADatagram() {
+    void shouldBuildOnceWhatSeveralNeedAtTheSamePlaceAndFitItIntoABatch() {
         multicast.attach(ANNA, 1);
         multicast.attach(BEN, 1);
-        log.append(10, 200);
+        log.append(60, 200);
         multicast.committed(1);
 
         List<Message.Delivered> anna = links.sent.stream().filter(s -> s.to().equals(ANNA)).map(Sent::message).toList();
         List<Message.Delivered> ben = links.sent.stream().filter(s -> s.to().equals(BEN)).map(Sent::message).toList();
-        assertThat(anna).hasSize(3).allSatisfy(m -> assertThat(m.bytes().length).isLessThanOrEqualTo(1180));
+        assertThat(anna).hasSize(3).allSatisfy(m -> assertThat(m.bytes().length).isLessThanOrEqualTo(DatagramCodec.BATCH_BYTES));
         assertThat(ben).hasSameSizeAs(anna);
         for (int i = 0; i < anna.size(); i++) {
             assertThat(ben.get(i)).isSameAs(anna.get(i));

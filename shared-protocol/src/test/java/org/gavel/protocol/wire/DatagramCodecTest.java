@@ -7,6 +7,8 @@ import java.nio.ByteBuffer;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DatagramCodecTest {
     private static final long CLUSTER = DatagramCodec.clusterId("gavel");
@@ -61,9 +63,10 @@ class DatagramCodecTest {
         assertThatThrownBy(() -> DatagramCodec.header(datagram(HEADER), 83)).hasMessage("a datagram of 83 bytes ends within its header");
     }
 
-    @Test
-    void shouldRefuseADatagramOfWhichAnyBitWasChangedOrAnyByteIsMissing() {
-        byte[] bytes = new byte[DatagramHeader.BYTES + 40];
+    @ParameterizedTest
+    @ValueSource(ints = {40, 2_000})
+    void shouldRefuseADatagramOfWhichAnyBitWasChangedOrAnyByteIsMissing(int carried) {
+        byte[] bytes = new byte[DatagramHeader.BYTES + carried];
         HEADER.write(bytes);
         for (int i = DatagramHeader.BYTES; i < bytes.length; i++) {
             bytes[i] = (byte) i;
