@@ -210,7 +210,7 @@ public final class ActiveRole {
             context.links().send(client, auction.number(), new Message.Notice("paused", whyPaused()));
         }
         delivery.attach(client, next);
-        delivery.committed(auction.clock().nowMs());
+        deliver();
     }
 
     /** It follows this node. One that was given up meanwhile, as it slept or could not be heard, would wait for three heartbeats to find out. */
@@ -292,7 +292,6 @@ public final class ActiveRole {
             return;
         }
         trace.committed(entry);
-        delivery.committed(auction.clock().nowMs());
         trace.delivered(entry);
         if (entry.kind() != LogEntry.Kind.COMMAND) {
             strength.balance();
@@ -307,6 +306,13 @@ public final class ActiveRole {
         if (entry.index() == auction.endIndex()) {
             timers.cancel(Timer.END);
             beat();
+        }
+    }
+
+    /** What was committed together reaches the participants in one message. */
+    void deliver() {
+        if (working) {
+            delivery.committed(auction.clock().nowMs());
         }
     }
 

@@ -342,6 +342,11 @@ public final class AuctionGroup {
         }
 
         @Override
+        public void onCommitted() {
+            activeRole.deliver();
+        }
+
+        @Override
         public void onRestored(long index) {
             endIndex = machine.state().phase().isOver() ? index : 0;
             adoptMembers(group.committedConfiguration());

@@ -199,8 +199,20 @@ final class Acceptance {
             listener.onCorruption("an append of epoch " + m.epoch() + " cannot be read: " + e.getMessage());
             mismatch(from, m.epoch());
         }
-        replica.commitTo(Math.min(m.commitIndex(), verifiedIndex));
+        commitTo(Math.min(m.commitIndex(), verifiedIndex));
         dueHeld(from, m.epoch());
+    }
+
+    /**
+     * The leader waits for 'held', and nobody for what is applied here: so that comes second. Not with a change of acceptors: whoever holds an entry behind it is taken to know
+     * it committed.
+     */
+    private void commitTo(long index) {
+        if (settings.isPaced() && !replica.configurations().isPending()) {
+            host.afterFlush(() -> replica.commitTo(index));
+        } else {
+            replica.commitTo(index);
+        }
     }
 
     /**

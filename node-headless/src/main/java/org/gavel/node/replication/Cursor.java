@@ -21,6 +21,8 @@ final class Cursor {
     boolean awaiting;
     /** The window to it is full. */
     boolean blocked;
+    /** No commit waits for it, so it gets the newest entries a moment later, with those that follow. */
+    boolean spare;
     /** Index of the next entry to be sent. */
     long next;
     /** Highest index it said it holds; -1 while unknown. */
@@ -56,7 +58,7 @@ final class Cursor {
     boolean isReady(long last) {
         return !blocked && switch (mode) {
             case PROBE -> !awaiting;
-            case STREAM -> next <= Math.min(last, lastWanted);
+            case STREAM -> !spare && next <= Math.min(last, lastWanted);
             case SNAPSHOT -> false;
         };
     }

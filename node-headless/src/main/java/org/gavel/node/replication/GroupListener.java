@@ -21,6 +21,9 @@ public interface GroupListener {
     /** An entry was committed and applied here, in log order, on every replica; {@code outcome} as JSON x. */
     void onApplied(LogEntry entry, byte[] outcome);
 
+    /** Leader only: all entries that one word of an acceptor committed have been applied. */
+    default void onCommitted() { }
+
     /** The state was replaced by a snapshot at {@code index}; nothing is called for the entries up to it. */
     void onRestored(long index);
 

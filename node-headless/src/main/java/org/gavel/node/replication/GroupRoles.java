@@ -13,7 +13,7 @@ import org.gavel.protocol.wire.LogEntry;
 
 /** Which role this node has in its group, the turns from one to the other, and the deadlines of each. */
 final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
-    private enum TimerKey { TAKE_OVER, COMMIT, STALL, NEWCOMER }
+    private enum TimerKey { TAKE_OVER, COMMIT, SPARE, STALL, NEWCOMER }
 
     private final long group;
     private final NodeRef self;
@@ -24,6 +24,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     private final Replica replica;
     private final Parties parties;
     private final Reach reach;
+    private final Pace pace;
     private final Acceptance acceptance;
     private final CommandIntake intake;
     private final Timers<TimerKey> timers;
@@ -51,6 +52,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         this.replica = new Replica(group, logId, host, machine, listener, settings, this::onStored, this::onApplied);
         this.parties = new Parties(replica);
         this.reach = new Reach(replica, links);
+        this.pace = new Pace(replica);
         this.intake = new CommandIntake(replica, settings);
         this.acceptance = new Acceptance(replica, links, host, listener, settings, this);
     }
@@ -280,10 +282,14 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     private void endOfPass() {
         endOfPassDue = false;
         if (leadership != null) {
-            replica.flush();
-            leadership.sendAppends();
-            if (leadership.hasUntoldCommit()) {
-                timers.setIfIdle(TimerKey.COMMIT, settings.commitDelayMs());
+            boolean paced = settings.isPaced() && role == GroupStatus.Role.SERVING && !reconfiguration.isBlocking();
+            if (paced && timers.isRunning(TimerKey.SPARE)) {
+                pace.toQuorum(leadership);
+            } else if (pace.toAll(leadership) && paced) {
+                timers.set(TimerKey.SPARE, settings.spareMs());
+            }
+            if (!timers.isRunning(TimerKey.COMMIT) && leadership.hasUntoldCommit()) {
+                timers.set(TimerKey.COMMIT, settings.commitDelayMs());
             }
             timers.setIfIdle(TimerKey.STALL, settings.stallMs());
         }
@@ -293,6 +299,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         switch (key) {
             case TAKE_OVER -> becomeFailed("no majority within " + settings.takeOverTimeoutMs() + " ms: " + takeOver.missing());
             case COMMIT -> leadership.tellCommit();
+            case SPARE -> wake();
             case STALL -> {
                 if (leadership.probeStalled()) {
                     wake();

@@ -1,10 +1,13 @@
 package org.gavel.node.replication;
 
+import org.gavel.protocol.wire.DatagramCodec;
+
 /**
  * The named numbers of a replicated group (protocol.md section 7).
  *
  * @param takeOverTimeoutMs    a take-over without enough promises by then failed; each fetched piece sets it anew
  * @param commitDelayMs        a commit index that rides on no append goes by itself after this long
+ * @param spareMs              while entries follow each other, copies that no commit waits for get them in one piece, this often; 0: all get each at once
  * @param stallMs              a follower that is behind and silent this long is probed again
  * @param queueTimeoutMs       longest wait of new commands for a newcomer that is nearly there
  * @param nearlyThereEntries   a learner at most this far behind counts as caught up and may be made an acceptor
@@ -22,35 +25,41 @@ package org.gavel.node.replication;
  * @param sessionsMax          sessions remembered; the idlest is retired
  * @param repliesMax           replies remembered, and commands under way, per session
  */
-public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long stallMs, long queueTimeoutMs, int nearlyThereEntries,
+public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long spareMs, long stallMs, long queueTimeoutMs, int nearlyThereEntries,
                             int appendBytesMax, int fetchBytesMax, int snapshotPieceBytes, int snapshotBytesMax, int snapshotEveryEntries,
                             int learnerLogBytesMax, int uncommittedMax, int queuedMax, int bodyBytesMax, int sessionsMax, int repliesMax) {
 
     /** More than a log can have: 20,000 entries of an auction are below 80 MiB. */
     private static final int NEVER = Integer.MAX_VALUE;
 
+    /** What no commit waits for gives way to what one does. */
+    boolean isPaced() {
+        return spareMs > 0;
+    }
+
     /** What protocol.md names. */
     public static GroupSettings defaults() {
-        return new GroupSettings(1_000, 20, 1_000, 500, 256, 1_150, 192 << 10, 64 << 10, 64 << 20, 10_000, 16 << 10, 16_384, 16_384, 256 << 10,
+        return new GroupSettings(1_000, 20, 0, 1_000, 500, 256, 1_150, 192 << 10, 64 << 10, 64 << 20, 10_000, 16 << 10, 16_384, 16_384, 256 << 10,
                 10_000, 1_024);
     }
 
     /** For an auction: its longest command, a bid with the longest note in escapes, is below 4 KiB, and each one stays in all four logs for 20,000 more. */
     public static GroupSettings ofAuctions() {
-        return new GroupSettings(1_000, 20, 1_000, 500, 256, 1_150, 192 << 10, 64 << 10, 64 << 20, 10_000, NEVER, 16_384, 16_384, 4 << 10,
-                10_000, 1_024);
+        return ofSales(4 << 10);
     }
 
     /** For an auction of many lots, whose list is one command. */
     public static GroupSettings ofSales(int listBytesMax) {
-        GroupSettings one = ofAuctions();
-        return new GroupSettings(one.takeOverTimeoutMs, one.commitDelayMs, one.stallMs, one.queueTimeoutMs, one.nearlyThereEntries, one.appendBytesMax, one.fetchBytesMax,
-                one.snapshotPieceBytes, one.snapshotBytesMax, one.snapshotEveryEntries, one.learnerLogBytesMax, one.uncommittedMax, one.queuedMax, listBytesMax, one.sessionsMax,
-                one.repliesMax);
+        return new GroupSettings(1_000, 20, 5, 1_000, 500, 256, DatagramCodec.BATCH_BYTES, 192 << 10, 64 << 10, 64 << 20, 10_000, NEVER, 16_384, 16_384, listBytesMax,
+            10_000, 1_024);
     }
 
     /** The same with small limits, so that tests reach snapshots, pieces and retirement soon. */
     static GroupSettings small(int snapshotEvery, int sessions) {
-        return new GroupSettings(1_000, 20, 2_000, 500, 16, 600, 700, 300, 64 << 20, snapshotEvery, 1_000, 256, 64, 64 << 10, sessions, 1_024);
+        return small(snapshotEvery, sessions, 0);
+    }
+
+    static GroupSettings small(int snapshotEvery, int sessions, long spareMs) {
+        return new GroupSettings(1_000, 20, spareMs, 2_000, 500, 16, 600, 700, 300, 64 << 20, snapshotEvery, 1_000, 256, 64, 64 << 10, sessions, 1_024);
     }
 }

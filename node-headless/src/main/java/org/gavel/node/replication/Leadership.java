@@ -59,6 +59,10 @@ final class Leadership {
         return epoch;
     }
 
+    Map<Uid, Cursor> cursors() {
+        return cursors;
+    }
+
     Quorum quorum() {
         return quorum;
     }
@@ -297,6 +301,7 @@ final class Leadership {
             return false;
         }
         replica.commitTo(decided);
+        listener.onCommitted();
         Configuration now = replica.configurations().committed();
         if (now != old) {
             untoldUpTo = replica.log().last(); // behind an inherited change stands the own empty entry, which went out before anybody knew it committed

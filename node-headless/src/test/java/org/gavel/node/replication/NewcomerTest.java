@@ -130,7 +130,7 @@ class NewcomerTest {
     @Test
     void shouldNotTellByAnImageThatAnAcceptorIsPutOutBeforeTheNewOnesKnow() {
         GroupSettings small = GroupSettings.small(50, 10);
-        GroupSettings fewReplies = new GroupSettings(small.takeOverTimeoutMs(), small.commitDelayMs(), small.stallMs(), small.queueTimeoutMs(), small.nearlyThereEntries(),
+        GroupSettings fewReplies = new GroupSettings(small.takeOverTimeoutMs(), small.commitDelayMs(), 0, small.stallMs(), small.queueTimeoutMs(), small.nearlyThereEntries(),
             small.appendBytesMax(), small.fetchBytesMax(), small.snapshotPieceBytes(), small.snapshotBytesMax(), small.snapshotEveryEntries(), small.learnerLogBytesMax(),
             small.uncommittedMax(), small.queuedMax(), small.bodyBytesMax(), small.sessionsMax(), 8);
         TestCluster c = TestCluster.of(23, fewReplies, 4, 1, 2, 3);

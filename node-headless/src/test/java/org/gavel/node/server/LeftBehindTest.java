@@ -282,7 +282,7 @@ class LeftBehindTest {
 
     private void oneAndThreeServeAsTheRingNamesThem(String lamp) {
         cluster.await("the ring names all that serve", () -> cluster.isWhole(lamp) && cluster.alive().stream().filter(n -> cluster.group(n, lamp) != null)
-            .allMatch(n -> cluster.inm().node.ring().state().auctionOf(n.uid()).isPresent()), 30_000);
+            .allMatch(n -> cluster.inm() != null && cluster.state().auctionOf(n.uid()).isPresent()), 30_000);
         assertThat(cluster.alive().stream().filter(n -> cluster.group(n, lamp) != null)).as("one active and three followers").hasSize(4);
     }
 

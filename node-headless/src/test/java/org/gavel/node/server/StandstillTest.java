@@ -28,6 +28,7 @@ class StandstillTest {
         cluster.join(mika, LAMP);
         cluster.await("three whole copies", () -> cluster.isWhole(LAMP), 10_000);
         assertThat(cluster.bid(mika, LAMP, 50_000).accepted()).isTrue();
+        cluster.await("the third has the bid, too", () -> cluster.isWhole(LAMP), 10);
     }
 
     private ClusterStatus status() {

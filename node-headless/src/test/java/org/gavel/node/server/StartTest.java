@@ -245,6 +245,7 @@ class StartTest {
         Bidder mika = cluster.bidder("mika");
         String lamp = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000).auctionId();
         cluster.join(mika, lamp);
+        cluster.run(10); // the copy that the join did not wait for
         assertThat(cluster.followers(lamp)).hasSize(2);
         assertThat(cluster.copies(lamp)).as("the active counts as the third").hasSize(3).contains(cluster.active(lamp));
         assertThat(cluster.bid(mika, lamp, cluster.minimumCents(lamp)).accepted()).isTrue();

@@ -59,6 +59,11 @@ public interface Host {
         atEndOfPass(task);
     }
 
+    /** Runs in this pass, once what it has to send so far has left. */
+    default void afterFlush(Runnable task) {
+        atFlush(() -> atFlush(task));
+    }
+
     /**
      * By how many ms the most recent timer ran later than asked for: a node that was not scheduled, or was paused, learns so that its own
      * suspicions are worth nothing (protocol.md section 5).
