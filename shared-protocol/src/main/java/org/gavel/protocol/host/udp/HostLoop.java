@@ -19,6 +19,7 @@ final class HostLoop implements Executor {
     private final TimerQueue timers = new TimerQueue();
     private final PassTasks passTasks = new PassTasks();
     private final PostedTasks posted = new PostedTasks();
+    private final Polling polling = new Polling();
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Consumer<SelectionKey> drain = this::drain;
     private final Consumer<Runnable> guard = this::guarded;
@@ -29,6 +30,8 @@ final class HostLoop implements Executor {
     private volatile boolean asleep;
     private volatile long pausedUntilNs;
     private long nowNs;
+    /** Since when it has had nothing to do; -1 while it has. */
+    private long idleSinceNs = -1;
 
     /** @param onFailure gets what a callback threw, and what ended the loop */
     HostLoop(Selector selector, Consumer<Throwable> onFailure) {
@@ -171,24 +174,52 @@ final class HostLoop implements Executor {
         if (!passTasks.isEmpty() || sockets.hasWork()) {
             selector.selectNow(drain);
         } else {
-            asleep = true;
-            long waitMs = posted.isEmpty() && !isClosed() ? Math.min(timers.untilFirstMs(sinceOrigin()), sockets.restLeftMs()) : 0;
-            if (waitMs == 0) {
-                asleep = false;
-                selector.selectNow(drain);
-            } else {
-                // Draining happens inside of select: the loop is awake from the first key on, see drain().
-                selector.select(drain, waitMs == Long.MAX_VALUE ? 0 : waitMs);
-                asleep = false;
+            idleSinceNs = sinceOrigin();
+            if (!polling.isWorthIt(idleSinceNs) || !poll()) {
+                sleep();
             }
+            wake();
         }
         refreshNow();
     }
 
-    private void drain(SelectionKey key) {
-        if (asleep) {
-            asleep = false;
+    /** True if work came. */
+    private boolean poll() throws IOException {
+        long lookedNs = idleSinceNs;
+        while (lookedNs - idleSinceNs < Polling.POLL_NS) {
+            Thread.yield(); // whoever is to answer may wait for this very core
+            long beforeNs = lookedNs;
+            lookedNs = sinceOrigin();
+            polling.yielded(beforeNs, lookedNs);
+            if (selector.selectNow(drain) > 0 || !posted.isEmpty()) {
+                return true;
+            }
         }
+        return false;
+    }
+
+    private void sleep() throws IOException {
+        asleep = true;
+        boolean called = !posted.isEmpty() || isClosed() || pausedUntilNs > idleSinceNs; // a poll may have swallowed the wake-up
+        long waitMs = called ? 0 : Math.min(timers.untilFirstMs(sinceOrigin()), sockets.restLeftMs());
+        if (waitMs == 0) {
+            selector.selectNow(drain);
+        } else {
+            selector.select(drain, waitMs == Long.MAX_VALUE ? 0 : waitMs);
+        }
+    }
+
+    private void wake() {
+        if (idleSinceNs >= 0) {
+            asleep = false;
+            polling.waited(idleSinceNs, sinceOrigin());
+            idleSinceNs = -1;
+        }
+    }
+
+    /** Called inside of select: the loop is awake from the first key on. */
+    private void drain(SelectionKey key) {
+        wake();
         sockets.drain(key);
     }
 

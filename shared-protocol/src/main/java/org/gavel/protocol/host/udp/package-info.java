@@ -13,7 +13,8 @@
  * <p>Its address: a host that receives on a card looks once a second whether the machine still has that address ({@code AddressWatch}); where it has another one, both
  * channels are opened there, the watched peers go on being watched, and the receiver is told.
  * <p>A pass ({@code HostLoop}): select; read every ready channel until empty or {@code DATAGRAMS_PER_CHANNEL_MAX}; crash hints; tasks posted by other threads; due
- * timers; then the end of the pass in its ranks. A paused host does none of it and hears afterwards what its sockets kept.
+ * timers; then the end of the pass in its ranks. While datagrams follow each other closely it looks for the next before it sleeps ({@code Polling}).
+ * A paused host does none of it and hears afterwards what its sockets kept.
  * <p>Invariants: an I/O error on a send is a lost datagram, counted; an I/O error on a receive never ends the loop; a callback that throws is
  * reported to the failure sink and the loop goes on, unless it is an {@link java.lang.Error}.
  * <p>Limits: {@code DATAGRAM_BYTES_MAX}, {@code DATAGRAMS_PER_CHANNEL_MAX}, {@code WATCHED_MAX}, {@code TALKING_MAX}, {@code POSTED_MAX}, {@code ADDRESSES_MAX},
