@@ -21,8 +21,9 @@ final class Hunt {
     private final String profile;
     private final Method run;
 
-    private Hunt(String profile, ClassLoader classes) {
+    private Hunt(String profile, Map<String, byte[]> patched) {
         this.profile = profile;
+        ClassLoader classes = profile.equals("store") ? new StoreClasses(patched) : new PatchedClasses(patched);
         try {
             run = classes.loadClass(Trial.class.getName()).getMethod("run", String.class, long.class);
         } catch (ReflectiveOperationException e) {
@@ -36,7 +37,7 @@ final class Hunt {
 
     /** Without a bug: nothing may be found. */
     static Hunt sound(String profile) {
-        return new Hunt(profile, new PatchedClasses(Map.of()));
+        return new Hunt(profile, Map.of());
     }
 
     /** Null if {@code seeds} seeds from {@code first} on show nothing. */

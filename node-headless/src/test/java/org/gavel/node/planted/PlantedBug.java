@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.broken.Patch;
 import org.gavel.node.broken.PatchCompiler;
-import org.gavel.node.broken.PatchedClasses;
 
 /**
  * A mistake that somebody could have made, as a patch of production sources: proof that the campaign would have found it. Those that {@code break-rule} shows to
@@ -50,8 +50,8 @@ record PlantedBug(Patch patch, Path file) {
         return patch.about().get("profile");
     }
 
-    /** All of Gavel with this mistake in it. */
-    PatchedClasses classes() {
-        return new PatchedClasses(PatchCompiler.compile(patch, Project.directory()));
+    /** Those with this mistake in them, by name. */
+    Map<String, byte[]> classes() {
+        return PatchCompiler.compile(patch, Project.directory());
     }
 }

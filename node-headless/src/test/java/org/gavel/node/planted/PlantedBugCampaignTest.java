@@ -39,7 +39,8 @@ class PlantedBugCampaignTest {
     void shouldCatchEveryPlantedBugAgainInASeedThatPassesWithoutIt() throws Exception {
         Map<String, Long> seeds = PlantedBugTable.seeds();
         Control control = new Control();
-        List<PlantedBug> hunted = PlantedBug.all().stream().filter(bug -> CLUSTER_TOO || !OF_CLUSTERS.contains(bug.profile())).toList();
+        List<PlantedBug> hunted = PlantedBug.all().stream().filter(bug -> CLUSTER_TOO || !OF_CLUSTERS.contains(bug.profile()))
+            .filter(bug -> PlayedDisk.FORCES_NAMES || !bug.name().endsWith("directory-not-forced")).toList();
         List<String> missed = inParallel(hunted, bug -> {
             long first = seeds.getOrDefault(bug.name(), 1L);
             Hunt.Catch caught = control.hunt(bug, first, PlantedBugTable.SEEDS_MAX);

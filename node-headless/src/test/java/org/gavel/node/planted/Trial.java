@@ -23,6 +23,7 @@ public final class Trial {
         return switch (profile) {
             case "group" -> GroupStorm.run(seed);
             case "disks" -> GroupStorm.onSlowDisks(seed);
+            case "store" -> StoreStorm.run(seed);
             case "links" -> LinkStorm.run(seed);
             case "seal" -> SealStorm.run(seed);
             case "cluster" -> cluster(seed);

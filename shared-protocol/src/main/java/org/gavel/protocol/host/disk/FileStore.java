@@ -41,6 +41,7 @@ public final class FileStore implements Store, AutoCloseable {
     private record Write(long group, boolean whole, List<Change> changes, Runnable onStored) { }
 
     private final Path directory;
+    private final Force disk;
     private final Executor hostThread;
     private final Consumer<IOException> onFailure;
     /** What the files hold once all writes are done. */
@@ -56,8 +57,9 @@ public final class FileStore implements Store, AutoCloseable {
     /** See {@link JournalHeader#store}. */
     private long number = new SecureRandom().nextLong() | 1;
 
-    private FileStore(Path directory, Executor hostThread, Consumer<IOException> onFailure) {
+    private FileStore(Path directory, Force disk, Executor hostThread, Consumer<IOException> onFailure) {
         this.directory = directory;
+        this.disk = disk;
         this.hostThread = hostThread;
         this.onFailure = onFailure;
     }
@@ -71,7 +73,12 @@ public final class FileStore implements Store, AutoCloseable {
      * @throws LaterFormatException if a later version wrote there
      */
     public static FileStore open(Path directory, Executor hostThread, Consumer<String> onDamage, Consumer<IOException> onFailure) throws IOException {
-        FileStore store = new FileStore(directory, hostThread, onFailure);
+        return open(directory, Force.SYSTEM, hostThread, onDamage, onFailure);
+    }
+
+    /** The same on a disk that a test plays. */
+    public static FileStore open(Path directory, Force disk, Executor hostThread, Consumer<String> onDamage, Consumer<IOException> onFailure) throws IOException {
+        FileStore store = new FileStore(directory, disk, hostThread, onFailure);
         Files.createDirectories(directory);
         store.loadFacts(onDamage);
         for (Path file : files(directory)) {
@@ -79,6 +86,7 @@ public final class FileStore implements Store, AutoCloseable {
                 store.load(file, onDamage);
             }
         }
+        store.forceNames();
         store.writer.setDaemon(true);
         store.writer.setUncaughtExceptionHandler((thread, failure) -> onFailure.accept(new IOException(failure.toString(), failure)));
         store.writer.start();
@@ -107,6 +115,19 @@ public final class FileStore implements Store, AutoCloseable {
         return directory.resolve(group == FACTS ? FACTS_FILE : "group-" + Long.toHexString(group) + ".log");
     }
 
+    /** The directory's, those on the way to it, and those that files were given just now or by a killed process may be in the system's cache only. */
+    private void forceNames() throws IOException {
+        Path real = directory.toRealPath();
+        Journal.forceDirectory(real, disk);
+        for (Path above = real.getParent(); above != null; above = above.getParent()) {
+            try {
+                Journal.forceDirectory(above, disk);
+            } catch (IOException e) {
+                return; // not to be read, or on a file system that takes no writes: no node has made it
+            }
+        }
+    }
+
     /** They say which copies count. Without them this is another store: whatever else lies here has forgotten what it promised since. */
     private void loadFacts(Consumer<String> onDamage) throws IOException {
         Path file = fileOf(FACTS);
@@ -114,7 +135,7 @@ public final class FileStore implements Store, AutoCloseable {
             load(file, onDamage);
         }
         if (!journals.containsKey(FACTS)) {
-            journals.put(FACTS, Journal.create(file, number));
+            journals.put(FACTS, Journal.create(file, number, disk));
         }
     }
 
@@ -135,7 +156,7 @@ public final class FileStore implements Store, AutoCloseable {
                 trouble = file + " does not belong to the node.log beside it, which is newer";
             } else {
                 number = reader.store();
-                Journal journal = Journal.open(file, reader);
+                Journal journal = Journal.open(file, reader, disk);
                 journals.put(group, journal);
                 if (reader.isOfEarlierFormat()) {
                     journal.rewrite(whole(group));
@@ -315,7 +336,7 @@ public final class FileStore implements Store, AutoCloseable {
     private Journal journal(long group) throws IOException {
         Journal journal = journals.get(group);
         if (journal == null) {
-            journal = Journal.create(fileOf(group), number);
+            journal = Journal.create(fileOf(group), number, disk);
             journals.put(group, journal);
         }
         return journal;

@@ -18,32 +18,38 @@ final class Journal implements AutoCloseable {
 
     private final Path file;
     private final JournalHeader header;
+    private final Force disk;
+    /** What the channel is of: another file while this one is written anew. */
+    private Path written;
     private FileChannel channel;
     private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private long end;
     private long allocated;
     private int checksum;
 
-    private Journal(Path file, long store, FileChannel channel) {
+    private Journal(Path file, long store, FileChannel channel, Force disk) {
         this.file = file;
+        this.disk = disk;
+        written = file;
         header = JournalHeader.of(store);
         this.channel = channel;
     }
 
     /** A new file, in place of any of that name. */
-    static Journal create(Path file, long store) throws IOException {
-        Journal journal = new Journal(file, store, null);
+    static Journal create(Path file, long store, Force disk) throws IOException {
+        Journal journal = new Journal(file, store, null, disk);
         journal.rewrite(List.of());
         return journal;
     }
 
     /** Goes on behind what was read to its end; what a torn write left there is wiped away. */
-    static Journal open(Path file, JournalReader read) throws IOException {
-        Journal journal = new Journal(file, read.store(), FileChannel.open(file, StandardOpenOption.WRITE));
+    static Journal open(Path file, JournalReader read, Force disk) throws IOException {
+        Journal journal = new Journal(file, read.store(), FileChannel.open(file, StandardOpenOption.WRITE), disk);
         journal.end = read.offset();
         journal.checksum = read.checksum();
         journal.allocated = read.offset();
         journal.channel.truncate(read.offset());
+        disk.force(file, journal.channel, true); // a process that was killed may have left it in the cache, and this one says that it holds it
         return journal;
     }
 
@@ -64,7 +70,7 @@ final class Journal implements AutoCloseable {
         for (long at = end; buffer.hasRemaining();) {
             at += channel.write(buffer, at);
         }
-        channel.force(false);
+        disk.force(written, channel, false);
         end += length;
     }
 
@@ -84,15 +90,15 @@ final class Journal implements AutoCloseable {
                 zeroes.clear().limit((int) Math.min(BUFFER_BYTES, wanted - allocated));
                 allocated += channel.write(zeroes, allocated);
             }
-            channel.force(true);
+            disk.force(written, channel, true);
         }
     }
 
     /** Puts these in place of all that the file holds; a crash in between leaves the one or the other. */
     void rewrite(List<Change> changes) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
+        written = file.resolveSibling(file.getFileName() + ".new");
         FileChannel before = channel;
-        channel = FileChannel.open(next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        channel = FileChannel.open(written, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
         end = channel.write(header.bytes(), 0);
         allocated = end;
         checksum = header.checksum();
@@ -100,22 +106,22 @@ final class Journal implements AutoCloseable {
         if (before != null) {
             before.close();
         }
-        move(next);
-        forceDirectory(file.getParent());
+        move();
+        forceDirectory(file.getParent(), disk);
     }
 
     /** Some systems move no file that is open. */
-    private void move(Path next) throws IOException {
+    private void move() throws IOException {
         channel.close();
-        Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        written = Files.move(written, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         channel = FileChannel.open(file, StandardOpenOption.WRITE);
     }
 
     /** A new name is on the disk once its directory is. Windows does that by itself, and opens no directory. */
-    static void forceDirectory(Path directory) throws IOException {
+    static void forceDirectory(Path directory, Force disk) throws IOException {
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-                names.force(true);
+                disk.force(directory, names, true);
             }
         }
     }
@@ -123,7 +129,7 @@ final class Journal implements AutoCloseable {
     void delete() throws IOException {
         channel.close();
         Files.deleteIfExists(file);
-        forceDirectory(file.getParent());
+        forceDirectory(file.getParent(), disk);
     }
 
     @Override

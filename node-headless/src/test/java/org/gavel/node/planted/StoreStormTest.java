@@ -1,0 +1,16 @@
+package org.gavel.node.planted;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class StoreStormTest {
+    private static final int SEEDS = Integer.getInteger("gavel.seeds", 60);
+
+    @Test
+    void shouldFindAllThatWasHeldAfterKillsFailedForcesAndPowerCuts() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(StoreStorm.run(seed)).as("seed " + seed).isNull();
+        }
+    }
+}
