@@ -3,6 +3,7 @@ package org.gavel.node.simulation.check;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.gavel.node.directory.RingCommand;
 import org.gavel.node.directory.RingOutcome;
 import org.gavel.node.directory.RingState;
@@ -24,18 +25,21 @@ final class CatalogueModel {
     private final Map<String, String> soldIn;
     private final Map<String, Integer> counts;
     private final LapseCheck lapses;
+    private final BiConsumer<RingCommand, String> onAccepted;
     private long lastView;
 
     /**
      * @param soldIn item to auction, of the whole world
      * @param counts of accepted commands by their word, of the whole world
      * @param lapses of the whole world
+     * @param onAccepted told of each command that took effect, with its auction
      */
-    CatalogueModel(GroupKey key, Map<String, String> soldIn, Map<String, Integer> counts, LapseCheck lapses) {
+    CatalogueModel(GroupKey key, Map<String, String> soldIn, Map<String, Integer> counts, LapseCheck lapses, BiConsumer<RingCommand, String> onAccepted) {
         this.key = key;
         this.soldIn = soldIn;
         this.counts = counts;
         this.lapses = lapses;
+        this.onAccepted = onAccepted;
     }
 
     void apply(Committed committed) {
@@ -76,6 +80,7 @@ final class CatalogueModel {
         } else if (command instanceof RingCommand.Release release) {
             claimedBy.remove(release.itemId());
         }
+        onAccepted.accept(command, outcome.auctionId());
     }
 
     private void claim(LogEntry entry, String itemId, String auctionId) {

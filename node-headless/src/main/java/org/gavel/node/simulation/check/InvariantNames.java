@@ -40,6 +40,10 @@ public final class InvariantNames {
     public static final String LINEARIZABLE = "histories-linearize";
     /** What a client hears accepted is, at that moment, on two disks. */
     public static final String STORED = "acknowledged-is-on-disk";
+    /** A node makes a copy of an auction only once the ring's log has named it, and none twice. */
+    public static final String SEAT_BEFORE_COPY = "seat-before-copy";
+    /** An auction opens only once the ring has committed that it may, and the ring takes a result only once the auction has committed it. */
+    public static final String LOGS_IN_STEP = "logs-in-step";
     /** After a power cut of all machines every auction goes on once they are back, with the time that was left. */
     public static final String ALL_GOES_ON = "all-back-all-goes-on";
     /** A result that was told is found by the machines that are there. */

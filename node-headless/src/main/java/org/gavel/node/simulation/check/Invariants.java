@@ -31,6 +31,7 @@ public final class Invariants {
     private static final class Watched {
         private final Tail ring = new Tail();
         private final Tail auction = new Tail();
+        private ReplicatedGroup stored;
     }
 
     private final World world;
@@ -44,6 +45,7 @@ public final class Invariants {
     private final LimitCheck limits;
     private final MulticastCheck multicasts;
     private final LapseCheck lapses = new LapseCheck();
+    private final Map<Long, BetweenLogs> betweenLogs = new HashMap<>();
     private final ElectionCost electionCost = new ElectionCost();
     private final SaleCopies sales = new SaleCopies(auctions::get, this::complain);
     private final SaleTime saleTime;
@@ -147,7 +149,8 @@ public final class Invariants {
     private void look(SimulatedNode node) {
         NodeInspection inside = node.inside();
         Watched known = watched.get(node);
-        if (known == null) {
+        boolean starts = known == null;
+        if (starts) {
             known = new Watched();
             watched.put(node, known);
         }
@@ -157,7 +160,15 @@ public final class Invariants {
         }
         ReplicatedGroup auction = inside.auctionGroup();
         if (auction != null) {
+            boolean made = !starts && known.auction.group != auction; // one that it has from its first step on was on its disk
             compare(node, known.auction, auction, inside.auctionNumber());
+            if (made) {
+                between(known.auction.key).copyMade(inside.auctionId(), node.self(), auction.logId());
+            }
+            if (known.stored != auction && node.host().storedGroups().contains(inside.auctionNumber())) {
+                known.stored = auction;
+                between(known.auction.key).copyStored(auction.logId());
+            }
         } else {
             compareLast(node, known.auction);
             known.auction.group = null;
@@ -206,11 +217,15 @@ public final class Invariants {
         }
     }
 
+    private BetweenLogs between(GroupKey key) {
+        return betweenLogs.computeIfAbsent(key.foundation(), foundation -> new BetweenLogs());
+    }
+
     private CommittedLog log(GroupKey key) {
         CommittedLog log = logs.get(key);
         if (log == null) {
             if (key.isRing()) {
-                log = new CommittedLog(key, new CatalogueModel(key, soldIn, ringCommands, lapses)::apply);
+                log = new CommittedLog(key, new CatalogueModel(key, soldIn, ringCommands, lapses, between(key)::onRingCommand)::apply);
             } else {
                 AuctionModel model = new AuctionModel(key);
                 String auctionId = auctionIds.get(key);
@@ -231,8 +246,10 @@ public final class Invariants {
         }
         if (!wasOpened && model.isOpened()) {
             lapses.opened(key.foundation(), auctionId);
+            between(key).opened(auctionId);
         }
         if (!was && model.isOver()) {
+            between(key).ended(auctionId);
             onAuctionOver.forEach(listener -> listener.accept(auctionId));
         }
     }

@@ -22,7 +22,7 @@ class CatalogueModelTest {
     private final Map<String, String> soldIn = new HashMap<>();
     private final Map<String, Integer> counts = new TreeMap<>();
     private final LapseCheck lapses = new LapseCheck();
-    private final CatalogueModel model = new CatalogueModel(GroupKey.ring(7), soldIn, counts, lapses);
+    private final CatalogueModel model = new CatalogueModel(GroupKey.ring(7), soldIn, counts, lapses, (command, auctionId) -> { });
     private long index;
 
     private Committed committed(RingCommand command, String auctionId, boolean repeat) {

@@ -97,7 +97,7 @@ class WrongWorldsTest {
     void shouldComplainOfAViewInstalledTwice() {
         List<Committed> all = new ArrayList<>();
         new CommittedLog(RING, all::add).compare("amber", ring(WORLD), 0);
-        CatalogueModel model = new CatalogueModel(RING, new HashMap<>(), new TreeMap<>(), new LapseCheck());
+        CatalogueModel model = new CatalogueModel(RING, new HashMap<>(), new TreeMap<>(), new LapseCheck(), (command, auctionId) -> { });
         all.forEach(model::apply);
         Committed view = all.stream().filter(c -> c.entry().kind() == LogEntry.Kind.CONFIG).findFirst().orElseThrow();
         assertWrong(InvariantNames.VIEWS_FOLLOW, () -> model.apply(view));
