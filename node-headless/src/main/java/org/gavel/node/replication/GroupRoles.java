@@ -24,7 +24,6 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     private final Replica replica;
     private final Parties parties;
     private final Reach reach;
-    private final Pace pace;
     private final Acceptance acceptance;
     private final CommandIntake intake;
     private final Timers<TimerKey> timers;
@@ -52,7 +51,6 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         this.replica = new Replica(group, logId, host, machine, listener, settings, this::onStored, this::onApplied);
         this.parties = new Parties(replica);
         this.reach = new Reach(replica, links);
-        this.pace = new Pace(replica);
         this.intake = new CommandIntake(replica, settings);
         this.acceptance = new Acceptance(replica, links, host, listener, settings, this);
     }
@@ -284,8 +282,8 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         if (leadership != null) {
             boolean paced = settings.isPaced() && role == GroupStatus.Role.SERVING && !reconfiguration.isBlocking();
             if (paced && timers.isRunning(TimerKey.SPARE)) {
-                pace.toQuorum(leadership);
-            } else if (pace.toAll(leadership) && paced) {
+                leadership.pace().toQuorum();
+            } else if (leadership.pace().toAll() && paced) {
                 timers.set(TimerKey.SPARE, settings.spareMs());
             }
             if (!timers.isRunning(TimerKey.COMMIT) && leadership.hasUntoldCommit()) {

@@ -28,6 +28,7 @@ final class Leadership {
     private final GroupSettings settings;
     private final LeaderSnapshots snapshots;
     private final Map<Uid, Cursor> cursors = new TreeMap<>();
+    private final Pace pace;
     private Parties parties;
     /** Of this leader's own first entry: old entries are committed together with it, never before. */
     private long emptyIndex;
@@ -44,6 +45,7 @@ final class Leadership {
         this.listener = listener;
         this.settings = settings;
         this.snapshots = new LeaderSnapshots(epoch, replica, links, settings);
+        this.pace = new Pace(this, replica, cursors);
     }
 
     /** Appends the empty entry behind the old tail and starts to send. */
@@ -59,8 +61,8 @@ final class Leadership {
         return epoch;
     }
 
-    Map<Uid, Cursor> cursors() {
-        return cursors;
+    Pace pace() {
+        return pace;
     }
 
     Quorum quorum() {
@@ -369,8 +371,7 @@ final class Leadership {
 
     /** Says when too few acceptors are left, and when there are enough again. */
     void judgePause() {
-        Configuration configuration = replica.configurations().committed();
-        List<Acceptor> acceptors = configuration.acceptors();
+        List<Acceptor> acceptors = replica.configurations().committed().acceptors();
         boolean enough = quorum.reached(acceptors, this::isUp);
         int up = (int) acceptors.stream().filter(this::isUp).count();
         String sentence = enough ? "" : "paused: " + up + " of " + acceptors.size() + " acceptors";

@@ -1,6 +1,8 @@
 package org.gavel.node.replication;
 
 import java.util.List;
+import java.util.Map;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
 
 /**
@@ -8,39 +10,43 @@ import org.gavel.protocol.wire.Acceptor;
  * commit waits for one message and one force together.
  */
 final class Pace {
+    private final Leadership leadership;
     private final Replica replica;
+    private final Map<Uid, Cursor> cursors;
     /** The last entry when all copies were last given what they lacked. */
     private long givenToAll;
 
-    Pace(Replica replica) {
+    Pace(Leadership leadership, Replica replica, Map<Uid, Cursor> cursors) {
+        this.leadership = leadership;
         this.replica = replica;
+        this.cursors = cursors;
     }
 
     /** The leader's own copy among them. True if the log has grown since the last time. */
-    boolean toAll(Leadership leadership) {
+    boolean toAll() {
         long before = givenToAll;
         givenToAll = replica.lastIndex();
-        leadership.cursors().values().forEach(cursor -> cursor.spare = false);
+        cursors.values().forEach(cursor -> cursor.spare = false);
         replica.flush();
         leadership.sendAppends();
         return givenToAll != before;
     }
 
     /** As many of the acceptors as are enough, those that hold most. */
-    void toQuorum(Leadership leadership) {
+    void toQuorum() {
         List<Acceptor> acceptors = replica.configurations().committed().acceptors();
         for (Acceptor acceptor : acceptors) {
-            Cursor cursor = leadership.cursors().get(acceptor.node().uid());
+            Cursor cursor = cursors.get(acceptor.node().uid());
             if (cursor == null) {
                 replica.flush(); // the leader itself
             } else {
-                cursor.spare = leadership.quorum().reached(acceptors, other -> isAhead(leadership, other, acceptor));
+                cursor.spare = leadership.quorum().reached(acceptors, other -> isAhead(other, acceptor));
             }
         }
         leadership.sendAppends();
     }
 
-    private static boolean isAhead(Leadership leadership, Acceptor one, Acceptor other) {
+    private boolean isAhead(Acceptor one, Acceptor other) {
         long lead = leadership.heldBy(one) - leadership.heldBy(other);
         return lead > 0 || lead == 0 && one.logId() > other.logId();
     }
