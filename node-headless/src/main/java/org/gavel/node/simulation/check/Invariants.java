@@ -14,6 +14,7 @@ import org.gavel.node.replication.ReplicatedGroup;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.simulation.SimulatedNode;
 import org.gavel.node.simulation.World;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * All that must always be true of a world (protocol.md section 13), checked after every step by looking at the nodes that ran in it: attach it before anything
@@ -46,6 +47,8 @@ public final class Invariants {
     private final MulticastCheck multicasts;
     private final LapseCheck lapses = new LapseCheck();
     private final Map<Long, BetweenLogs> betweenLogs = new HashMap<>();
+    /** Who has begun a copy in this step; one that is found on a disk is not begun. */
+    private final Set<Uid> assigned = new HashSet<>();
     private final ElectionCost electionCost = new ElectionCost();
     private final SaleCopies sales = new SaleCopies(auctions::get, this::complain);
     private final SaleTime saleTime;
@@ -61,6 +64,11 @@ public final class Invariants {
         world.network().afterStep(this::afterStep);
         world.observe(new ClientStreams(auctions::get, this::complain));
         world.traces(electionCost::traced);
+        world.traces(event -> {
+            if (event.kind().equals("assigned")) {
+                assigned.add(event.node());
+            }
+        });
         StoredCopies stored = new StoredCopies(auctions::get, this::complain);
         world.onStart(stored::watch);
         world.observe(stored);
@@ -149,8 +157,7 @@ public final class Invariants {
     private void look(SimulatedNode node) {
         NodeInspection inside = node.inside();
         Watched known = watched.get(node);
-        boolean starts = known == null;
-        if (starts) {
+        if (known == null) {
             known = new Watched();
             watched.put(node, known);
         }
@@ -159,8 +166,8 @@ public final class Invariants {
             compare(node, known.ring, ring, 0);
         }
         ReplicatedGroup auction = inside.auctionGroup();
+        boolean made = !assigned.isEmpty() && assigned.remove(node.uid());
         if (auction != null) {
-            boolean made = !starts && known.auction.group != auction; // one that it has from its first step on was on its disk
             compare(node, known.auction, auction, inside.auctionNumber());
             if (made) {
                 between(known.auction.key).copyMade(inside.auctionId(), node.self(), auction.logId());
