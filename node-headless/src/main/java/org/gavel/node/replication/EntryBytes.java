@@ -1,5 +1,6 @@
 package org.gavel.node.replication;
 
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
@@ -50,20 +51,11 @@ final class EntryBytes {
 
     /** Configurations as config entries. Their checksums chain to nothing: they tell who counts, they are no log. */
     static byte[] ofConfigurations(List<Configuration> configurations) {
-        List<byte[]> parts = new ArrayList<>();
-        int length = 0;
+        ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (Configuration c : configurations) {
-            byte[] part = LogEntry.create(0, c.epoch(), c.index(), 0, LogEntry.Kind.CONFIG, Uid.NOBODY, 0, 0, 0, c.body()).bytes();
-            parts.add(part);
-            length += part.length;
+            joined.writeBytes(LogEntry.create(0, c.epoch(), c.index(), 0, LogEntry.Kind.CONFIG, Uid.NOBODY, 0, 0, 0, c.body()).bytes());
         }
-        byte[] joined = new byte[length];
-        int at = 0;
-        for (byte[] part : parts) {
-            System.arraycopy(part, 0, joined, at, part.length);
-            at += part.length;
-        }
-        return joined;
+        return joined.toByteArray();
     }
 
     /** Reads what {@link #ofConfigurations} wrote. */

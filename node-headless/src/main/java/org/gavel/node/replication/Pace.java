@@ -10,6 +10,9 @@ import org.gavel.protocol.wire.Acceptor;
  * commit waits for one message and one force together.
  */
 final class Pace {
+    /** So many are worth a message by themselves; more at once would keep their receiver from the next ones. */
+    static final int SPARE_ENTRIES_MAX = 64;
+
     private final Leadership leadership;
     private final Replica replica;
     private final Map<Uid, Cursor> cursors;
@@ -40,7 +43,8 @@ final class Pace {
             if (cursor == null) {
                 replica.flush(); // the leader itself
             } else {
-                cursor.spare = leadership.quorum().reached(acceptors, other -> isAhead(other, acceptor));
+                cursor.spare = replica.lastIndex() - cursor.next < SPARE_ENTRIES_MAX
+                    && leadership.quorum().reached(acceptors, other -> isAhead(other, acceptor));
             }
         }
         leadership.sendAppends();

@@ -52,6 +52,19 @@ class SpareCopiesTest {
     }
 
     @Test
+    void shouldLetNobodyWaitForManyEntries() {
+        commitWithin(1);
+        leader.host.execute(() -> {
+            for (int i = 0; i <= Pace.SPARE_ENTRIES_MAX; i++) {
+                leader.group.submit(TestCluster.command(100, ++sequence), 0);
+            }
+        });
+        cluster.run(2);
+
+        assertThat(holders()).isEqualTo(4);
+    }
+
+    @Test
     void shouldLoseOneMomentOnlyWhenAFollowerThatCommitsWaitForFallsSilent() {
         commitWithin(1);
         commitWithin(1);

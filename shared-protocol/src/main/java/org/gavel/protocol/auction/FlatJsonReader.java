@@ -63,10 +63,9 @@ final class FlatJsonReader {
     int skipText() {
         expect('"');
         int from = at;
-        int to = JsonBytes.plainUntil(bytes, from);
-        at = to;
+        at = JsonBytes.plainUntil(bytes, from);
         expect('"');
-        return to - from;
+        return at - 1 - from;
     }
 
     long number() {

@@ -23,21 +23,20 @@ final class FlatJson {
     private int size;
     private String unreadable;
 
-    private FlatJson(byte[] in, int offset, int length) {
+    private FlatJson(byte[] in) {
         this.in = in;
-        this.at = offset;
-        this.end = offset + length;
+        this.end = in.length;
     }
 
-    static FlatJson read(byte[] in, int offset, int length) throws MalformedException {
-        FlatJson json = new FlatJson(in, offset, length);
+    static FlatJson read(byte[] in) throws MalformedException {
+        FlatJson json = new FlatJson(in);
         json.readObject();
         return json;
     }
 
     /** Stands in for bytes that are no flat object: type "unreadable", the reason as its reason. */
     static FlatJson unreadable(String reason) {
-        FlatJson json = new FlatJson(new byte[0], 0, 0);
+        FlatJson json = new FlatJson(new byte[0]);
         json.unreadable = reason;
         return json;
     }

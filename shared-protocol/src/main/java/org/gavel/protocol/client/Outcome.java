@@ -20,14 +20,10 @@ public final class Outcome {
     private static final byte[] ACCEPTED_BID_PREFIX = "{\"type\":\"bid\",\"result\":\"accepted\"".getBytes(StandardCharsets.UTF_8);
 
     private final byte[] bytes;
-    private final int offset;
-    private final int length;
     private FlatJson fields;
 
-    Outcome(byte[] bytes, int offset, int length) {
+    private Outcome(byte[] bytes) {
         this.bytes = bytes;
-        this.offset = offset;
-        this.length = length;
     }
 
     /** An outcome from its JSON text. */
@@ -37,7 +33,7 @@ public final class Outcome {
 
     /** The same from UTF-8, which is kept and must not change. */
     public static Outcome of(byte[] json) {
-        return new Outcome(json, 0, json.length);
+        return new Outcome(json);
     }
 
     /** @param fields as {@link Json#object} takes them */
@@ -71,7 +67,7 @@ public final class Outcome {
     }
 
     private boolean startsWith(byte[] prefix) {
-        return length > prefix.length && Arrays.equals(bytes, offset, offset + prefix.length, prefix, 0, prefix.length);
+        return bytes.length > prefix.length && Arrays.equals(bytes, 0, prefix.length, prefix, 0, prefix.length);
     }
 
     /** open, join, leave, bid, closed, cancelled, config or empty; "unreadable" if these bytes are no flat JSON object. */
@@ -167,13 +163,13 @@ public final class Outcome {
 
     /** The JSON as it came. */
     public String json() {
-        return new String(bytes, offset, length, StandardCharsets.UTF_8);
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     private FlatJson fields() {
         if (fields == null) {
             try {
-                fields = FlatJson.read(bytes, offset, length);
+                fields = FlatJson.read(bytes);
             } catch (MalformedException e) {
                 fields = FlatJson.unreadable(e.getMessage());
             }

@@ -30,6 +30,7 @@ final class HostLoop implements Executor {
     private volatile boolean asleep;
     private volatile long pausedUntilNs;
     private long nowNs;
+    private long gaveWayNs;
     /** Since when it has had nothing to do; -1 while it has. */
     private long idleSinceNs = -1;
 
@@ -183,14 +184,26 @@ final class HostLoop implements Executor {
         refreshNow();
     }
 
-    /** True if work came. */
+    /** Once a pass at most. */
+    void giveWay() {
+        if (gaveWayNs != nowNs && !polling.rests(nowNs)) {
+            gaveWayNs = nowNs;
+            letOthersRun();
+        }
+    }
+
+    /** Returns the time after it. */
+    private long letOthersRun() {
+        long beforeNs = sinceOrigin();
+        Thread.yield();
+        long afterNs = sinceOrigin();
+        polling.yielded(beforeNs, afterNs);
+        return afterNs;
+    }
+
+    /** True if work came. Whoever is to bring it may wait for this very core. */
     private boolean poll() throws IOException {
-        long lookedNs = idleSinceNs;
-        while (lookedNs - idleSinceNs < Polling.POLL_NS) {
-            Thread.yield(); // whoever is to answer may wait for this very core
-            long beforeNs = lookedNs;
-            lookedNs = sinceOrigin();
-            polling.yielded(beforeNs, lookedNs);
+        while (letOthersRun() - idleSinceNs < Polling.POLL_NS) {
             if (selector.selectNow(drain) > 0 || !posted.isEmpty()) {
                 return true;
             }

@@ -18,7 +18,11 @@ final class Polling {
     private long restsUntilNs;
 
     boolean isWorthIt(long nowNs) {
-        return shortWaits == SHORT_WAITS && nowNs >= restsUntilNs;
+        return shortWaits == SHORT_WAITS && !rests(nowNs);
+    }
+
+    boolean rests(long nowNs) {
+        return nowNs < restsUntilNs;
     }
 
     /** The loop had nothing to do between these two times, polling or asleep. */

@@ -224,6 +224,15 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         loop.passTasks().addFlush(task);
     }
 
+    /** Whoever the datagrams have woken comes first, should it wait for this very core. */
+    @Override
+    public void afterFlush(Runnable task) {
+        Host.super.afterFlush(() -> {
+            loop.giveWay();
+            task.run();
+        });
+    }
+
     @Override
     public long lastTimerLatenessMs() {
         return loop.timers().latenessMs();
