@@ -39,7 +39,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
         return new FlatJsonWriter().field("type", "leave").bytes();
     }
 
-    /** @param note null: none */
+    /** @param note null or empty: none */
     public static byte[] bid(long amountCents, String note) {
         return bid(amountCents, note, null);
     }
@@ -47,12 +47,12 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     /**
      * A bid that joins under this name where the client has not joined yet.
      *
-     * @param note null: none
+     * @param note null or empty: none
      * @param name null or empty: the uid's short form
      */
     public static byte[] bid(long amountCents, String note, String name) {
         FlatJsonWriter json = new FlatJsonWriter().field("type", "bid").field("amountCents", amountCents);
-        if (note != null) {
+        if (note != null && !note.isEmpty()) {
             json.field("note", note);
         }
         if (name != null && !name.isEmpty()) {
