@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.Uid;
 /** How ended nodes come back: when, where, and with what is left of them. */
 final class Comebacks {
     private static final long BACK_MS_MAX = 15_000;
+    private static final long LOOK_AGAIN_MS = 100;
 
     /** What it finds on its disk. */
     enum Disk { WHOLE, DAMAGED, EMPTY }
@@ -56,15 +57,19 @@ final class Comebacks {
             tolerance.awaits(victim);
         }
         long untilQuietMs = Math.max(1, quietFromMs - world.nowMs());
-        world.in(awaited ? Math.min(comeback.afterMs(), untilQuietMs) : comeback.afterMs(), () -> {
-            if (!victim.isAlive() && world.nodes().contains(victim)) {
-                coverage.count(comeback.disk() == Disk.EMPTY ? "restart without its disk" : "restart with its disk");
-                if (comeback.disk() == Disk.DAMAGED) {
-                    damage(victim.host(), dice);
-                }
-                world.restart(victim, comeback.sameAddress(), comeback.disk() != Disk.EMPTY);
+        world.in(awaited ? Math.min(comeback.afterMs(), untilQuietMs) : comeback.afterMs(), () -> bringBack(victim, comeback, dice));
+    }
+
+    private void bringBack(SimulatedNode victim, Comeback comeback, SplittableRandom dice) {
+        if (victim.isAlive()) { // told to end while it is paused, it does so when it wakes
+            world.in(LOOK_AGAIN_MS, () -> bringBack(victim, comeback, dice));
+        } else if (world.nodes().contains(victim)) {
+            coverage.count(comeback.disk() == Disk.EMPTY ? "restart without its disk" : "restart with its disk");
+            if (comeback.disk() == Disk.DAMAGED) {
+                damage(victim.host(), dice);
             }
-        });
+            world.restart(victim, comeback.sameAddress(), comeback.disk() != Disk.EMPTY);
+        }
     }
 
     /** One file of its store is set aside: a log while the facts name it, or the facts while there are logs. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.gavel.node.simulation.SimulatedNode;
 import org.gavel.node.simulation.World;
@@ -183,5 +184,20 @@ class ToleranceTest {
         world.heal();
         assertThat(world.runUntil(() -> unheard.inside().foundation() == other, 30_000)).isTrue();
         assertThat(tolerance.allowsEndOf(few.get(2))).isTrue();
+    }
+
+    /** The others count on its copies, whenever it gets round to ending. */
+    @Test
+    void shouldBringBackWhoWasToldToEndWhileItWasPaused() {
+        assertThat(world.runUntil(world::isSettled, 30_000)).isTrue();
+        SimulatedNode paused = world.livingNodes().get(0);
+        paused.pause(5_000);
+
+        new Comebacks(world, new RunSpec(7, 60_000, NODES, 1, 3, null), tolerance, new Coverage())
+            .plan(paused, new Comebacks.Comeback(100, true, Comebacks.Disk.WHOLE, true), new SplittableRandom(1));
+        paused.terminate();
+        world.run(6_000);
+
+        assertThat(world.livingNodes()).hasSize(NODES).doesNotContain(paused);
     }
 }
