@@ -290,7 +290,6 @@ public final class AuctionGroup {
             pausedSentence = "";
             election.concluded(epoch);
             active = roster.member(leader);
-            beats.onLed();
             clock.follow();
             listener.onChanged();
         }

@@ -12,13 +12,9 @@ import org.gavel.protocol.wire.Message;
  * whoever takes over goes on from there, and a majority may have been unheard for a while.
  */
 final class MemberBeats {
-    /** An active that has not spoken as one for so many heartbeats leads no more, as far as this node knows. */
-    private static final int SILENT_BEATS = 3;
-
     private final NodeContext context;
     private final AuctionGroup auction;
     private final AuctioneerElection election;
-    private long ledAtMs;
 
     MemberBeats(NodeContext context, AuctionGroup auction, AuctioneerElection election) {
         this.context = context;
@@ -39,14 +35,11 @@ final class MemberBeats {
         }
     }
 
-    /** One that is back from a power cut answers every probe, and leads no more. If its disk lacks the newest configuration, nobody takes its tokens either. */
     private void hearActive(NodeRef active, Message.Heartbeat beat) {
         if (beat.epoch() >= auction.group().epoch()) {
             auction.clock().heardBeat(beat.epoch(), beat.timeMs());
         }
-        if (!beat.members().isEmpty()) {
-            onLed();
-        } else if (!isLedByAnother() && !auction.isLeading()) { // sooner, it may be a late word from before its election
+        if (election.hearsLeaderIsNone(beat) && !auction.isLeading()) {
             auction.loseActive();
             election.startForSuccessor(active + " leads no more");
             auction.listener().onChanged();
@@ -55,12 +48,7 @@ final class MemberBeats {
 
     /** An active that was deposed may live on, and says no more: its followers cannot wait for its end. */
     boolean isLedByAnother() {
-        return auction.active() != null && !auction.isActive() && context.host().nowMs() - ledAtMs <= SILENT_BEATS * context.settings().heartbeatMs();
-    }
-
-    /** The active has spoken as only one that leads does. */
-    void onLed() {
-        ledAtMs = context.host().nowMs();
+        return auction.active() != null && !auction.isActive() && election.wasLedLately();
     }
 
     /** The active's, with the members that it counts on. */

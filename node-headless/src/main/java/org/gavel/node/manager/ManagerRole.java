@@ -302,7 +302,8 @@ public final class ManagerRole {
         if (!serving || view == null) {
             return;
         }
-        Message.Heartbeat beat = new Message.Heartbeat(view.id(), ring.group().epoch(), ring.group().lastIndex(), ring.group().committedIndex(), 0, List.of());
+        Message.Heartbeat beat = new Message.Heartbeat(view.id(), ring.group().epoch(), ring.group().lastIndex(), ring.group().committedIndex(), 0,
+            List.of(context.self().uid()));
         for (NodeRef node : view.nodes()) {
             if (!context.isSelf(node)) {
                 ring.links().sendUnreliable(node, Links.RING_GROUP, beat);

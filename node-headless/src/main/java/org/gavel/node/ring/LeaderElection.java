@@ -19,12 +19,16 @@ import org.gavel.protocol.wire.Message;
 public abstract class LeaderElection {
     private enum Timer { AGAIN }
 
+    /** A leader that has not spoken as one for so many heartbeats leads no more, as far as this node knows. */
+    private static final int SILENT_BEATS = 3;
+
     private final NodeContext context;
     private final ReplicatedGroup group;
     private final LcrElection lcr;
     private final Timers<Timer> timers;
     private final long againMs;
     private final long jitterMs;
+    private long ledAtMs;
 
     /**
      * @param number  the group's on the wire
@@ -81,6 +85,22 @@ public abstract class LeaderElection {
     public void concluded(long epoch) {
         timers.cancelAll();
         lcr.concluded(epoch);
+        ledAtMs = context.host().nowMs();
+    }
+
+    /**
+     * Takes a heartbeat of the one that this node follows. Back from a power cut it answers every probe, and leads no more; if its disk lacks the newest
+     * configuration, nobody takes its tokens either.
+     */
+    public final boolean hearsLeaderIsNone(Message.Heartbeat beat) {
+        if (!beat.members().isEmpty()) {
+            ledAtMs = context.host().nowMs();
+        }
+        return !wasLedLately(); // sooner, it may be a late word from before its election
+    }
+
+    public final boolean wasLedLately() {
+        return context.host().nowMs() - ledAtMs <= SILENT_BEATS * context.settings().heartbeatMs();
     }
 
     public final void dead(Uid uid) {

@@ -287,6 +287,8 @@ public final class RingGroup {
         if (leader.isNobody() && beat.epoch() > 0 && beat.epoch() == group.epoch() && group.leader().equals(sender.uid())) {
             leader = sender.uid();
             election.concluded(beat.epoch());
+        } else if (leader.equals(sender.uid()) && isMember(sender.peer()) && election.hearsLeaderIsNone(beat)) {
+            electAgain(sender + " leads no more");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.node.replication.GroupStatus;
 import org.gavel.node.replication.ReplicatedGroup;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
@@ -91,6 +92,26 @@ class LeaderlessTest {
         cluster.await("it holds it for dead", () -> mistaken.node.ring().isDead(given.uid()), 1_000);
 
         cluster.await("it knows better", () -> !mistaken.node.ring().isDead(given.uid()), 5_000);
+    }
+
+    /** Two former INMs are back with a view that is over. The one that it has put out wins each of their elections; the rest follow the other, and hear that it lives. */
+    @Test
+    void shouldElectWhenTheInmIsBackFromAPowerCutWithAnOlderView() {
+        cluster = new SimulatedCluster(SimulatedNetwork.seedOr(3)).lasting().withoutCrashHints();
+        cluster.start(7).settle();
+        cluster.run(15_000);
+        Running first = cluster.inm();
+        first.host.powerOff();
+        Running second = cluster.nodes.get(5);
+        cluster.await("the second leads", () -> second.node.ring().group().status().role() == GroupStatus.Role.LEADER, 20_000);
+        second.host.storeDelay(60_000);
+        cluster.await("a view without the first", () -> cluster.alive().stream().allMatch(n -> n.node.ring().view().size() == 6), 1_000);
+        second.host.powerOff();
+
+        cluster.restartWithDisk(first);
+        cluster.restartWithDisk(second);
+
+        cluster.settle();
     }
 
     private static void addAsked(List<Uid> asked, TraceEvent event) {

@@ -73,7 +73,7 @@ public sealed interface Message {
      * @param lastIndex  highest index sequenced (leader) or held (follower): a lost tail shows
      * @param commitIndex highest index known committed
      * @param timeMs     auction time at the leader; 0 in the ring
-     * @param members    an active names its group's members to the INM; else empty
+     * @param members    an active names its group's members, the INM itself; empty from whoever does not lead
      */
     record Heartbeat(ViewId view, long epoch, long lastIndex, long commitIndex, long timeMs, List<Uid> members) implements Message { }
 
