@@ -73,7 +73,7 @@ final class LimitCheck {
 
     private void lookAtTables(Object owner, Object inside) {
         tables.of(inside, (name, size) -> {
-            if (!LARGER.contains(name)) {
+            if (size > TABLE_MAX && !LARGER.contains(name)) {
                 limit(name + " of " + owner, size, TABLE_MAX);
             }
         });

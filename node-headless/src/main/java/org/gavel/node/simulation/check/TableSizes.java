@@ -1,14 +1,13 @@
 package org.gavel.node.simulation.check;
 
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,16 @@ final class TableSizes {
     private static final String OURS = "org.gavel.";
     private static final List<String> OUTSIDE = List.of("org.gavel.node.simulation.", "org.gavel.protocol.host.");
 
-    private final Map<Class<?>, List<Field>> fields = new HashMap<>();
+    /** The fields that are followed; none of a class that is not. */
+    private static final ClassValue<List<Named>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Named> computeValue(Class<?> type) {
+            boolean inside = type.getName().startsWith(OURS) && OUTSIDE.stream().noneMatch(type.getName()::startsWith);
+            return inside && !type.isHidden() && !type.isEnum() ? fieldsOf(type) : List.of();
+        }
+    };
+
+    private record Named(Field field, String name) { }
 
     /** @param found 'Class.field' and the number of its elements, once for each collection and array of objects that is reached from {@code root} */
     void of(Object root, ObjIntConsumer<String> found) {
@@ -32,10 +40,10 @@ final class TableSizes {
         follow(root, met, toDo);
         while (!toDo.isEmpty()) {
             Object object = toDo.remove();
-            for (Field field : fields.computeIfAbsent(object.getClass(), TableSizes::fieldsOf)) {
-                Object value = get(field, object);
+            for (Named named : FIELDS.get(object.getClass())) {
+                Object value = get(named.field(), object);
                 if (value != null) {
-                    measure(field.getDeclaringClass().getSimpleName() + "." + field.getName(), value, met, toDo, found);
+                    measure(named.name(), value, met, toDo, found);
                 }
             }
         }
@@ -44,40 +52,43 @@ final class TableSizes {
     private static void measure(String name, Object value, Set<Object> met, Deque<Object> toDo, ObjIntConsumer<String> found) {
         if (value instanceof Map<?, ?> map) {
             found.accept(name, map.size());
-            map.keySet().forEach(k -> measure(name + " key", k, met, toDo, found));
-            map.values().forEach(v -> measure(name + " value", v, met, toDo, found));
+            measureAll(name + " key", map.keySet(), met, toDo, found);
+            measureAll(name + " value", map.values(), met, toDo, found);
         } else if (value instanceof Collection<?> collection) {
             found.accept(name, collection.size());
-            collection.forEach(e -> measure(name + " element", e, met, toDo, found));
+            measureAll(name + " element", collection, met, toDo, found);
         } else if (value instanceof Object[] array) {
-            int filled = 0;
-            for (int i = 0; i < Array.getLength(array); i++) {
-                if (array[i] != null) {
-                    filled++;
-                    measure(name + " element", array[i], met, toDo, found);
-                }
-            }
-            found.accept(name, filled);
+            found.accept(name, measureAll(name + " element", Arrays.asList(array), met, toDo, found));
         } else {
             follow(value, met, toDo);
         }
     }
 
+    /** Returns how many are not null. */
+    private static int measureAll(String name, Collection<?> values, Set<Object> met, Deque<Object> toDo, ObjIntConsumer<String> found) {
+        int filled = 0;
+        for (Object value : values) {
+            if (value != null) {
+                filled++;
+                measure(name, value, met, toDo, found);
+            }
+        }
+        return filled;
+    }
+
     private static void follow(Object value, Set<Object> met, Deque<Object> toDo) {
-        Class<?> type = value.getClass();
-        if (type.getName().startsWith(OURS) && OUTSIDE.stream().noneMatch(type.getName()::startsWith) && !type.isHidden() && !type.isEnum()
-                && met.add(value)) {
+        if (!FIELDS.get(value.getClass()).isEmpty() && met.add(value)) {
             toDo.add(value);
         }
     }
 
-    private static List<Field> fieldsOf(Class<?> type) {
-        List<Field> all = new ArrayList<>();
+    private static List<Named> fieldsOf(Class<?> type) {
+        List<Named> all = new ArrayList<>();
         for (Class<?> c = type; c != null && c != Object.class; c = c.getSuperclass()) {
             for (Field field : c.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive() && field.getType() != String.class) {
                     field.setAccessible(true);
-                    all.add(field);
+                    all.add(new Named(field, c.getSimpleName() + "." + field.getName()));
                 }
             }
         }
