@@ -34,15 +34,14 @@ final class EntryBytes {
      */
     static byte[] join(ReplicaLog log, long first, long last, int bytesMax) {
         int length = 0;
-        long end = first;
-        while (end <= last && (end == first || length + log.entry(end).bytes().length <= bytesMax)) {
-            length += log.entry(end).bytes().length;
-            end++;
+        int count = 0;
+        while (first + count <= last && (count == 0 || length + log.entry(first + count).bytes().length <= bytesMax)) {
+            length += log.entry(first + count++).bytes().length;
         }
         byte[] joined = new byte[length];
         int at = 0;
-        for (long i = first; i < end; i++) {
-            byte[] bytes = log.entry(i).bytes();
+        for (int i = 0; i < count; i++) {
+            byte[] bytes = log.entry(first + i).bytes();
             System.arraycopy(bytes, 0, joined, at, bytes.length);
             at += bytes.length;
         }

@@ -11,14 +11,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.gavel.protocol.wire.MessageType;
 
 /** Changes bytes, frames and JSON, from a seed. */
 final class Mutator {
     private static final int FRAME_PREFIX_BYTES = 13;
+    private static final Set<MessageType> OF_NUMBERS = EnumSet.of(MessageType.APPEND, MessageType.HELD, MessageType.SUBMIT, MessageType.DELIVERED, MessageType.HEARTBEAT);
     private static final byte[] SIGNS = "{}[]\",:-0123456789eE.ntf\\u".getBytes(StandardCharsets.US_ASCII);
     private static final String[] TEXTS = {"", "\u0000", "x".repeat(400), "{}", "[[[[", "null", "\ud800", "lamp-1", "-1", "127.0.0.1:99999", "0000000000000000", "ffffffffffffffff"};
     private static final String[] NUMBERS = {"0", "1", "-1", "2", "3", "7", "9223372036854775807", "-9223372036854775808", "9223372036854775808", "1e400", "1.5", "-0",
@@ -76,14 +79,17 @@ final class Mutator {
         return frame;
     }
 
-    /** The same message with one to three of its JSON's values changed. */
-    byte[] json(byte[] frame) {
+    /** The same message with one to three of its fields changed. */
+    byte[] fields(byte[] frame) {
         if (frame.length < FRAME_PREFIX_BYTES) {
             return frame;
         }
         int length = ByteBuffer.wrap(frame).getInt(9);
         if (length < 2 || length > frame.length - FRAME_PREFIX_BYTES) {
             return frame;
+        }
+        if (OF_NUMBERS.contains(MessageType.ofCode(frame[0]))) {
+            return numbers(frame, length / Long.BYTES);
         }
         JsonElement root = JsonParser.parseString(new String(frame, FRAME_PREFIX_BYTES, length, StandardCharsets.UTF_8));
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
@@ -92,6 +98,20 @@ final class Mutator {
         byte[] json = spelled(root);
         byte[] carried = Arrays.copyOfRange(frame, FRAME_PREFIX_BYTES + length, frame.length);
         return ByteBuffer.allocate(FRAME_PREFIX_BYTES + json.length + carried.length).put(frame, 0, 9).putInt(json.length).put(json).put(carried).array();
+    }
+
+    private byte[] numbers(byte[] frame, int count) {
+        ByteBuffer changed = ByteBuffer.wrap(frame.clone());
+        for (int i = 1 + random.nextInt(3); i > 0; i--) {
+            int at = FRAME_PREFIX_BYTES + Long.BYTES * random.nextInt(count);
+            JsonPrimitive one = known.get(random.nextInt(known.size()));
+            if (one.isString() && one.getAsString().matches("[0-9a-f]{16}") && random.nextInt(4) == 0) {
+                changed.putLong(at, Long.parseUnsignedLong(one.getAsString(), 16));
+            } else if (instead(new JsonPrimitive(changed.getLong(at))) instanceof JsonPrimitive other && other.isNumber()) {
+                changed.putLong(at, other.getAsLong());
+            }
+        }
+        return changed.array();
     }
 
     private byte[] spelled(JsonElement root) {

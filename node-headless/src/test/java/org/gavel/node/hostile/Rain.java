@@ -235,7 +235,7 @@ final class Rain {
         frame = switch (random.nextInt(8)) {
             case 0 -> mutator.bytes(frame, 0);
             case 1 -> mutator.frame(frame, groups);
-            default -> mutator.json(random.nextInt(3) > 0 ? toLiveGroup(frame) : frame);
+            default -> mutator.fields(random.nextInt(3) > 0 ? toLiveGroup(frame) : frame);
         };
         return source == Source.GUESTS ? asGuest(frame) : frame.length > 0 && frame[0] == MessageType.FAULT.code() ? NOTHING : frame;
     }

@@ -2,7 +2,6 @@ package org.gavel.protocol.auction;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.gavel.protocol.wire.JsonBytes;
 
 /**
  * Reads one flat JSON object as our own programs write it (no white space, no escapes, whole numbers): a tenth of the time of a general

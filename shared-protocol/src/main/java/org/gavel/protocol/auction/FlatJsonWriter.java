@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.JsonBytes;
 
 /** Writes one flat JSON object without white space, as {@link FlatJsonReader} reads it fastest. Straight as bytes: every copy of an auction writes one for each bid. */
 final class FlatJsonWriter {

@@ -225,7 +225,9 @@ final class SendHalf {
         int settled = 0;
         SendUnit newest = null;
         long highest = Math.min(next - 1, bitmap == 0 ? acked : acked + 64 - Long.numberOfLeadingZeros(bitmap));
-        for (long s = lowest; s <= highest; s++) {
+        int count = highest < lowest ? 0 : (int) (highest - lowest + 1);
+        for (int i = 0; i < count; i++) { // over longs, Java 17 compiles all of receiving anew at the first round of one
+            long s = lowest + i;
             SendUnit unit = units[(int) s & RING - 1];
             if (s > acked && (bitmap >>> s - acked - 1 & 1) != 0 && unit.settledBefore > acked + 1) {
                 forgotten = true; // a late acknowledgement would not know of this datagram

@@ -145,10 +145,10 @@ public final class TotalOrderMulticast {
     private Message.Delivered build(long first, long committed) {
         List<byte[]> parts = new ArrayList<>();
         int bytes = 0;
-        long index = first;
-        for (; index <= committed; index++) {
-            byte[] entry = source.entry(index).bytes();
-            byte[] outcome = source.outcome(index);
+        int count = 0;
+        for (; first + count <= committed; count++) {
+            byte[] entry = source.entry(first + count).bytes();
+            byte[] outcome = source.outcome(first + count);
             int more = 4 + entry.length + 4 + outcome.length;
             if (bytes > 0 && bytes + more > settings.batchBytes()) {
                 break;
@@ -159,7 +159,7 @@ public final class TotalOrderMulticast {
         }
         ByteBuffer out = ByteBuffer.allocate(bytes);
         parts.forEach(part -> out.putInt(part.length).put(part));
-        return new Message.Delivered(first, (int) (index - first), timeMs, out.array());
+        return new Message.Delivered(first, count, timeMs, out.array());
     }
 
     private void finish() {

@@ -8,7 +8,7 @@ import org.gavel.protocol.identity.ViewId;
 
 /**
  * Everything that travels: one record a message, grouped by protocol, so that this page is the system's vocabulary. A message is
- * written as JSON; one that carries {@link Carrier bytes} has them behind its JSON, untouched. The group it concerns (0 the node, 1 the
+ * written as JSON or as bare numbers; one that carries {@link Carrier bytes} has them behind its fields, untouched. The group it concerns (0 the node, 1 the
  * ring, above: an auction) and the sender stand in the frame, not in the message. Times in ms, money in cents. What may be null says so
  * ({@link OrNull}); the codec refuses any other null, in both directions.
  */
@@ -17,7 +17,7 @@ public sealed interface Message {
         return MessageType.of(getClass());
     }
 
-    /** A message with raw bytes behind its JSON: log entries, snapshots, command bodies. */
+    /** A message with raw bytes behind its fields: log entries, snapshots, command bodies. */
     sealed interface Carrier extends Message {
         /** Never null. */
         byte[] bytes();

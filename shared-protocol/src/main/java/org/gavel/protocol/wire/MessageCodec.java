@@ -8,7 +8,10 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import java.io.IOException;
 import java.io.StringReader;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -18,9 +21,10 @@ import java.util.Map;
 /**
  * Messages as bytes and back. A frame (big-endian):
  * <pre>
- *   type (1) | group (8) | length of the JSON (4) | JSON, UTF-8 | carried bytes, to the end of the frame
+ *   type (1) | group (8) | length of the fields (4) | fields | carried bytes, to the end of the frame
  * </pre>
- * Only a {@link Message.Carrier} has bytes behind its JSON. Not thread-safe: one per host.
+ * The fields are JSON in UTF-8, or {@link NumberFields numbers} of 8 bytes each. Only a {@link Message.Carrier} has bytes behind them.
+ * Not thread-safe: one per host.
  */
 public final class MessageCodec {
     /** The largest frame: the answer to 'list' with a whole catalogue, whose texts are JSON within JSON: up to 4 bytes a char. The largest body of a log entry is smaller. */
@@ -28,8 +32,9 @@ public final class MessageCodec {
     private static final int PREFIX_BYTES = 1 + 8 + 4;
     private static final byte[] NOTHING = new byte[0];
     private static final Gson GSON = ScalarJson.gson();
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
-    private final HotJson hot = new HotJson();
     private final RecentJson recent = new RecentJson();
     private final Map<MessageType, TypeAdapter<Message>> adapters = new EnumMap<>(MessageType.class);
 
@@ -40,14 +45,14 @@ public final class MessageCodec {
      */
     public byte[] encode(long group, Message message) {
         byte[] carried = message instanceof Message.Carrier carrier ? carrier.bytes() : NOTHING;
-        int jsonLength = hot.write(message);
-        byte[] json = hot.written();
-        if (jsonLength < 0) {
-            json = unusual(message);
-            jsonLength = json.length;
-        }
-        byte[] frame = new byte[PREFIX_BYTES + jsonLength + carried.length];
-        ByteBuffer.wrap(frame).put((byte) message.type().code()).putLong(group).putInt(jsonLength).put(json, 0, jsonLength).put(carried);
+        MessageType type = message.type();
+        byte[] fields = NumberFields.countOf(type) > 0 ? bytes(NumberFields.of(message)) : json(message);
+        byte[] frame = new byte[PREFIX_BYTES + fields.length + carried.length];
+        frame[0] = (byte) type.code();
+        LONGS.set(frame, 1, group);
+        INTS.set(frame, 9, fields.length);
+        System.arraycopy(fields, 0, frame, PREFIX_BYTES, fields.length);
+        System.arraycopy(carried, 0, frame, PREFIX_BYTES + fields.length, carried.length);
         return frame;
     }
 
@@ -64,32 +69,49 @@ public final class MessageCodec {
         if (type == null) {
             throw new MalformedException("unknown message type " + (from[offset] & 255));
         }
-        ByteBuffer in = ByteBuffer.wrap(from);
-        long group = in.getLong(offset + 1);
-        int jsonLength = in.getInt(offset + 9);
-        if (jsonLength < 0 || jsonLength > length - PREFIX_BYTES) {
-            throw new MalformedException(type + " claims " + jsonLength + " bytes of JSON in " + length);
+        int fieldsLength = (int) INTS.get(from, offset + 9);
+        boolean asNumbers = NumberFields.countOf(type) > 0;
+        if (fieldsLength < 0 || fieldsLength > length - PREFIX_BYTES || asNumbers && fieldsLength % Long.BYTES != 0) {
+            throw new MalformedException(type + " claims " + fieldsLength + " bytes of fields in " + length);
         }
-        int json = offset + PREFIX_BYTES;
-        Message message = hot.read(type, from, json, jsonLength);
-        if (message == null) {
-            message = recent.known(type, from, json, jsonLength);
-        }
-        if (message == null) {
-            message = readUnusual(type, from, json, jsonLength);
-            recent.remember(type, from, json, jsonLength, message);
-        }
-        int carried = json + jsonLength;
+        int fields = offset + PREFIX_BYTES;
+        Message message = asNumbers ? NumberFields.message(type, numbers(from, fields, fieldsLength)) : ofJson(type, from, fields, fieldsLength);
+        int carried = fields + fieldsLength;
         int end = offset + length;
         if (message instanceof Message.Carrier carrier) {
             message = carrier.withBytes(Arrays.copyOfRange(from, carried, end));
         } else if (carried != end) {
             throw new MalformedException(type + " has " + (end - carried) + " bytes behind its end");
         }
-        return new Envelope(group, message);
+        return new Envelope((long) LONGS.get(from, offset + 1), message);
     }
 
-    private byte[] unusual(Message message) {
+    private static byte[] bytes(long[] numbers) {
+        byte[] bytes = new byte[Long.BYTES * numbers.length];
+        for (int i = 0; i < numbers.length; i++) {
+            LONGS.set(bytes, Long.BYTES * i, numbers[i]);
+        }
+        return bytes;
+    }
+
+    private static long[] numbers(byte[] from, int offset, int length) {
+        long[] numbers = new long[length / Long.BYTES];
+        for (int i = 0; i < numbers.length; i++) {
+            numbers[i] = (long) LONGS.get(from, offset + Long.BYTES * i);
+        }
+        return numbers;
+    }
+
+    private Message ofJson(MessageType type, byte[] from, int offset, int length) throws MalformedException {
+        Message message = recent.known(type, from, offset, length);
+        if (message == null) {
+            message = parse(type, from, offset, length);
+            recent.remember(type, from, offset, length, message);
+        }
+        return message;
+    }
+
+    private byte[] json(Message message) {
         byte[] json = recent.written(message);
         if (json == null) {
             json = adapter(message.type()).toJson(message).getBytes(StandardCharsets.UTF_8);
@@ -98,7 +120,7 @@ public final class MessageCodec {
         return json;
     }
 
-    private Message readUnusual(MessageType type, byte[] from, int offset, int length) throws MalformedException {
+    private Message parse(MessageType type, byte[] from, int offset, int length) throws MalformedException {
         try {
             String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(from, offset, length)).toString();
             JsonReader reader = new JsonReader(new StringReader(text));

@@ -3,6 +3,7 @@ package org.gavel.protocol.wire;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.zip.CRC32;
 
 /**
  * The JSON that one codec has read and written of late. A cluster says the same again and again, letter by letter: that it exists, who looks for it, how far
@@ -50,10 +51,8 @@ final class RecentJson {
     }
 
     private static int slot(MessageType type, byte[] from, int offset, int length) {
-        int hash = type.code();
-        for (int i = offset; i < offset + length; i++) {
-            hash = 31 * hash + from[i];
-        }
-        return (hash ^ hash >>> 16) & SLOTS - 1;
+        CRC32 hash = new CRC32();
+        hash.update(from, offset, length);
+        return (int) hash.getValue() + type.code() & SLOTS - 1;
     }
 }

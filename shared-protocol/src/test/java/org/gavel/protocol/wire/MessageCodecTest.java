@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
@@ -50,21 +52,29 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @EnumSource(value = MessageType.class, names = {"APPEND", "HELD", "SUBMIT", "DELIVERED", "HEARTBEAT"})
-    void shouldSpellHotTypesAsGsonDoes(MessageType type) {
-        SampleMessages samples = new SampleMessages(1);
-        for (int i = 0; i < 200; i++) {
-            Message message = samples.of(type);
-            assertThat(json(codec.encode(0, message))).isEqualTo(ScalarJson.gson().toJson(message));
+    void shouldRefuseNumbersThatAreTooFewOrNotWhole(MessageType type) {
+        for (int bytes : new int[] {0, 16, 8 * NumberFields.countOf(type) - 8, 8 * NumberFields.countOf(type) + 1}) {
+            assertThatThrownBy(() -> read(type, "\0".repeat(bytes))).isInstanceOf(MalformedException.class).hasMessageStartingWith(type.name());
         }
     }
 
     @Test
-    void shouldReadHotTypesInAnyOtherLegalSpelling() throws MalformedException {
-        assertThat(read(MessageType.HELD, " { \"logId\" : -5, \"index\":9223372036854775807,\n\"epoch\":-9223372036854775808, \"later\":[{}] } "))
-                .isEqualTo(new Message.Held(Long.MIN_VALUE, Long.MAX_VALUE, -5));
-        assertThat(read(MessageType.HEARTBEAT, "{\"members\":[\"00000000000000FF\"],\"view\":{\"number\":3,\"epoch\":2,\"foundation\":1},"
-                + "\"epoch\":4,\"lastIndex\":5,\"commitIndex\":6,\"timeMs\":7}"))
-                .isEqualTo(new Message.Heartbeat(new ViewId(1, 2, 3), 4, 5, 6, 7, List.of(new Uid(255))));
+    void shouldRefuseNumbersThatAreTooManyOrTooLarge() {
+        assertThatThrownBy(() -> read(MessageType.HELD, "\0".repeat(32))).hasMessage("HELD has 4 numbers, not 3");
+        assertThatThrownBy(() -> read(MessageType.DELIVERED, "\1".repeat(24))).hasMessage("DELIVERED claims 72340172838076673 entries");
+    }
+
+    @Test
+    void shouldWriteNumbersInTheOrderOfTheirRecord() {
+        byte[] frame = codec.encode(3, new Message.Heartbeat(new ViewId(1, 2, 3), 4, 5, 6, 7, List.of(new Uid(-8))));
+
+        assertThat(ByteBuffer.wrap(frame, 13, frame.length - 13).asLongBuffer()).isEqualTo(LongBuffer.wrap(new long[] {1, 2, 3, 4, 5, 6, 7, -8}));
+    }
+
+    @Test
+    void shouldReadJsonInAnyLegalSpelling() throws MalformedException {
+        assertThat(read(MessageType.PREPARE, " { \"logId\" : -5, \"configIndex\":9223372036854775807,\n\"epoch\":-9223372036854775808, \"later\":[{}] } "))
+                .isEqualTo(new Message.Prepare(Long.MIN_VALUE, -5, Long.MAX_VALUE));
     }
 
     @Test
@@ -75,26 +85,26 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "", "{", "[]", "null", "1", "\"x\"", "{}", "{\"epoch\":1,\"index\":2}", "{\"epoch\":1,\"index\":2,\"logId\":null}",
-        "{\"epoch\":1,\"index\":2,\"logId\":\"3\"}", "{\"epoch\":1,\"index\":2,\"logId\":3.5}", "{\"epoch\":1,\"index\":2,\"logId\":1e3}",
-        "{\"epoch\":1,\"index\":2,\"logId\":9223372036854775808}", "{\"epoch\":1,\"index\":2,\"logId\":-9223372036854775809}",
-        "{\"epoch\":1,\"index\":2,\"logId\":99999999999999999999999999}", "{\"epoch\":1,\"index\":2,\"logId\":NaN}",
-        "{\"epoch\":1,\"index\":2,\"logId\":true}", "{\"epoch\":1,\"index\":2,\"logId\":{}}", "{\"epoch\":1,\"index\":2,\"logId\":01}",
-        "{\"epoch\":1,\"epoch\":1,\"index\":2,\"logId\":3}", "{\"epoch\":1,\"index\":2,\"logId\":3}}", "{\"epoch\":1,\"index\":2,\"logId\":3} x",
-        "{'epoch':1,'index':2,'logId':3}", "{epoch:1,index:2,logId:3}", "{\"epoch\":1;\"index\":2;\"logId\":3}"})
+        "", "{", "[]", "null", "1", "\"x\"", "{}", "{\"epoch\":1,\"configIndex\":2}", "{\"epoch\":1,\"configIndex\":2,\"logId\":null}",
+        "{\"epoch\":1,\"configIndex\":2,\"logId\":\"3\"}", "{\"epoch\":1,\"configIndex\":2,\"logId\":3.5}", "{\"epoch\":1,\"configIndex\":2,\"logId\":1e3}",
+        "{\"epoch\":1,\"configIndex\":2,\"logId\":9223372036854775808}", "{\"epoch\":1,\"configIndex\":2,\"logId\":-9223372036854775809}",
+        "{\"epoch\":1,\"configIndex\":2,\"logId\":99999999999999999999999999}", "{\"epoch\":1,\"configIndex\":2,\"logId\":NaN}",
+        "{\"epoch\":1,\"configIndex\":2,\"logId\":true}", "{\"epoch\":1,\"configIndex\":2,\"logId\":{}}", "{\"epoch\":1,\"configIndex\":2,\"logId\":01}",
+        "{\"epoch\":1,\"epoch\":1,\"configIndex\":2,\"logId\":3}", "{\"epoch\":1,\"configIndex\":2,\"logId\":3}}", "{\"epoch\":1,\"configIndex\":2,\"logId\":3} x",
+        "{'epoch':1,'configIndex':2,'logId':3}", "{epoch:1,configIndex:2,logId:3}", "{\"epoch\":1;\"configIndex\":2;\"logId\":3}"})
     void shouldRefuseWhatIsNoSuchMessageWithASentence(String json) {
-        assertThatThrownBy(() -> read(MessageType.HELD, json)).isInstanceOf(MalformedException.class).hasMessageStartingWith("HELD");
+        assertThatThrownBy(() -> read(MessageType.PREPARE, json)).isInstanceOf(MalformedException.class).hasMessageStartingWith("PREPARE");
     }
 
     @Test
     void shouldRefuseDeepNestingHugeNumbersAndBadTexts() {
-        String deep = "{\"later\":" + "[".repeat(500_000) + "]".repeat(500_000) + ",\"epoch\":1,\"index\":2,\"logId\":3}";
-        String huge = "{\"epoch\":1,\"index\":2,\"logId\":" + "9".repeat(500_000) + "}";
-        String member = "{\"view\":{\"foundation\":1,\"epoch\":1,\"number\":1},\"epoch\":1,\"lastIndex\":1,\"commitIndex\":1,\"timeMs\":1,\"members\":[%s]}";
-        assertThatThrownBy(() -> read(MessageType.HELD, deep)).isInstanceOf(MalformedException.class);
-        assertThatThrownBy(() -> read(MessageType.HELD, huge)).isInstanceOf(MalformedException.class);
+        String deep = "{\"later\":" + "[".repeat(500_000) + "]".repeat(500_000) + ",\"epoch\":1,\"configIndex\":2,\"logId\":3}";
+        String huge = "{\"epoch\":1,\"configIndex\":2,\"logId\":" + "9".repeat(500_000) + "}";
+        String reply = "{\"nonce\":1,\"target\":{\"uid\":%s,\"incarnation\":7}}";
+        assertThatThrownBy(() -> read(MessageType.PREPARE, deep)).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> read(MessageType.PREPARE, huge)).isInstanceOf(MalformedException.class);
         for (String uid : List.of("null", "\"\"", "\"xyzxyzxyzxyzxyzx\"", "7", "\"123\"", "\"+123456789012345\"", "[]")) {
-            assertThatThrownBy(() -> read(MessageType.HEARTBEAT, member.formatted(uid))).as(uid).isInstanceOf(MalformedException.class);
+            assertThatThrownBy(() -> read(MessageType.PROBE_REPLY, reply.formatted(uid))).as(uid).isInstanceOf(MalformedException.class);
         }
         byte[] notUtf8 = frame(MessageType.REFUSED, "{\"code\":\"?\",\"sentence\":\"\"}", new byte[0]);
         notUtf8[13 + 9] = (byte) 0xC3;
@@ -114,7 +124,7 @@ class MessageCodecTest {
             ByteBuffer.wrap(wrong).putInt(9, claimed);
             assertThatThrownBy(() -> codec.decode(wrong, 0, wrong.length)).isInstanceOf(MalformedException.class).hasMessageContaining("claims");
         }
-        byte[] trailing = frame(MessageType.HELD, "{\"epoch\":1,\"index\":2,\"logId\":3}", new byte[4]);
+        byte[] trailing = Arrays.copyOf(good, good.length + 4);
         assertThatThrownBy(() -> codec.decode(trailing, 0, trailing.length)).hasMessage("HELD has 4 bytes behind its end");
     }
 

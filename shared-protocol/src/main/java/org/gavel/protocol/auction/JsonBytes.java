@@ -1,13 +1,13 @@
-package org.gavel.protocol.wire;
+package org.gavel.protocol.auction;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /** JSON's numbers and texts straight in an array, eight bytes a step, for what each bid costs. Whoever writes has made room for {@link #SCALAR_BYTES_MAX}. */
-public final class JsonBytes {
+final class JsonBytes {
     /** Of a number or a uid; what is not needed of them may be overwritten. */
-    public static final int SCALAR_BYTES_MAX = 20;
+    static final int SCALAR_BYTES_MAX = 20;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final long EACH_BYTE = 0x0101010101010101L;
@@ -16,7 +16,7 @@ public final class JsonBytes {
     private JsonBytes() { }
 
     /** In decimal; returns the offset behind it. */
-    public static int putNumber(byte[] to, int offset, long number) {
+    static int putNumber(byte[] to, int offset, long number) {
         int at = offset;
         if (number < 0) {
             to[at++] = '-';
@@ -52,7 +52,7 @@ public final class JsonBytes {
     }
 
     /** Sixteen hex digits; returns the offset behind them. */
-    public static int putHex(byte[] to, int offset, long bits) {
+    static int putHex(byte[] to, int offset, long bits) {
         LONGS.set(to, offset, hex(bits >>> 32));
         LONGS.set(to, offset + 8, hex(bits & 0xFFFFFFFFL));
         return offset + 16;
@@ -67,7 +67,7 @@ public final class JsonBytes {
     }
 
     /** Where the first byte from {@code offset} on stands that a text cannot hold as it is: a quote, a backslash, a control character. Else the array's length. */
-    public static int plainUntil(byte[] utf8, int offset) {
+    static int plainUntil(byte[] utf8, int offset) {
         int at = offset;
         while (at + 8 <= utf8.length && isPlain((long) LONGS.get(utf8, at))) {
             at += 8;

@@ -1,4 +1,4 @@
-package org.gavel.protocol.wire;
+package org.gavel.protocol.auction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,78 @@
+package org.gavel.protocol.wire;
+
+import java.util.Arrays;
+import java.util.List;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
+
+/** The five kinds of message that every bid or heartbeat costs. Their fields are all numbers, and travel as such, in the order of their record. */
+final class NumberFields {
+    /** Of a heartbeat, before its members. */
+    private static final int HEARTBEAT_NUMBERS = 7;
+    private static final byte[] NOTHING = new byte[0];
+
+    private NumberFields() { }
+
+    /** How many numbers such a message has, a heartbeat at least; 0 if it is written as JSON. */
+    static int countOf(MessageType type) {
+        return switch (type) {
+            case HELD, DELIVERED -> 3;
+            case SUBMIT -> 4;
+            case APPEND -> 5;
+            case HEARTBEAT -> HEARTBEAT_NUMBERS;
+            default -> 0;
+        };
+    }
+
+    static long[] of(Message message) {
+        if (message instanceof Message.Submit m) {
+            return new long[] {m.client().value(), m.session(), m.sequence(), m.lowestUnanswered()};
+        }
+        if (message instanceof Message.Append m) {
+            return new long[] {m.epoch(), m.prevIndex(), m.prevChecksum(), m.commitIndex(), m.count()};
+        }
+        if (message instanceof Message.Held m) {
+            return new long[] {m.epoch(), m.index(), m.logId()};
+        }
+        if (message instanceof Message.Delivered m) {
+            return new long[] {m.firstIndex(), m.count(), m.timeMs()};
+        }
+        return ofHeartbeat((Message.Heartbeat) message);
+    }
+
+    private static long[] ofHeartbeat(Message.Heartbeat m) {
+        long[] head = {m.view().foundation(), m.view().epoch(), m.view().number(), m.epoch(), m.lastIndex(), m.commitIndex(), m.timeMs()};
+        long[] numbers = Arrays.copyOf(head, HEARTBEAT_NUMBERS + m.members().size());
+        for (int i = 0; i < m.members().size(); i++) {
+            numbers[HEARTBEAT_NUMBERS + i] = m.members().get(i).value();
+        }
+        return numbers;
+    }
+
+    /** A carrier is still without its bytes. */
+    static Message message(MessageType type, long[] n) throws MalformedException {
+        if (n.length < countOf(type) || type != MessageType.HEARTBEAT && n.length > countOf(type)) {
+            throw new MalformedException(type + " has " + n.length + " numbers, not " + countOf(type));
+        }
+        return switch (type) {
+            case SUBMIT -> new Message.Submit(new Uid(n[0]), n[1], n[2], n[3], NOTHING);
+            case APPEND -> new Message.Append(n[0], n[1], n[2], n[3], entries(type, n[4]), NOTHING);
+            case HELD -> new Message.Held(n[0], n[1], n[2]);
+            case DELIVERED -> new Message.Delivered(n[0], entries(type, n[1]), n[2], NOTHING);
+            default -> heartbeat(n);
+        };
+    }
+
+    private static Message heartbeat(long[] n) {
+        Uid[] members = new Uid[n.length - HEARTBEAT_NUMBERS];
+        Arrays.setAll(members, i -> new Uid(n[HEARTBEAT_NUMBERS + i]));
+        return new Message.Heartbeat(new ViewId(n[0], n[1], n[2]), n[3], n[4], n[5], n[6], List.of(members));
+    }
+
+    private static int entries(MessageType type, long count) throws MalformedException {
+        if (count != (int) count) {
+            throw new MalformedException(type + " claims " + count + " entries");
+        }
+        return (int) count;
+    }
+}
