@@ -54,13 +54,14 @@ class OutcomeTest {
 
     @Test
     void shouldWriteCommandsThatAnyReaderUnderstands() {
-        for (String note : new String[] {"plain", "a \"quote\"", "back\\slash", "new\nline", "über 🦊", ""}) {
+        for (String note : new String[] {"plain", "a \"quote\"", "back\\slash", "new\nline", "über 🦊"}) {
             JsonObject bid = JsonParser.parseString(new String(AuctionCommand.bid(12_500, note), StandardCharsets.UTF_8)).getAsJsonObject();
             assertThat(bid.get("type").getAsString()).isEqualTo("bid");
             assertThat(bid.get("amountCents").getAsLong()).isEqualTo(12_500);
             assertThat(bid.get("note").getAsString()).isEqualTo(note);
         }
         assertThat(new String(AuctionCommand.bid(1, null), StandardCharsets.UTF_8)).isEqualTo("{\"type\":\"bid\",\"amountCents\":1}");
+        assertThat(AuctionCommand.bid(1, "")).as("an empty note is none").isEqualTo(AuctionCommand.bid(1, null));
         JsonObject join = JsonParser.parseString(new String(Commands.join("J \"x\"", Address.parse("127.0.0.1:5")), StandardCharsets.UTF_8)).getAsJsonObject();
         assertThat(join.get("name").getAsString()).isEqualTo("J \"x\"");
         assertThat(join.get("address").getAsString()).isEqualTo("127.0.0.1:5");
