@@ -325,7 +325,7 @@ public final class ActiveRole {
         if (inm != null && (reportedTo == null || !reportedTo.sameStart(inm))) {
             reportChange();
         }
-        if (!working || !state().phase().isOver() || !auction.leftBehind().isSettled()) {
+        if (!working || !auction.isOver() || !auction.leftBehind().isSettled()) {
             return;
         }
         if (everybodyKnows()) {
@@ -364,7 +364,7 @@ public final class ActiveRole {
             overflow.askAgain();
         }
         reportToManager(state().phase().word());
-        if (state().phase().isOver() && !auction.leftBehind().isSettled()) {
+        if (auction.isOver() && !auction.leftBehind().isSettled()) {
             auction.lastWord().beat();
         } else {
             strength.forgetReplaced();
@@ -389,7 +389,7 @@ public final class ActiveRole {
             Standing s = state().standing();
             context.links().send(inm, auction.number(), new Message.ActiveReport(auction.auctionId(), auction.group().epoch(), context.self(),
                 auction.livingMembers().stream().map(NodeRef::uid).toList(), s.priceCents(), s.leader(), s.leaderName(), s.bids(),
-                Math.max(0, s.endsAtMs() - auction.clock().nowMs()), auction.isPaused() && !state().phase().isOver() ? "paused" : stateName));
+                Math.max(0, s.endsAtMs() - auction.clock().nowMs()), auction.isPaused() && !auction.isOver() ? "paused" : stateName));
         }
     }
 

@@ -154,6 +154,10 @@ public final class AuctionGroup {
         return active;
     }
 
+    public boolean isOver() {
+        return machine.state().phase().isOver();
+    }
+
     /** Whether an active ever served here: a group that never had one lapses. */
     public boolean everServed() {
         return elected;
@@ -334,7 +338,7 @@ public final class AuctionGroup {
                 adoptMembers(group.committedConfiguration());
             }
             clock.heard(entry.epoch(), entry.timeMs());
-            if (endIndex == 0 && machine.state().phase().isOver()) {
+            if (endIndex == 0 && isOver()) {
                 endIndex = entry.index();
             }
             activeRole.onApplied(entry);
@@ -347,7 +351,7 @@ public final class AuctionGroup {
 
         @Override
         public void onRestored(long index) {
-            endIndex = machine.state().phase().isOver() ? index : 0;
+            endIndex = isOver() ? index : 0;
             adoptMembers(group.committedConfiguration());
         }
 

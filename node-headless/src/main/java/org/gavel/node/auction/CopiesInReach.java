@@ -9,13 +9,14 @@ import org.gavel.node.replication.ReplicatedGroup;
 import org.gavel.node.ring.Missing;
 import org.gavel.node.ring.NodeContext;
 import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
-/** Which of the copies that count are in reach of one of an auction's nodes, and what its own one holds, where they are too few to go on. */
+/** Which of the copies that count are in reach of one of an auction's nodes, and what its own one holds. */
 public final class CopiesInReach {
     private CopiesInReach() { }
 
@@ -24,24 +25,35 @@ public final class CopiesInReach {
      *
      * @param here what else is known of who is here
      */
-    public static Optional<Message.Standstill> standstill(NodeContext context, AuctionGroup auction, Predicate<NodeRef> here) {
+    public static Optional<Message.CopyReport> standstill(NodeContext context, AuctionGroup auction, Predicate<NodeRef> here) {
+        return awaited(context, auction, here).filter(missing -> !auction.isOver()).map(missing -> report(auction, held(auction), missing));
+    }
+
+    /** Of an auction that goes on, or is over. */
+    public static Message.CopyReport report(AuctionGroup auction) {
+        return report(auction, auction.machine().state(), List.of());
+    }
+
+    /** The nodes that it waits for; empty if it has enough copies in reach, or has not begun. */
+    public static Optional<List<NodeRef>> awaited(NodeContext context, AuctionGroup auction, Predicate<NodeRef> here) {
         Configuration counted = auction == null || !auction.everServed() ? null : auction.group().committedConfiguration();
-        if (counted == null || auction.machine().state().phase().isOver() || auction.isActive() && !auction.isPaused() || !auction.isActive() && auction.active() != null) {
+        if (counted == null || (auction.isActive() ? !auction.isPaused() : auction.active() != null)) {
             return Optional.empty();
         }
         List<NodeRef> missing = counted.acceptors().stream().filter(copy -> !isHere(context, auction, copy) || !here.test(copy.node())).map(Acceptor::node).toList();
         int copies = counted.acceptors().size();
-        return copies - missing.size() > copies / 2 ? Optional.empty() : Optional.of(word(auction, copies, missing));
+        return copies - missing.size() > copies / 2 ? Optional.empty() : Optional.of(missing);
     }
 
     private static boolean isHere(NodeContext context, AuctionGroup auction, Acceptor copy) {
         return context.isSelf(copy.node()) || auction.roster().isLiving(copy.node().peer()) && !auction.roster().isLost(copy);
     }
 
-    private static Message.Standstill word(AuctionGroup auction, int copies, List<NodeRef> missing) {
-        Standing standing = held(auction).standing();
+    private static Message.CopyReport report(AuctionGroup auction, AuctionState state, List<NodeRef> missing) {
+        Standing standing = state.standing();
         long timeMs = Math.max(auction.clock().nowMs(), auction.group().lastTimeMs());
-        return new Message.Standstill(auction.auctionId(), copies, missing, standing.priceCents(), standing.leaderName(), standing.bids(), Math.max(0, standing.endsAtMs() - timeMs));
+        return new Message.CopyReport(auction.auctionId(), auction.group().committedConfiguration().acceptors().size(), missing, standing.priceCents(), standing.leaderName(),
+            standing.bids(), Math.max(0, standing.endsAtMs() - timeMs), auction.isOver() ? SaleRecord.without(state.resultJson()) : "");
     }
 
     /** With the entries that are not known committed here: a node that was switched on alone cannot know it of the last ones, and those are what people ask for. */
@@ -62,7 +74,7 @@ public final class CopiesInReach {
         return ahead.state();
     }
 
-    public static String sentence(Message.Standstill word) {
+    public static String sentence(Message.CopyReport word) {
         int here = Math.max(0, word.copies() - word.missing().size());
         return word.auctionId() + " stands still: " + (here == 0 ? "none" : here) + " of " + word.copies() + " copies here; " + Missing.all(word.missing())
             + (word.missing().size() == 1 ? " is" : " are") + " missing";

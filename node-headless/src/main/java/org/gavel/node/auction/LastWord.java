@@ -1,7 +1,6 @@
 package org.gavel.node.auction;
 
 import org.gavel.node.ring.NodeContext;
-import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Message;
 
@@ -20,23 +19,19 @@ final class LastWord {
 
     void beat() {
         NodeRef inm = auction.listener().inm();
-        if (inm != null && state().phase().isOver() && !auction.leftBehind().isSettled() && !auction.beats().isLedByAnother()) {
+        if (inm != null && auction.isOver() && !auction.leftBehind().isSettled() && !auction.beats().isLedByAnother()) {
             context.links().send(inm, auction.number(), finished());
         }
     }
 
     /** This node's place in the ring is another start's: it knows no INM, but was refused by one. */
     void tellEnd(NodeRef refuser) {
-        if (state().phase().isOver()) {
+        if (auction.isOver()) {
             context.links().sendUnreliable(refuser, auction.number(), finished());
         }
     }
 
-    private AuctionState state() {
-        return auction.machine().state();
-    }
-
     private Message.Finished finished() {
-        return new Message.Finished(auction.auctionId(), state().resultJson());
+        return new Message.Finished(auction.auctionId(), auction.machine().state().resultJson());
     }
 }

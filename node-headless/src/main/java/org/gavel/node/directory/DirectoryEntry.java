@@ -100,7 +100,7 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
         return new String(outcome.toJson(), StandardCharsets.UTF_8);
     }
 
-    DirectoryEntry withResult(AuctionStage other, String json) {
+    public DirectoryEntry withResult(AuctionStage other, String json) {
         return new DirectoryEntry(assignment, group, other, freed, json, record);
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.auction.AuctionGroup;
+import org.gavel.node.auction.CopiesInReach;
 import org.gavel.node.directory.DirectoryEntry;
 import org.gavel.node.manager.StartArguments;
 import org.gavel.node.ring.NodeContext;
@@ -74,7 +75,8 @@ final class ClientDesk {
         if (group != null && !leads && lookup.client() == null) {
             group.activeRole().seekers().asked(sender);
         }
-        if (!leads && !node.board().answersForRing()) {
+        boolean ownWord = leads || standsAtItsEnd(group);
+        if (!ownWord && !node.board().answersForRing()) {
             passOn(sender, lookup);
             return;
         }
@@ -83,9 +85,9 @@ final class ClientDesk {
         NodeRef active = null;
         long number = 0;
         DirectoryEntry auction = lookup.auctionId() == null || view == null ? null : node.ring().state().auction(lookup.auctionId()).orElse(null);
-        if (leads) {
-            state = group.machine().state().phase().isOver() ? "finished" : group.isPaused() ? "paused" : "running";
-            active = context.self();
+        if (ownWord) {
+            state = group.isOver() ? "finished" : group.isPaused() ? "paused" : "running";
+            active = leads ? context.self() : null;
             number = group.number();
         } else if (lookup.auctionId() != null) {
             NodeRef named = auction == null ? null : auction.group().activeNode();
@@ -97,11 +99,26 @@ final class ClientDesk {
             active = reachable ? named : null;
             number = auction == null ? 0 : auction.assignment().group();
         }
-        String standstill = active == null ? node.board().notice(auction) : null;
+        String standstill = active == null && !ownWord ? node.board().notice(auction) : null;
         // The way that the question came: a firewall lets a client hear only those that it has asked itself.
         context.links().sendUnreliable(sender, Links.NODE_GROUP, new Message.LookupReply(lookup.requestId(), view == null ? ViewId.NONE : view.id(),
             current(context.self()), current(node.seat().leader()), servers(view, lookup.requestId()), lookup.auctionId(), standstill == null ? state : "standstill", number,
             current(active), standstill == null ? node.board().notice() : standstill));
+    }
+
+    /** It is over, and has too few copies here for an active: whoever has one tells how it ended, as the ring may not know. */
+    private boolean standsAtItsEnd(AuctionGroup auction) {
+        return auction != null && auction.isOver() && !auction.isActive() && CopiesInReach.awaited(context, auction, node.board()::isHere).isPresent();
+    }
+
+    /** True if the client was told the end in place of being attached. */
+    boolean tellsEnd(NodeRef client, long number) {
+        AuctionGroup auction = node.auctions().current();
+        if (!standsAtItsEnd(auction) || auction.number() != number) {
+            return false;
+        }
+        context.links().send(client, number, new Message.Detached(auction.auctionId(), "finished", auction.machine().state().resultJson()));
+        return true;
     }
 
     /** A client may not have heard that one, and cannot know that it has moved. */

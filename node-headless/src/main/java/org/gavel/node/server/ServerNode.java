@@ -277,7 +277,7 @@ public final class ServerNode {
             case OVER -> onOver(sender, group, (Message.Over) message);
             case ASSIGN -> auctions.onAssign(sender, group, (Message.Assign) message);
             case FINISHED, ASSIGN_REPLY, ACTIVE_REPORT, NEED_MEMBER -> seat.toDesk(sender, message);
-            case STANDSTILL -> board.standstills().onWord(sender, (Message.Standstill) message);
+            case COPY_REPORT -> board.reports().onWord(sender, (Message.CopyReport) message);
             case LOOKUP_REPLY -> {
                 clients.onLookupReply((Message.LookupReply) message);
                 auctions.onActiveNamed((Message.LookupReply) message);
@@ -300,7 +300,7 @@ public final class ServerNode {
             seat.membership().onElection(from, message);
         } else if (seat.isOwn(group)) {
             seat.onMessage(from, sender, message);
-        } else {
+        } else if (!(message instanceof Message.Attach && clients.tellsEnd(sender, group))) {
             auctions.onMessage(from, sender, group, message);
         }
     }

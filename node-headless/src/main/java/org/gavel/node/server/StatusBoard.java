@@ -35,7 +35,7 @@ final class StatusBoard {
 
     private final NodeContext context;
     private final ServerNode node;
-    private final Standstills standstills;
+    private final CopyReports reports;
     private final long startedMs;
     /** This process has known an INM: from then on the verdicts say who is here. */
     private boolean hasSettled;
@@ -44,12 +44,12 @@ final class StatusBoard {
     StatusBoard(NodeContext context, ServerNode node) {
         this.context = context;
         this.node = node;
-        standstills = new Standstills(context, node);
+        reports = new CopyReports(context, node);
         startedMs = context.host().nowMs();
     }
 
-    Standstills standstills() {
-        return standstills;
+    CopyReports reports() {
+        return reports;
     }
 
     /**
@@ -117,7 +117,7 @@ final class StatusBoard {
 
     /** What keeps that auction from going on; else null. */
     String notice(DirectoryEntry auction) {
-        Message.Standstill standstill = auction == null ? null : standstills.of(auction);
+        Message.CopyReport standstill = auction == null ? null : reports.standstill(auction);
         return standstill == null ? null : CopiesInReach.sentence(standstill);
     }
 
@@ -163,14 +163,15 @@ final class StatusBoard {
     }
 
     private NodeRef activeOf(DirectoryEntry auction) {
-        Message.ActiveReport report = node.desk() == null ? null : node.desk().report(auction.auctionId());
+        Message.ActiveReport report = reports.ofActive(auction);
         NodeRef active = report == null ? auction.group().activeNode() : report.active();
         return active == null || !isHere(active) ? null : active;
     }
 
     private List<AuctionInfo> auctions(boolean finishedToo) {
         List<AuctionInfo> infos = new ArrayList<>();
-        for (DirectoryEntry auction : node.ring().state().auctions()) {
+        for (DirectoryEntry listed : node.ring().state().auctions()) {
+            DirectoryEntry auction = reports.asKnown(listed);
             if (finishedToo || !auction.stage().isOver()) {
                 SaleTerms sale = auction.assignment().item().sale();
                 infos.add(sale == null ? info(auction) : info(auction).withWay(sale.way().word()));
@@ -189,8 +190,8 @@ final class StatusBoard {
         }
         NodeRef active = activeOf(auction);
         List<String> followers = followers(auction, active);
-        Message.Standstill standstill = standstills.of(auction);
-        Message.ActiveReport report = node.desk() == null ? null : node.desk().report(auction.auctionId());
+        Message.CopyReport standstill = reports.standstill(auction);
+        Message.ActiveReport report = reports.ofActive(auction);
         boolean goesOn = active != null && report != null && !report.state().equals("paused"); // what another said before may still be remembered
         if (standstill != null && !goesOn) {
             return standing(auction, active, followers, standstill);
@@ -203,7 +204,7 @@ final class StatusBoard {
     }
 
     /** One that stands still: as its copies in reach have it. */
-    private AuctionInfo standing(DirectoryEntry auction, NodeRef active, List<String> followers, Message.Standstill word) {
+    private AuctionInfo standing(DirectoryEntry auction, NodeRef active, List<String> followers, Message.CopyReport word) {
         AuctionInfo.Copies copies = new AuctionInfo.Copies(Math.max(0, word.copies() - word.missing().size()), word.copies(), word.missing().stream().map(NodeRef::name).toList());
         return new AuctionInfo(auction.auctionId(), auction.assignment().group(), auction.itemId(), title(auction), active == null ? "electing" : "paused",
             active == null ? null : active.uid().toString(), followers, word.priceCents(), word.leaderName().isEmpty() ? null : word.leaderName(), word.bids(), word.leftMs(),
@@ -237,7 +238,7 @@ final class StatusBoard {
     // ---------------------------------------------------------------- the watchers' feed
 
     void beat() {
-        standstills.beat(spokesman());
+        reports.beat(spokesman());
         publish();
     }
 

@@ -118,6 +118,22 @@ class SaleOfManyLotsTest {
             .isEqualTo(last().lots().stream().map(lot -> lot.lot() + lot.state() + lot.leaderName() + lot.paddle() + lot.priceCents()).toList());
     }
 
+    @Test
+    void oneMachineTellsWhatWasSoldThoughTheRingHadTooFewToTakeTheResult() {
+        begin(SaleWay.SILENT, 3);
+        assertThat(say(mika, SaleWord.bid("2", 5_00, 0)).accepted()).isTrue();
+        List<SimulatedCluster.Running> two = cluster.copies(EVENING).subList(0, 2);
+        cluster.nodes.stream().filter(n -> !two.contains(n)).forEach(n -> n.host.powerOff());
+        cluster.await("the sale is over", () -> last().state().equals("finished"), 200_000);
+        cluster.run(1_000);
+        two.get(1).host.powerOff();
+        cluster.losePower(two.subList(0, 1), 3_600_000);
+
+        Bidder late = cluster.bidder("late");
+        assertThat(await(late.client.status()).auctions().get(0).state()).isEqualTo("finished");
+        assertThat(await(late.client.sale(EVENING)).lot("2").leaderName()).isEqualTo("mika");
+    }
+
     /** A list fills hundreds of datagrams: each may be answered as if the port were closed, as by a firewall that lets only some through. */
     @Test
     void aLongListArrivesThoughTheNetworkKeepsSayingThatTheActiveHasEnded() {

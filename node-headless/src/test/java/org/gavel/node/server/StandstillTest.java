@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.server.SimulatedCluster.Bidder;
@@ -106,6 +107,49 @@ class StandstillTest {
         ClusterStatus status = cluster.await("its status", clerk.client.status(), 4_000);
         assertThat(status.notice()).startsWith("read-only: 1 of 6 members here; switch on 3 of ");
         assertThat(status.auctions().get(0).standsStill()).isTrue();
+    }
+
+    /** Returns the two copies that are back: too few machines for the ring, enough for the auction. */
+    private List<Running> goOnWithoutTheRing() {
+        begin(7);
+        List<Running> back = cluster.copies(LAMP).subList(0, 2);
+        List.copyOf(cluster.nodes).forEach(n -> n.host.powerOff());
+        cluster.run(60_000);
+        back = back.stream().map(cluster::restartWithDisk).toList();
+        assertThat(cluster.await("its answer", mika.client.bid(LAMP, 60_000, ""), 30_000).accepted()).isTrue();
+        return back;
+    }
+
+    @ParameterizedTest(name = "an idle node is on as well: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldShowAnAuctionThatGoesOnWhileTheRingWaits(boolean idleToo) {
+        goOnWithoutTheRing();
+        if (idleToo) {
+            cluster.restartWithDisk(cluster.nodes.stream().max(Comparator.comparing(n -> n.node.self().uid())).orElseThrow());
+        }
+        cluster.run(12_000);
+
+        assertThat(status().notice()).startsWith("read-only: " + (idleToo ? 3 : 2) + " of 7 members here");
+        assertThat(lamp().state()).isEqualTo("running");
+        assertThat(lamp().active()).isEqualTo(cluster.active(LAMP).node.self().uid().toString());
+        assertThat(lamp().priceCents()).isEqualTo(60_000);
+        assertThat(lamp().endsInMs()).isBetween(1L, 600_000L);
+    }
+
+    @Test
+    void shouldTellAResultThatTheRingHasNotTakenAndAgainTheNextMorning() {
+        List<Running> back = goOnWithoutTheRing();
+        cluster.run(620_000);
+        AuctionInfo evening = lamp();
+        back.forEach(n -> n.host.powerOff());
+        cluster.run(12 * 3_600_000);
+        cluster.restartWithDisk(back.get(0));
+
+        assertThat(List.of(evening, lamp())).allSatisfy(lamp -> {
+            assertThat(lamp.state()).isEqualTo("finished");
+            assertThat(lamp.leader()).isEqualTo("mika");
+            assertThat(lamp.priceCents()).isEqualTo(60_000);
+        });
     }
 
     @Test

@@ -202,13 +202,14 @@ public sealed interface Message {
     record Finished(String auctionId, String result) implements Message { }
 
     /**
-     * A node of an auction to whoever answers for the ring, at each heartbeat while too few copies are in reach to go on. For people: nothing is decided by it.
+     * A node of an auction to whoever answers for the ring, at each heartbeat while no INM learns from an active how it stands. For people: nothing is decided by it.
      *
      * @param copies     that count
-     * @param missing    the nodes of those that are out of reach
+     * @param missing    the nodes of those that are out of reach, where it stands still for them; else empty
      * @param priceCents as this node's copy has it, like all that follows
+     * @param result     JSON of its end, without a sale's lots; empty before
      */
-    record Standstill(String auctionId, int copies, List<NodeRef> missing, long priceCents, String leaderName, long bids, long leftMs) implements Message { }
+    record CopyReport(String auctionId, int copies, List<NodeRef> missing, long priceCents, String leaderName, long bids, long leftMs, String result) implements Message { }
 
     // ---------------------------------------------------------------- client
 

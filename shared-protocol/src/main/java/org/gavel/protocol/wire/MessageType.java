@@ -56,7 +56,7 @@ public enum MessageType {
     TRACES(54, Message.Traces.class),
     FAULT(55, Message.Fault.class),
     FAULT_REPLY(56, Message.FaultReply.class),
-    STANDSTILL(57, Message.Standstill.class),
+    COPY_REPORT(57, Message.CopyReport.class),
     RECALL(58, Message.Recall.class),
     RECALLED(59, Message.Recalled.class),
     WORD_WANTED(60, Message.WordWanted.class),
