@@ -21,6 +21,11 @@ public record Market(AuctionList list, ClusterStatus status, long atMs, String t
         return list == null ? Optional.empty() : list.auctions().stream().filter(a -> a.auctionId().equals(auctionId) && a.standsStill()).map(AuctionInfo::copies).findFirst();
     }
 
+    /** How many machines there are, of which the window has heard so many: members that were off all the time count, too. */
+    public int machines(int heard) {
+        return status == null ? heard : Math.max(heard, status.nodes().size());
+    }
+
     /** The same, with a question since that had no answer. */
     public Market withTrouble(String sentence) {
         return new Market(list, status, atMs, sentence);

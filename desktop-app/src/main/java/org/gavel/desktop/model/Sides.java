@@ -35,7 +35,7 @@ final class Sides {
         String cut = lasting ? sentence(sides, names) : "";
         String details = told + (told.isEmpty() || cut.isEmpty() ? "" : "\n") + cut;
         if (living.stream().anyMatch(NodeView::readOnly) && living.stream().noneMatch(node -> node.role() == Role.INM)) {
-            banners.add(new Banner(Banner.Kind.WARNING, standstill(living, all, groups) + wayOut(frame.market()), details));
+            banners.add(new Banner(Banner.Kind.WARNING, standstill(living.size(), frame.market().machines(all.size()), groups) + wayOut(frame.market()), details));
         } else if (lasting) {
             String sizes = String.join(" and ", sides.values().stream().map(side -> Integer.toString(side.size())).toList());
             banners.add(new Banner(Banner.Kind.WARNING, "The machines do not all hear each other: groups of " + sizes + " are on their own. Bids count where most of an auction's machines are.", details));
@@ -46,8 +46,8 @@ final class Sides {
     }
 
     /** Too few are left to manage the ring. An auction of which enough machines are left goes on nevertheless. */
-    private static String standstill(List<NodeView> living, List<NodeView> all, List<GroupView> groups) {
-        String answer = living.size() + " of " + all.size() + " machines answer";
+    private static String standstill(int living, int all, List<GroupView> groups) {
+        String answer = living + " of " + all + " machines answer";
         long still = groups.stream().filter(group -> group.electing() || !group.notice().isEmpty()).count();
         if (still == 0) {
             return answer + ": no auction can be started until more do." + (groups.isEmpty() ? "" : " What runs goes on.");

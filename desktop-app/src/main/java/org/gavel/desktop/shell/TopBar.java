@@ -148,7 +148,8 @@ final class TopBar extends VBox {
         leader.setText(picture.isStale() ? "was: " + picture.leaders().sentence() : (picture.leaders().agreed() ? "✓ " : "✗ ") + picture.leaders().sentence());
         leader.setMinWidth(leader.getText().length() <= WHOLE_CHARS_MAX ? USE_PREF_SIZE : 0);
         style(leader, picture.isStale() ? "stale" : picture.leaders().agreed() ? "lead" : "disagree");
-        alive.setText(picture.isStale() ? "none of " + picture.nodes().size() + " heard" : picture.alive() + " of " + picture.nodes().size() + " alive");
+        int machines = picture.market().machines(picture.nodes().size());
+        alive.setText(picture.isStale() ? "none of " + machines + " heard" : picture.alive() + " of " + machines + " alive");
         style(alive, picture.isStale() ? "stale" : "follow");
         view.setText("view " + picture.viewId());
         arrange();

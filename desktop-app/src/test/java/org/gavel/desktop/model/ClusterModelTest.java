@@ -3,11 +3,14 @@ package org.gavel.desktop.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -274,6 +277,15 @@ class ClusterModelTest {
         assertThat(banner.details()).isEqualTo("Two sides: birch, cedar, amber, delta (with INM birch); ember, fjord (without an INM, read-only).");
         allSpeak();
         assertThat(view().sides()).isEmpty();
+    }
+
+    @Test
+    void shouldCountMembersThatWereOffBeforeTheWindowWasOpened() {
+        FakeFeed late = FakeFeed.ringOf(0);
+        late.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), true));
+        List<NodeInfo> members = IntStream.range(0, RING).mapToObj(i -> new NodeInfo(Statuses.uid(i).toString(), "n" + i, "", "idle", null, 1, 0)).toList();
+        late.market(new Market(null, new ClusterStatus("gavel", "1.2", null, members, List.of(), null, null), late.nowMs(), ""));
+        assertThat(model.absorb(late.take()).banners()).extracting(Banner::sentence).containsExactly("1 of 6 machines answer: no auction can be started until more do.");
     }
 
     @Test

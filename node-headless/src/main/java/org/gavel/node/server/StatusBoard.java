@@ -289,7 +289,8 @@ final class StatusBoard {
         }
         AuctionGroup auction = node.auctions().current();
         NodeRef inm = node.ring().leader();
-        List<String> missing = node.ring().isPaused() ? missing(view).stream().map(NodeRef::name).toList() : List.of();
+        boolean waits = node.ring().isPaused() || inm == null && switchOn() != null;
+        List<String> missing = waits ? missing(view).stream().map(NodeRef::name).toList() : List.of();
         int founders = node.ring().state().founded() ? 0 : context.settings().founders() - view.size();
         return new NodeStanding(view.nodes().stream().map(NodeRef::name).toList(), missing, Math.max(0, founders), inm == null ? "" : inm.name(), ownRole(auction),
             auction == null ? "" : auction.auctionId());

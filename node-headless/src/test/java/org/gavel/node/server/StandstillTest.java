@@ -102,7 +102,9 @@ class StandstillTest {
         List<Running> all = List.copyOf(cluster.nodes);
         all.forEach(n -> n.host.powerOff());
         cluster.run(12 * 3_600_000);
-        cluster.restartWithDisk(all.get(which));
+        Running on = cluster.restartWithDisk(all.get(which));
+        cluster.run(100);
+        assertThat(on.node.board().standing().missing()).as("what it says at its own terminal").hasSize(5);
 
         ClusterStatus status = cluster.await("its status", clerk.client.status(), 4_000);
         assertThat(status.notice()).startsWith("read-only: 1 of 6 members here; switch on 3 of ");
