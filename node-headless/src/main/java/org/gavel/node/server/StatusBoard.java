@@ -75,7 +75,7 @@ final class StatusBoard {
      * are here. All who are here speak at once, and again at each heartbeat.
      */
     boolean isHere(NodeRef member) {
-        return context.isSelf(member) || !node.ring().isDead(member.uid()) && (hasSettled() || context.watchlist().hasHeard(member));
+        return context.isSelf(member) || (node.ring() == null || !node.ring().isDead(member.uid())) && (hasSettled() || context.watchlist().hasHeard(member));
     }
 
     private boolean hasListened() {

@@ -11,6 +11,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.link.Links;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -152,6 +153,18 @@ class StandstillTest {
             assertThat(lamp.leader()).isEqualTo("mika");
             assertThat(lamp.priceCents()).isEqualTo(60_000);
         });
+    }
+
+    @Test
+    void shouldTellTheEndFromACopyWhoseNodeHasLostTheRingsLog() {
+        List<Running> back = goOnWithoutTheRing();
+        cluster.run(620_000);
+        back.forEach(n -> n.host.powerOff());
+        back.get(0).host.loseLog(Links.RING_GROUP);
+        cluster.restartWithDisk(back.get(0));
+        clerk.client.join(LAMP, clerk.listener(LAMP));
+
+        cluster.await("its end", () -> clerk.events.get(LAMP).stream().anyMatch(event -> event.type().equals("closed")), 10_000);
     }
 
     @Test
