@@ -53,6 +53,24 @@ class NamesakeTest {
         assertThat(mika.events.get(LAMP)).extracting(AuctionEvent::seq).isSorted().doesNotHaveDuplicates();
     }
 
+    /** The one machine that is left of the ring that was asked last answers every lookup, and can know nothing. */
+    @Test
+    void shouldFindAnAuctionOfAnotherRingWhileItsOwnHasNoMajorityAndNoneOfThatName() {
+        Bidder mika = cluster.bidder("mika");
+        Bidder olga = cluster.bidder("olga");
+        cluster.lasting().start(11);
+        List<Running> own = cluster.nodes.subList(0, 5);
+        cluster.net.partition(hosts(own, mika), hosts(cluster.nodes.subList(5, 11), olga));
+        cluster.run(15_000);
+        cluster.startAuction(olga, "lamp", 600_000);
+        cluster.await("its own ring's list", mika.client.list(), 20_000);
+        own.subList(1, 5).forEach(n -> n.host.powerOff());
+        cluster.run(15_000);
+        cluster.net.heal();
+
+        assertThat(cluster.await("an answer", mika.client.bid(LAMP, 100_000, null), 20_000).accepted()).isTrue();
+    }
+
     /** A window stays open while the machines are started anew, and their ring sells a lamp again. */
     @Test
     void shouldTakePartInTheNewAuctionOnceItsOwnIsGoneWithAllNodes() {

@@ -92,6 +92,8 @@ final class Attachment {
     private int unknowns;
     /** Since when this search has heard of another auction of this name only. */
     private long namesakeSinceMs = NEVER;
+    /** The ring that was asked last has no auction of this name, and no majority to say that there is none. */
+    private boolean ownRingCannotKnow;
     private long startedAtMs;
     private long heardAtMs;
     private long beatAtMs;
@@ -153,7 +155,11 @@ final class Attachment {
             onNamesake();
             return;
         }
-        if (owner.nextIndex() == 0 && calls.isOfAnotherRing(reply, startedAtMs)) {
+        if (calls.isOfOwnRing(reply)) {
+            ownRingCannotKnow = reply.group() == 0 && !"unknown".equals(reply.auctionState());
+        }
+        boolean onlyThere = ownRingCannotKnow && reply.group() != 0 && context.host().nowMs() - startedAtMs >= ServerCalls.OWN_RING_MS;
+        if (owner.nextIndex() == 0 && !onlyThere && calls.isOfAnotherRing(reply, startedAtMs)) {
             return;
         }
         namesakeSinceMs = NEVER;

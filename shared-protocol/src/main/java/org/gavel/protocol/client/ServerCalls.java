@@ -128,9 +128,13 @@ final class ServerCalls {
                 && host.nowMs() - Math.max(sinceMs, ownHeardMs) < OWN_RING_MS;
     }
 
+    boolean isOfOwnRing(Message.LookupReply reply) {
+        return reply.view().foundation() == foundation;
+    }
+
     /** Somebody answered where the cluster is. */
     void onCluster(Message.LookupReply reply) {
-        if (reply.view().foundation() == foundation) {
+        if (isOfOwnRing(reply)) {
             ownHeardMs = host.nowMs();
         }
         servers = serversOf(reply);
