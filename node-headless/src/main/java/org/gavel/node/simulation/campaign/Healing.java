@@ -37,6 +37,11 @@ final class Healing {
         return world.isSettled() && problems().isEmpty();
     }
 
+    /** Beside a ring that works. */
+    List<SimulatedNode> leftOver() {
+        return world.manager() == null ? List.of() : world.livingNodes().stream().filter(tolerance::isLeftOver).toList();
+    }
+
     /** Sentences; empty if all is well. */
     List<String> problems() {
         List<String> problems = new ArrayList<>();

@@ -101,6 +101,16 @@ final class Tolerance {
         return view == null || allAre(view.acceptors(), lasting()) || mostAre(view.acceptors(), world.livingNodes().stream().filter(n -> n != victim).toList());
     }
 
+    /**
+     * True of a member whose ring went on while it was off, and is no more: most of the view that it knows are gone for good, and nobody is left who knows a later one.
+     * That ring may have sold since, for all it knows, so it waits for a person.
+     */
+    boolean isLeftOver(SimulatedNode node) {
+        long foundation = node.inside().foundation();
+        return node.inside().isMember() && world.livingNodes().stream().filter(n -> knows(n, foundation))
+            .noneMatch(n -> mostLive(n.inside().ringGroup().committedConfiguration().acceptors()));
+    }
+
     /** True if a majority of the auction's acceptors is there. */
     boolean isAuctionAlive(String auctionId) {
         return isAuctionAlive(auctionId, lasting());

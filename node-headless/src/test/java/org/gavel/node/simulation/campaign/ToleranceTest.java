@@ -62,6 +62,21 @@ class ToleranceTest {
         assertThat(world.livingNodes()).noneMatch(tolerance::allowsEndOf);
     }
 
+    @Test
+    void shouldTakeAMemberForLeftOverOnlyOnceNobodyCanTellItOfALaterView() {
+        assertThat(world.runUntil(world::isSettled, 30_000)).isTrue();
+        List<SimulatedNode> others = new ArrayList<>(world.livingNodes());
+        SimulatedNode away = others.remove(0);
+        world.partition(List.of(away.host()), others.stream().map(SimulatedNode::host).toList());
+        while (others.size() > 3) {
+            others.remove(0).kill();
+            world.run(20_000);
+            assertThat(tolerance.isLeftOver(away)).as("%d others go on", others.size()).isFalse();
+        }
+        others.forEach(SimulatedNode::kill);
+        assertThat(tolerance.isLeftOver(away)).isTrue();
+    }
+
     /** The view under way counts ten copies, of which six must last; but the tenth goes over to the next ring that it hears. */
     @Test
     void shouldNotCountOnANewcomerThatIsNotTakenInYet() {
