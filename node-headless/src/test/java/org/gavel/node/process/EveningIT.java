@@ -64,7 +64,7 @@ class EveningIT {
                 bidders.add(cluster.client("bidder " + i, uid(i)));
             }
             SaleLedger live = sellLive(sell("live", LIVE_LOTS, "--premium", "12.5"));
-            SaleLedger silent = sellSilently(sell("silent", SILENT_LOTS, "--each", "2s", "--soft-close", "0s")); // waits for the machines of the first
+            SaleLedger silent = sellSilently(sell("silent", SILENT_LOTS, "--each", "5s", "--soft-close", "0s", "--prepare")); // waits for the machines of the first
             Map<String, Map<String, Long>> bills = bills();
             assertThat(bills.get("live")).isEqualTo(live.bills()).containsKey("paddle " + ROOM_PADDLE);
             assertThat(bills.get("silent")).isEqualTo(silent.bills()).hasSizeGreaterThan(BIDDERS / 2);
@@ -153,13 +153,17 @@ class EveningIT {
     /** All lots are open at once; in the middle of the bids it gets dark. */
     private SaleLedger sellSilently(String sale) throws Exception {
         SaleLedger ledger = new SaleLedger("0", EveningIT::isReserved);
+        for (GavelClient bidder : bidders) { // all are in the room before the clocks run: on a slow machine the lots would end without them
+            assertThat(await(bidder.say(sale, SaleWord.bid("1", START_CENTS, 0))).accepted()).as("a bid before the beginning").isFalse();
+        }
+        assertThat(await(clerk.say(sale, SaleWord.begin())).accepted()).isTrue();
         List<CompletableFuture<?>> answers = new ArrayList<>();
         for (int raise = 0; raise < BIDS_A_LOT; raise++) {
             for (int lot = 1; lot <= SILENT_LOTS; lot++) {
                 answers.add(bid(ledger, sale, lot, raise));
             }
         }
-        assertThat(ledger.awaitAccepted(BIDDERS)).as("bids are accepted").isTrue();
+        assertThat(ledger.awaitAccepted(BIDDERS)).as("bids are accepted; the first was answered %s", answers.get(0).getNow(null)).isTrue();
         nodes.forEach(LocalNode::kill);
         for (LocalNode node : nodes) {
             assertThat(node.awaitEnd(ProcessCluster.PATIENCE_MS)).isTrue();
