@@ -50,9 +50,9 @@ final class Tolerance {
         return ringLives && canStillTell(victim, left) && (victim.inside().auctionId() == null || isAuctionAlive(victim.inside().auctionId(), left));
     }
 
-    /** Whom a ring has not taken in yet goes over to the next one that it hears, though a view under way may count its copy. */
+    /** Whom a ring has not taken in yet goes over to the next one that it hears, now or when it is back, though a view under way may count its copy. */
     private static boolean isTakenIn(SimulatedNode node) {
-        return !node.isAlive() || node.inside().isMember();
+        return node.inside().isMember();
     }
 
     /** A newcomer that has its ring's log: the INM may count its copy in the next moment, whatever has become of it; a ring of one would wait for it for ever. */

@@ -10,6 +10,8 @@ import org.gavel.node.simulation.SimulatedNode;
 import org.gavel.node.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the campaign may destroy, and what it has to spare, as nothing is promised beyond. */
 class ToleranceTest {
@@ -78,13 +80,18 @@ class ToleranceTest {
     }
 
     /** The view under way counts ten copies, of which six must last; but the tenth goes over to the next ring that it hears. */
-    @Test
-    void shouldNotCountOnANewcomerThatIsNotTakenInYet() {
+    @ParameterizedTest(name = "it is off for a while: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldNotCountOnANewcomerThatIsNotTakenInYet(boolean off) {
         assertThat(world.runUntil(world::isSettled, 30_000)).isTrue();
         List<SimulatedNode> members = new ArrayList<>(world.livingNodes());
         SimulatedNode newcomer = world.startNode(new Uid(0x7L << 48));
         assertThat(world.runUntil(() -> members.stream().allMatch(n -> n.inside().ringGroup().latestConfiguration().acceptors().size() == NODES + 1), 30_000)).isTrue();
         assertThat(newcomer.inside().isMember()).isFalse();
+        if (off) {
+            tolerance.awaits(newcomer);
+            newcomer.powerOff();
+        }
         for (int left = NODES; left > (NODES + 1) / 2 + 1; left--) {
             SimulatedNode next = members.remove(0);
             assertThat(tolerance.allowsEndOf(next)).as("%d of %d are left", left, NODES).isTrue();
