@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -385,9 +386,10 @@ final class TakeOver {
 
     /** What is still wanted, in a sentence. */
     String missing() {
-        int have = quorum.count(known.acceptors(), n -> replies.containsKey(n.uid()));
-        return "epoch " + epoch + " has " + have + " of " + quorum.needed(known.acceptors()) + " promises; not from "
-                + String.join(", ", Quorum.names(known.acceptors(), a -> !answered(a)))
+        Stream<Configuration> later = replies.values().stream().flatMap(r -> r.configurations().stream()).filter(c -> c.index() > known.index());
+        List<Acceptor> wanted = Stream.concat(Stream.of(known), later).map(Configuration::acceptors).filter(c -> !quorum.reached(c, this::answered)).findFirst().orElse(known.acceptors());
+        return "epoch " + epoch + " has " + quorum.count(wanted, n -> replies.containsKey(n.uid())) + " of " + quorum.needed(wanted) + " promises; not from "
+                + String.join(", ", Quorum.names(wanted, a -> !answered(a)))
                 + (source == null ? "" : "; the log of " + source.node() + " did not come");
     }
 }

@@ -26,6 +26,7 @@ class TakeOverTest extends ScenarioLab {
         only(n(1), n(2), n(5));
 
         assertThat(c.takeOver(n(5), 3)).isFalse();
+        assertThat(n(5).events).as("it counts those that it waits for").last().asString().contains("has 1 of 2 promises");
     }
 
     /** The first leader told its time on to one that had not heard of the second: bidders of the second would lose that time. */
