@@ -89,9 +89,9 @@ final class ReplacementDesk {
     }
 
     /**
-     * Its active counts a node that the ring was asked to do without: a verdict was taken back when its place was already free for others. Where there is room the
-     * ring names it again, as a node's own word on its duty wins; where another has its place the active sets it free. It may be this INM, elected as it was idle for the
-     * ring: once it is named it yields to one that is.
+     * Its active counts a node that the ring was asked to do without: a verdict was taken back when its place was already free for others. Where there is room, or
+     * one that is gone has its place, the ring names it again, as a node's own word on its duty wins; where another has come the active sets it free. It may be this INM,
+     * elected as it was idle for the ring: once it is named it yields to one that is.
      */
     void nameAgain(DirectoryEntry auction, Message.ActiveReport report) {
         List<NodeRef> members = new ArrayList<>(auction.group().members());
@@ -104,6 +104,8 @@ final class ReplacementDesk {
             propose(auction, members, again);
         } else if (again.stream().anyMatch(report.active()::sameStart)) {
             nameActiveAgain(auction, report.active());
+        } else if (members.removeIf(m -> !isThere(m) && !report.members().contains(m.uid()))) {
+            propose(auction, members, again.stream().limit(AuctionGroup.MEMBERS - members.size()).toList());
         }
     }
 

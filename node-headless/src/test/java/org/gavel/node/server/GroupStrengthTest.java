@@ -9,6 +9,7 @@ import org.gavel.node.auction.AuctionGroup;
 import org.gavel.node.auction.GroupMembers;
 import org.gavel.node.directory.DirectoryEntry;
 import org.gavel.node.replication.ReplicatedGroup;
+import org.gavel.node.directory.RingCommand;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
@@ -38,6 +39,25 @@ class GroupStrengthTest {
         follower.host.powerOff();
 
         cluster.await("it is replaced", () -> cluster.isWhole(lamp) && !cluster.copies(lamp).contains(follower), 20_000);
+    }
+
+    /** The follower is idle for the ring, and so becomes its INM, which no search for an idle node finds. */
+    @Test
+    void shouldNameAFollowerAgainWhosePlaceWentToOneThatNeverCame() {
+        cluster.start(6).settle();
+        String lamp = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000).auctionId();
+        cluster.await("three whole copies", () -> cluster.isWhole(lamp), 10_000);
+        Running inm = cluster.inm();
+        Running follower = cluster.followers(lamp).get(0);
+        Running other = cluster.idle().get(0);
+        List<NodeRef> named = cluster.auction(lamp).group().members().stream().map(m -> m.uid().equals(follower.uid()) ? other.node.self() : m).toList();
+        other.host.powerOff();
+        inm.host.execute(() -> inm.node.ring().group().propose(new RingCommand.Members(lamp, named).toBytes(), 0));
+        cluster.await("its place is given away", () -> !cluster.auction(lamp).group().contains(follower.uid()), 1_000);
+        inm.host.crash();
+        cluster.await("it is the INM", () -> cluster.inm() == follower, 20_000);
+
+        cluster.await("the ring names it again", () -> cluster.auction(lamp).group().contains(follower.uid()), 20_000);
     }
 
     @Test
