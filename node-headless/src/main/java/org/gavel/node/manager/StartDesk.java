@@ -42,7 +42,9 @@ public final class StartDesk {
     /** Starts that wait for their active at once. */
     static final int PENDING_MAX = 256;
 
-    private record Timer(String auctionId, boolean lapse) { }
+    private enum Due { ASK_AGAIN, LAPSE, OVERDUE }
+
+    private record Timer(String auctionId, Due due) { }
 
     private final NodeContext context;
     private final RingGroup ring;
@@ -54,6 +56,8 @@ public final class StartDesk {
     private final Map<String, Set<Uid>> accepted = new LinkedHashMap<>();
     /** Auctions whose nodes may elect, and have brought no active in good time. */
     private final Set<String> overdue = new LinkedHashSet<>();
+    /** When this node first knew of an assignment, as INM or not: INMs may follow each other faster than one lapses. Bounded like {@link #accepted}. */
+    private final Map<String, Long> knownSinceMs = new LinkedHashMap<>();
     private final Map<Long, NodeRef> waiting = new LinkedHashMap<>();
     private long changedAtMs;
 
@@ -84,6 +88,9 @@ public final class StartDesk {
     /** The ring has changed. */
     void onView() {
         changedAtMs = context.host().nowMs();
+        List<String> assigned = state().auctions().stream().filter(StartDesk::isAssigned).map(DirectoryEntry::auctionId).toList();
+        knownSinceMs.keySet().retainAll(assigned);
+        assigned.forEach(id -> knownSinceMs.putIfAbsent(id, changedAtMs));
     }
 
     void stop() {
@@ -201,11 +208,13 @@ public final class StartDesk {
 
     private void assign(DirectoryEntry auction) {
         accepted.put(auction.auctionId(), new LinkedHashSet<>());
-        timers.setIfIdle(new Timer(auction.auctionId(), true), LAPSE_MS);
+        long leftMs = knownSinceMs.computeIfAbsent(auction.auctionId(), id -> context.host().nowMs()) + LAPSE_MS - context.host().nowMs();
+        timers.setIfIdle(new Timer(auction.auctionId(), Due.LAPSE), Math.max(leftMs, 2 * ASSIGN_PATIENCE_MS)); // each INM asks them itself
+        timers.setIfIdle(new Timer(auction.auctionId(), Due.OVERDUE), LAPSE_MS);
         if (auction.stage() == AuctionStage.ASSIGNED) {
             Message.Assign assign = terms(ring, auction, auction.group().acceptors());
             auction.group().members().forEach(m -> context.links().send(m, auction.assignment().group(), assign));
-            timers.set(new Timer(auction.auctionId(), false), ASSIGN_PATIENCE_MS);
+            timers.set(new Timer(auction.auctionId(), Due.ASK_AGAIN), ASSIGN_PATIENCE_MS);
         }
     }
 
@@ -232,7 +241,7 @@ public final class StartDesk {
     private void letElect(DirectoryEntry auction) {
         if (auction.stage() == AuctionStage.ASSIGNED) {
             ring.group().propose(new RingCommand.Elect(auction.auctionId()).toBytes(), 0);
-            timers.set(new Timer(auction.auctionId(), false), ASSIGN_PATIENCE_MS);
+            timers.set(new Timer(auction.auctionId(), Due.ASK_AGAIN), ASSIGN_PATIENCE_MS);
         }
     }
 
@@ -241,8 +250,8 @@ public final class StartDesk {
         if (auction == null || !isAssigned(auction)) {
             return;
         }
-        if (timer.lapse()) {
-            onLate(auction);
+        if (timer.due() != Due.ASK_AGAIN) {
+            onLate(auction, timer.due());
         } else if (haveEnoughAccepted(auction)) {
             letElect(auction);
         } else {
@@ -254,14 +263,14 @@ public final class StartDesk {
         return accepted.getOrDefault(auction.auctionId(), Set.of()).size() >= 1 + context.settings().minFollowers();
     }
 
-    private void onLate(DirectoryEntry auction) {
-        if (auction.stage() == AuctionStage.ASSIGNED) {
+    private void onLate(DirectoryEntry auction, Due due) {
+        if (due == Due.LAPSE && auction.stage() == AuctionStage.ASSIGNED) {
             ring.group().propose(new RingCommand.Lapse(auction.auctionId(), "too few of its nodes answered").toBytes(), 0);
-        } else {
+        } else if (due == Due.OVERDUE && auction.stage() == AuctionStage.ELECTING) {
             overdue.add(auction.auctionId());
             tellTheSeller(auction);
         }
-        timers.set(new Timer(auction.auctionId(), true), ASSIGN_PATIENCE_MS);
+        timers.set(new Timer(auction.auctionId(), due), ASSIGN_PATIENCE_MS);
     }
 
     /** Only a person knows whether they come back. No refusal, as the auction may run yet. */
@@ -300,8 +309,10 @@ public final class StartDesk {
         }
         accepted.remove(auction.auctionId());
         overdue.remove(auction.auctionId());
-        timers.cancel(new Timer(auction.auctionId(), false));
-        timers.cancel(new Timer(auction.auctionId(), true));
+        knownSinceMs.remove(auction.auctionId());
+        for (Due due : Due.values()) {
+            timers.cancel(new Timer(auction.auctionId(), due));
+        }
         NodeRef client = waiting.remove(requestId(auction));
         if (client != null) {
             answer(client, requestId(auction), auction);

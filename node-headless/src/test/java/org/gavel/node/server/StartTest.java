@@ -136,6 +136,22 @@ class StartTest {
         assertThat(cluster.refusal(lamp)).isEqualTo("the auction did not come about: too few of its nodes answered; try again");
     }
 
+    /** INMs may follow each other faster than a claim lapses. */
+    @Test
+    void shouldNotWaitAnewForAClaimWithEachInm() {
+        cluster.start(11).settle();
+        powerOffTwoAcceptorsOfTheNextAuction();
+        cluster.start("sela", "lamp");
+        for (int i = 0; i < 2; i++) {
+            cluster.run(StartDesk.LAPSE_MS * 7 / 10);
+            assertThat(cluster.auction("lamp-1").stage()).isEqualTo(AuctionStage.ASSIGNED);
+            cluster.loseTheInm();
+        }
+        cluster.run(StartDesk.LAPSE_MS / 2);
+
+        assertThat(cluster.auction("lamp-1").stage()).isEqualTo(AuctionStage.LAPSED);
+    }
+
     @Test
     void shouldLapseThoughTheRingTookNoMoreCommandsWhenItWasDue() {
         cluster.start(7).settle();
