@@ -198,6 +198,12 @@ final class Replica implements EntrySource {
         commitTo(resumesAt);
     }
 
+    /** Runs once a later process would resume with all that is applied now: the mark follows its entries, and only a write behind it forces it. */
+    void whenAppliedIsStored(Runnable done) {
+        flush();
+        storePromise(() -> storePromise(done));
+    }
+
     /** Applies everything up to {@code index}, which this node now knows committed. */
     void commitTo(long index) {
         long target = Math.min(index, log.last());

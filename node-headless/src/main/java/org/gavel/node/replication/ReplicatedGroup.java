@@ -46,6 +46,11 @@ public final class ReplicatedGroup implements EntrySource {
         replica.resume();
     }
 
+    /** Runs in a later step, once {@link #resume} would get at least as far as this copy is now; never after {@link #close}. */
+    public void whenAppliedIsStored(Runnable done) {
+        replica.whenAppliedIsStored(done);
+    }
+
     // ---------------------------------------------------------------- messages
 
     /**

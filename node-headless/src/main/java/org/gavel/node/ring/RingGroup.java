@@ -79,6 +79,7 @@ public final class RingGroup {
     /** Goes on with the copy that an earlier process kept. */
     public void resume() {
         group.resume();
+        installView(); // that of a snapshot with nothing behind it
         election.tryAgainLater();
     }
 

@@ -22,12 +22,18 @@ public final class Verdicts {
     private final FifoMulticast multicast;
     /** Deaths of members of the present view that were told, by whomever: bounded by the view. */
     private final Set<PeerId> known = new LinkedHashSet<>();
-    /** Those of this node that the multicast has not taken: it waits for a view with this node, or for others to hear what was said before. Bounded like {@link #known}. */
+    /** Those of this node that the multicast has not taken: it waits for a view with this node on its disk, or for others to hear what was said before. Bounded like {@link #known}. */
     private final Map<PeerId, Message.Verdict> untold = new LinkedHashMap<>();
     private final Consumer<Message.Verdict> onVerdict;
     private final VerdictWatcher watcher;
+    private final Consumer<Runnable> whenViewIsStored;
+    /** The view that this node's numbers begin with, 0 before it; and the newest such that no later process of this node can begin with again. */
+    private long firstView;
+    private long storedView;
 
-    public Verdicts(NodeContext context, Links links, Consumer<Message.Verdict> onVerdict, VerdictWatcher watcher) {
+    /** @param whenViewIsStored runs what it is given once a later process of this node would know that the present view was installed */
+    public Verdicts(NodeContext context, Links links, Consumer<Runnable> whenViewIsStored, Consumer<Message.Verdict> onVerdict, VerdictWatcher watcher) {
+        this.whenViewIsStored = whenViewIsStored;
         this.onVerdict = onVerdict;
         this.watcher = watcher;
         multicast = new FifoMulticast(Links.RING_GROUP, context.self(), context.host(), links, new Heard());
@@ -54,7 +60,18 @@ public final class Verdicts {
         known.removeIf(peer -> !view.contains(peer));
         multicast.installView(view.id(), view.nodes());
         untold.keySet().retainAll(known);
-        untold.values().removeIf(multicast::multicast);
+        if (firstView == 0) {
+            firstView = view.id().number();
+            whenViewIsStored.accept(() -> {
+                storedView = view.id().number();
+                untold.values().removeIf(this::send);
+            });
+        }
+        untold.values().removeIf(this::send);
+    }
+
+    private boolean send(Message.Verdict verdict) {
+        return storedView == firstView && multicast.multicast(verdict);
     }
 
     /**
@@ -63,6 +80,7 @@ public final class Verdicts {
      */
     public void leave(RingView view) {
         watcher.onSeat();
+        firstView = 0;
         known.clear();
         untold.clear();
         multicast.installView(view.id(), view.nodes());
@@ -75,7 +93,7 @@ public final class Verdicts {
     public void tell(Message.Verdict verdict) {
         if (known.add(verdict.dead().peer())) {
             multicast.flush(List.of(verdict.dead().peer()));
-            if (!multicast.multicast(verdict)) {
+            if (!send(verdict)) {
                 untold.put(verdict.dead().peer(), verdict);
             }
         }

@@ -45,7 +45,7 @@ final class RingStay implements RingGroup.Listener {
         ring = new RingGroup(context, copy.foundation(), copy.logId(), base, this);
         desk = new AuctionDesk(context, ring);
         manager = new ManagerRole(context, ring, items, desk, seat::onOlderStartGone);
-        verdicts = new Verdicts(context, ring.links(), seat::onVerdict, verdictWatcher);
+        verdicts = new Verdicts(context, ring.links(), ring.group()::whenAppliedIsStored, seat::onVerdict, verdictWatcher);
     }
 
     /** Goes on with the copy that an earlier process kept. */
