@@ -8,26 +8,20 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.gavel.desktop.feed.Closed;
-import org.gavel.desktop.feed.ClusterFeed;
-import org.gavel.desktop.feed.FeedBuffer;
+import org.gavel.desktop.feed.ClosedFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.Market;
-import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.ElectionBook;
-import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.FileTrouble;
 import org.gavel.node.recording.Moment;
 import org.gavel.node.recording.TraceFile;
 import org.gavel.protocol.wire.MalformedException;
 
 /** A recorded trace, as if it happened now: forward at any speed, back by playing it anew up to there. All methods may be called from any thread. */
-public final class ReplayFeed implements ClusterFeed, ReplayControls {
-    private static final String WHY = "this is a replay: what happened cannot be changed";
-    private static final AuctionHouse HOUSE = Closed.house(WHY);
+public final class ReplayFeed extends ClosedFeed implements ReplayControls {
     /** Events before the new place that are told again after a jump. */
     private static final int EVENTS_AGAIN = 2_000;
     /** What happened so long before a place that was jumped to is over there. At the highest speed a frame takes in a second. */
@@ -38,7 +32,6 @@ public final class ReplayFeed implements ClusterFeed, ReplayControls {
     private final String file;
     private final List<Election> elections;
     private final LongSupplier nanos;
-    private final FeedBuffer buffer = new FeedBuffer();
     private int next;
     private double positionMs;
     private double factor = 1;
@@ -60,6 +53,7 @@ public final class ReplayFeed implements ClusterFeed, ReplayControls {
 
     /** @param elections that are in the recording, or were before it */
     ReplayFeed(TraceFile.Recording recording, String file, List<Election> elections, LongSupplier nanos) {
+        super("this is a replay: what happened cannot be changed");
         this.recording = recording;
         this.file = file;
         this.elections = List.copyOf(elections);
@@ -227,27 +221,5 @@ public final class ReplayFeed implements ClusterFeed, ReplayControls {
             }
             seek(beginMs());
         }
-    }
-
-    // ---------------------------------------------------------------- nothing can be done
-
-    @Override
-    public AuctionHouse house() {
-        return HOUSE;
-    }
-
-    @Override
-    public NodeCommands nodes() {
-        return Closed.nodes(WHY);
-    }
-
-    @Override
-    public void dismiss(String uid) {
-        buffer.dismiss(uid);
-    }
-
-    @Override
-    public void close() {
-        // Nothing runs for it.
     }
 }

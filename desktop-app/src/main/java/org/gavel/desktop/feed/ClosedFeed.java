@@ -7,18 +7,40 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.RefusedException;
 
-/** Where nothing can be done, and every call says why: in a replay, or in a feed that could not be opened. */
-public final class Closed {
-    private Closed() { }
+/** A feed in which nothing can be done, and every call says why: a replay, or one that could not be opened. */
+public abstract class ClosedFeed implements ClusterFeed {
+    protected final FeedBuffer buffer = new FeedBuffer();
+    private final String why;
+    private final AuctionHouse house;
 
-    /** @param why a sentence */
-    public static AuctionHouse house(String why) {
-        return closed(AuctionHouse.class, why);
+    protected ClosedFeed(String why) {
+        this.why = why;
+        house = closed(AuctionHouse.class, why);
     }
 
-    /** @param why a sentence */
-    public static NodeCommands nodes(String why) {
+    /** A sentence; for a mistake it names the way out. */
+    public String why() {
+        return why;
+    }
+
+    @Override
+    public AuctionHouse house() {
+        return house;
+    }
+
+    @Override
+    public NodeCommands nodes() {
         return closed(NodeCommands.class, why);
+    }
+
+    @Override
+    public void dismiss(String uid) {
+        buffer.dismiss(uid);
+    }
+
+    @Override
+    public void close() {
+        // Nothing runs for it.
     }
 
     /** Whatever is asked for fails; whoever only listens is told that nothing follows. Each further command of such a side is refused, too, without a word here. */

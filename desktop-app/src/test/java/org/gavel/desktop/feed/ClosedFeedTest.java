@@ -12,20 +12,22 @@ import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 
-class ClosedTest {
-    private static final String WHY = "this is a replay";
+class ClosedFeedTest {
+    private static final String WHY = "there is no network card eth9";
+
+    private final ClosedFeed feed = new FailedFeed(new FeedSettings("test", 45_454, "eth9", List.of(), new Uid(7), "mika", null), WHY);
 
     @Test
     void shouldRefuseWhateverIsAskedAndSayWhy() {
-        assertThatThrownBy(() -> Closed.house(WHY).bid("lamp-1", 100, null).join()).hasMessageContaining(WHY);
-        assertThatThrownBy(() -> Closed.nodes(WHY).kill(new Uid(1)).join()).hasMessageContaining(WHY);
-        assertThat(Closed.nodes(WHY).whyNoStart()).contains(WHY);
+        assertThatThrownBy(() -> feed.house().bid("lamp-1", 100, null).join()).hasMessageContaining(WHY);
+        assertThatThrownBy(() -> feed.nodes().kill(new Uid(1)).join()).hasMessageContaining(WHY);
+        assertThat(feed.nodes().whyNoStart()).contains(WHY);
     }
 
     @Test
     void shouldTellWhoeverOnlyListensThatNothingFollows() {
         List<String> told = new ArrayList<>();
-        try (AuctionHouse house = Closed.house(WHY)) {
+        try (AuctionHouse house = feed.house()) {
             house.watch("lamp-1", new AuctionListener() {
                 @Override
                 public void onEvent(AuctionEvent event) {
