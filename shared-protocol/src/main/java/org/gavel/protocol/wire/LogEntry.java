@@ -13,8 +13,6 @@ import org.gavel.protocol.identity.Uid;
 public final class LogEntry {
     /** Bytes of an entry besides its body. */
     public static final int HEADER_BYTES = 4 + 8 + 8 + 8 + 8 + 1 + 8 + 8 + 8 + 8;
-    /** No body is larger: the largest is a whole catalogue. */
-    public static final int BODY_BYTES_MAX = 2 << 20;
 
     /** What an entry is for. */
     public enum Kind {
@@ -54,11 +52,7 @@ public final class LogEntry {
         this.bytes = bytes;
     }
 
-    /**
-     * Makes the entry behind one with {@code previousChecksum} (0 for the first).
-     *
-     * @param body at most {@link #BODY_BYTES_MAX} bytes
-     */
+    /** Makes the entry behind one with {@code previousChecksum} (0 for the first). */
     public static LogEntry create(long previousChecksum, long epoch, long index, long timeMs, Kind kind, Uid client, long session,
                                   long sequence, long lowestUnanswered, byte[] body) {
         byte[] bytes = new byte[HEADER_BYTES + body.length];
