@@ -56,7 +56,7 @@ final class BidTrace {
     void committed(LogEntry entry) {
         if (context.host().tracingMessages() && isChosen(entry.index())) {
             Standing now = auction.machine().state().standing();
-            String price = now.leaderName().isEmpty() ? "" : ": " + Money.format(now.priceCents()) + " by " + now.leaderName();
+            String price = now.leaderName().isEmpty() ? "" : "; " + now.leaderName() + " leads with " + Money.format(now.priceCents());
             context.host().trace(new TraceEvent(context.host().wallClockMs(), context.self().uid(), "replication", "committed", auction.number(), Uid.NOBODY,
                 "committed entry " + entry.index() + price).with(auction.number(), auction.group().epoch(), entry.index(), null));
         }

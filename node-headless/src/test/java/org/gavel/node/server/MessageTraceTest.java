@@ -72,6 +72,18 @@ class MessageTraceTest {
         assertInOrder(follower, "append-received", "held-sent", "committed");
     }
 
+    @Test
+    void shouldNotTellOfALaterEntryAsIfItWereTheBidAgain() {
+        startLamp();
+        cluster.bid(tove, LAMP, 125_00);
+        cluster.run(QUIET_MS);
+        told.clear();
+
+        cluster.join(cluster.bidder("mika"), LAMP);
+
+        assertThat(told("committed")).filteredOn(e -> !e.isReceipt()).singleElement().extracting(TraceEvent::sentence).asString().endsWith("; tove leads with 125.00");
+    }
+
     private List<Uid> members() {
         List<Uid> members = new ArrayList<>(cluster.followers(LAMP).stream().map(Running::uid).toList());
         members.add(cluster.active(LAMP).uid());
