@@ -12,7 +12,7 @@ public final class StandstillCaution {
     /** @param auctions as {@code status} names them; none where nobody can be asked */
     public static String beforeRelease(String item, List<AuctionInfo> auctions) {
         return auctions.stream().filter(a -> a.standsStill() && a.itemId().equals(item)).findFirst().map(StandstillCaution::beforeRelease)
-            .orElse("If a node of the old auction of " + item + " comes back, the item may be sold twice.");
+            .orElse("If a node of the old auction of " + item + " comes back, the item may be sold twice. What was bid there will be void.");
     }
 
     private static String beforeRelease(AuctionInfo auction) {

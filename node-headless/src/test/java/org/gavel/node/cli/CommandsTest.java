@@ -242,7 +242,7 @@ class CommandsTest {
     void shouldRefuseToForgetOrReleaseWhenNobodyCanBeAsked() {
         assertThat(program.run("forget", "amber")).isEqualTo(2);
         assertThat(program.run("release", "lamp")).isEqualTo(2);
-        assertThat(program.err).allSatisfy(line -> assertThat(line).contains("--yes"));
+        assertThat(program.err).allSatisfy(line -> assertThat(line).contains("--yes")).last().asString().contains("What was bid there will be void.");
         assertThat(program.run("forget", "amber", "--yes")).isZero();
         assertThat(program.run("release", "lamp", "--yes")).isZero();
         assertThat(program.house.asked).containsExactly("forget amber", "release lamp");
