@@ -102,7 +102,9 @@ final class TakeOver {
     private void ask(Configuration configuration) {
         for (Acceptor acceptor : configuration.acceptors()) {
             NodeRef node = links.newest(acceptor.node());
-            if (!node.uid().equals(self.uid()) && !asked.containsKey(node.uid()) && !quorum.leavesOut(Set.of(acceptor.logId()))) {
+            // A change may name a later start of one whose former start was asked in vain.
+            boolean due = !asked.containsKey(node.uid()) || asked.get(node.uid()).incarnation() < node.incarnation() && !replies.containsKey(node.uid());
+            if (!node.uid().equals(self.uid()) && due && !quorum.leavesOut(Set.of(acceptor.logId()))) {
                 asked.put(node.uid(), node);
                 prepare(node);
             }

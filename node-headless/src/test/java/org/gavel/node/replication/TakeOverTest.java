@@ -2,6 +2,7 @@ package org.gavel.node.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a candidate makes of a change of acceptors at the end of the best log. */
@@ -27,6 +28,30 @@ class TakeOverTest extends ScenarioLab {
 
         assertThat(c.takeOver(n(5), 3)).isFalse();
         assertThat(n(5).events).as("it counts those that it waits for").last().asString().contains("has 1 of 2 promises");
+    }
+
+    /** The candidate was away while that node came back as another start: it has asked the former one by the time that a promise names the change. */
+    @Test
+    void shouldAskTheLaterStartThatAChangeNames() {
+        threeOfFive(43);
+        serve(2, 1);
+        c.run(50);
+        only(n(2), n(3), n(4));
+        n(3).host.crash();
+        c.restart(n(3), false, n(1));
+        only(n(2), n(3), n(4));
+        n(2).run(() -> n(2).group.addLearner(n(3).ref, n(3).group.logId()));
+        c.run(500);
+        configure(2, 2, 3, 4);
+        c.run(500);
+        assertThat(n(2).group.latestConfiguration().acceptors()).contains(c.acceptor(n(3)));
+        n(4).host.crash();
+        n(2).host.crash();
+        c.restart(n(2), true, n(1));
+        n(1).run(() -> n(1).group.setMembers(List.of(n(1).ref, n(2).ref)));
+        c.wires.only(c.nodes, n(1), n(2), n(3));
+
+        serve(1, 2);
     }
 
     /** The first leader told its time on to one that had not heard of the second: bidders of the second would lose that time. */

@@ -90,8 +90,8 @@ final class TestCluster {
         return nodes.get((int) uid - 1);
     }
 
-    /** Restarts a crashed node; without its disk it comes back as a newcomer that knows nothing. */
-    TestNode restart(TestNode ended, boolean withDisk) {
+    /** Restarts a crashed node; without its disk it comes back as a newcomer that knows nothing. All but the untold hear of it. */
+    TestNode restart(TestNode ended, boolean withDisk, TestNode... untold) {
         var host = network.restart(ended.host, true, withDisk);
         long uid = ended.ref.uid().value();
         long incarnation = ++incarnations;
@@ -104,7 +104,7 @@ final class TestCluster {
         }
         List<NodeRef> all = nodes.stream().map(n -> n.ref).toList();
         for (TestNode n : nodes) {
-            if (n.alive()) {
+            if (n.alive() && !List.of(untold).contains(n)) {
                 n.host.execute(() -> {
                     n.group.setMembers(all);
                     n.group.peerUp(started.ref);
