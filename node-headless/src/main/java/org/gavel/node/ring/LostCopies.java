@@ -1,11 +1,13 @@
 package org.gavel.node.ring;
 
+import java.util.List;
 import java.util.function.Predicate;
 import org.gavel.node.replication.Configuration;
 import org.gavel.node.replication.ReplicatedGroup;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.Acceptor;
 
 /**
  * Copies of a ring's log that their own nodes have given up: a node that was cut off just before it heard of its admission looks elsewhere, or one left with a ring
@@ -42,12 +44,13 @@ public final class LostCopies {
     }
 
     /**
-     * No majority of the view's copies can come together any more.
+     * No majority can come together any more: of the view's copies, or of those of a next one that may be committed, which whoever takes over needs as well.
      *
      * @param ended true for a member that has ended for certain, and its copy with it
      */
     public boolean leaveTooFew(RingView view, Predicate<NodeRef> ended) {
         long left = view.members().stream().filter(m -> !isGone(m) && !ended.test(m.node())).count();
-        return left < view.size() / 2 + 1;
+        List<Acceptor> next = group.latestConfiguration().acceptors();
+        return left <= view.size() / 2 || next.stream().filter(a -> !group.isDropped(a.logId())).count() <= next.size() / 2;
     }
 }

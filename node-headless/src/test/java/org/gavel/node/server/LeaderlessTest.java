@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.node.directory.RingState;
 import org.gavel.node.replication.GroupStatus;
 import org.gavel.node.replication.ReplicatedGroup;
 import org.gavel.node.server.SimulatedCluster.Bidder;
@@ -13,6 +14,7 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,27 @@ class LeaderlessTest {
 
         cluster.settle();
         assertThat(cluster.inm().node.ring().state().auction(LAMP)).isPresent();
+    }
+
+    /** Two of three are left, but the view of two that one of them holds may be committed, and the other of those two has given its copy up. */
+    @Test
+    void shouldGiveUpARingWithoutSalesWhoseNextViewCanHaveNoMajority() {
+        cluster.start(3).settle();
+        Running inm = cluster.inm();
+        Running out = cluster.idle().get(0);
+        Running holder = cluster.idle().get(1);
+        RingView three = inm.node.ring().view();
+        RingView two = new RingView(three.id(), three.members().stream().filter(m -> !m.uid().equals(out.uid())).toList(), inm.uid()).next(three.id().epoch(), inm.uid());
+        cluster.net.cut(inm.host, out.host);
+        cluster.net.cut(holder.host, inm.host);
+        inm.host.execute(() -> inm.node.ring().group().reconfigure(two.acceptors(), RingState.payload(two)));
+        cluster.await("it holds that view", () -> holder.node.ring().group().latestConfiguration().acceptors().size() == 2, 1_000);
+        inm.host.execute(() -> inm.node.membership().reset("a test says so"));
+        cluster.run(1);
+        cluster.net.heal();
+
+        cluster.settle();
+        assertThat(cluster.inm().node.ring().view().size()).isEqualTo(3);
     }
 
     /** It would believe in itself for ever, and nobody would call for candidates. */
