@@ -177,7 +177,9 @@ class EveningIT {
 
     /** In cents, by sale and bidder, as the organiser gets them. */
     private Map<String, Map<String, Long>> bills() throws Exception {
-        assertThat(cluster.watched().await(c -> c.statuses().stream().allMatch(s -> s.auctionId().isEmpty()), ProcessCluster.PATIENCE_MS)).as("both are over").isTrue();
+        // Of all seven: after the power cut the watcher may hear none of them for a while, or only the idle ones.
+        assertThat(cluster.watched().await(c -> c.isSettled(NODES) && c.statuses().stream().allMatch(s -> s.auctionId().isEmpty()), ProcessCluster.PATIENCE_MS))
+            .as("both are over").isTrue();
         ProcessCluster.Ended results = cluster.run(home, "results", "--json");
         assertThat(results.exitCode()).as(results.err()).isZero();
         Map<String, Map<String, Long>> bills = new TreeMap<>();
