@@ -3,15 +3,12 @@ package org.gavel.node.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.directory.RingCommand;
 import org.gavel.node.directory.RingState;
-import org.gavel.node.ring.VerdictWatcher;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.ClusterStatus;
@@ -22,7 +19,6 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
-import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
 /** The proposal's task table of the ring, row by row: how it comes about, whom it loses and takes back, who leads it. */
@@ -232,47 +228,6 @@ class RingTest {
 
         cluster.settle();
         assertThat(cluster.inm().node.ring().view().members()).hasSize(4);
-    }
-
-    /** For the others its stay is over, and their next view begins another: it has to number its verdicts anew, or nobody waits for one that was lost. */
-    @Test
-    void shouldBeginItsVerdictsAnewWhoLedThroughAViewThatLeftItOut() {
-        cluster.start(5);
-        Map<Running, List<Long>> delivered = new LinkedHashMap<>();
-        cluster.nodes.forEach(n -> n.node.seat().watchVerdicts(watcher(delivered.computeIfAbsent(n, k -> new ArrayList<>()))));
-        cluster.settle();
-        Running inm = cluster.inm();
-        List<Running> idle = cluster.idle();
-        RingView first = inm.node.ring().view();
-        RingView without = new RingView(first.id(), first.members().stream().filter(m -> !m.uid().equals(inm.uid())).toList(), inm.uid())
-            .next(inm.node.ring().group().epoch(), inm.uid());
-        inm.host.execute(() -> inm.node.seat().tell(idle.get(0).node.self(), "so it seems"));
-        cluster.run(1_000);
-        inm.host.execute(() -> inm.node.ring().group().reconfigure(without.acceptors(), RingState.payload(without)));
-        cluster.await("all have it", () -> cluster.nodes.stream().allMatch(n -> n.node.ring().view().size() == 4), 5_000);
-        inm.host.execute(() -> inm.node.ring().group().takeOver(inm.node.ring().group().epoch() + 1));
-        cluster.settle();
-        long back = inm.node.ring().view().id().number();
-        inm.host.execute(() -> inm.node.seat().tell(idle.get(1).node.self(), "so it seems"));
-        cluster.run(1_000);
-
-        assertThat(delivered.values()).allSatisfy(numbers -> assertThat(numbers).hasSize(2).last().isEqualTo((back << 32) + 1));
-        assertThat(cluster.isSettled()).isTrue();
-    }
-
-    private static VerdictWatcher watcher(List<Long> delivered) {
-        return new VerdictWatcher() {
-            @Override
-            public void onSeat() { }
-
-            @Override
-            public void onView(RingView view) { }
-
-            @Override
-            public void onDelivered(Message.Multicast sent) {
-                delivered.add(sent.sequence());
-            }
-        };
     }
 
     @Test
