@@ -1,11 +1,9 @@
 package org.gavel.desktop;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -29,7 +27,8 @@ class DesktopArchitectureTest {
     private static final List<String> LAYERS = List.of(
         "feed", "model", "model.preferences", "model.replay",
         "ui", "ui.glossary", "export",
-        "screens.bidform", "screens.sale", "screens.auctions", "screens.cluster", "screens.timeline", "screens.charts",
+        "screens.bidform", "screens.sale", "screens.auctions", "screens.ring",
+        "screens.cluster", "screens.timeline", "screens.charts",
         "screens.settings", "screens.learn.lesson", "screens.learn",
         "shell.bars", "shell.help", "shell.snapshot", "shell", "launch", "");
     /** The sale and the bid form are parts of the Auctions screen. */
@@ -63,14 +62,13 @@ class DesktopArchitectureTest {
         slices().matching("org.gavel.desktop.(**)").should().beFreeOfCycles().check(window);
     }
 
-    /** The one exception is the Learn screen, which draws its cluster with the Cluster screen's {@code RingPane}. */
     @Test
     void shouldKeepScreensFromKnowingEachOther() {
         for (String one : SCREENS) {
             String[] others = SCREENS.stream().filter(other -> !other.equals(one)).map(other -> qualified("screens." + other + "..")).toArray(String[]::new);
             DescribedPredicate<JavaClass> forbidden = resideInAnyPackage(others);
             noClasses().that().resideInAPackage(qualified("screens." + one + "..")).should()
-                .dependOnClassesThat(one.equals("learn") ? forbidden.and(not(simpleName("RingPane"))) : forbidden).check(window);
+                .dependOnClassesThat(forbidden).check(window);
         }
     }
 

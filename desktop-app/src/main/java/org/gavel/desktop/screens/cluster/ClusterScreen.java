@@ -25,6 +25,8 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
+import org.gavel.desktop.screens.ring.NodeFigure;
+import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;

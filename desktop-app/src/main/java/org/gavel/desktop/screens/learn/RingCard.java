@@ -7,7 +7,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.preferences.Preferences;
-import org.gavel.desktop.screens.cluster.RingPane;
+import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.protocol.auction.Money;

@@ -15,7 +15,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.replay.Recorder;
-import org.gavel.desktop.screens.cluster.RingPane;
+import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.screens.timeline.PrintedDiagram;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Labels;

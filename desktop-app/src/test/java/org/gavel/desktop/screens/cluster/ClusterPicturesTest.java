@@ -13,6 +13,7 @@ import javafx.scene.control.Label;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.preferences.Preferences;
+import org.gavel.desktop.screens.ring.RingLayout;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;

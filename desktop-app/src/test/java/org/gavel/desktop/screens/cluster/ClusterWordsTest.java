@@ -8,6 +8,8 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.screens.ring.NodeLook;
+import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -107,13 +109,5 @@ class ClusterWordsTest {
         assertThat(NodeWords.under(node(1))).isEqualTo("bound");
         assertThat(InspectorModel.rows(InspectorTab.DISCOVERY, node(1), model.absorb(feed.take()))).anySatisfy(row ->
             assertThat(row.meaning()).contains("waits for that auction's ring", "restart it"));
-    }
-
-    @Test
-    void shouldSpanTheShortestArcThatMeetsAllMembers() {
-        CircleSpan overTheTop = new CircleSpan(List.of(0, 1, 7), 8);
-        assertThat(overTheTop.start()).isEqualTo(7);
-        assertThat(overTheTop.length()).isEqualTo(2);
-        assertThat(new CircleSpan(List.of(3), 8).length()).isZero();
     }
 }

@@ -11,6 +11,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.screens.ring.NodeLook;
 import org.gavel.desktop.testing.LiveWindow;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;

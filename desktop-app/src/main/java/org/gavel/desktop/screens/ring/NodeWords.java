@@ -1,4 +1,4 @@
-package org.gavel.desktop.screens.cluster;
+package org.gavel.desktop.screens.ring;
 
 import java.util.Locale;
 import org.gavel.desktop.model.ClusterView;
@@ -6,13 +6,13 @@ import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 
 /** What is said of a node, in few words and in many. */
-final class NodeWords {
+public final class NodeWords {
     private static final long SECONDS_FROM_MS = 10_000;
 
     private NodeWords() { }
 
     /** What stands under its name, in one or two lines. */
-    static String under(NodeView node) {
+    public static String under(NodeView node) {
         return switch (node.health()) {
             case DEAD -> "was " + node.duty() + "\ndown " + time(node.downMs());
             case LATE -> node.duty() + "\nlast seen " + time(node.seenMsAgo());
@@ -42,7 +42,7 @@ final class NodeWords {
     }
 
     /** '1.2 s', '45 s', '3 min'. */
-    static String time(long ms) {
+    public static String time(long ms) {
         if (ms < SECONDS_FROM_MS) {
             return String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
         }

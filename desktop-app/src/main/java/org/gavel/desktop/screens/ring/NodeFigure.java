@@ -1,4 +1,4 @@
-package org.gavel.desktop.screens.cluster;
+package org.gavel.desktop.screens.ring;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,7 +31,7 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
 /** One node on the circle: its shape says what it is, the ring round it beats, its label names it. */
-final class NodeFigure extends Group {
+public final class NodeFigure extends Group {
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     /** Below this cosine a node stands near the top or the bottom of the circle. */
     private static final double STEEP = 0.45;

@@ -1,11 +1,11 @@
-package org.gavel.desktop.screens.cluster;
+package org.gavel.desktop.screens.ring;
 
 /**
  * Where things are on the circle, in pixels: the first place is at the top, the others follow clockwise. Pure arithmetic.
  */
-final class RingLayout {
+public final class RingLayout {
     /** Up to so many nodes have level labels beside them; more have labels that stand like rays, so that no name is hidden. */
-    static final int LEVEL_LABELS_MAX = 12;
+    public static final int LEVEL_LABELS_MAX = 12;
     private static final double NODE_RADIUS_EM = 2;
     private static final double NODE_RADIUS_MIN = 5;
     private static final double LEVEL_LABEL_WIDTH_EM = 8.2;

@@ -1,4 +1,4 @@
-package org.gavel.desktop.screens.cluster;
+package org.gavel.desktop.screens.ring;
 
 import javafx.scene.shape.LineTo;
 import javafx.scene.shape.MoveTo;

@@ -1,4 +1,4 @@
-package org.gavel.desktop.screens.cluster;
+package org.gavel.desktop.screens.ring;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +40,7 @@ public final class RingPane extends Pane {
         this.select = select;
         setId(Ids.Cluster.RING);
         getStyleClass().add("ring");
+        getStylesheets().add(RingPane.class.getResource("ring.css").toExternalForm());
         setMinSize(0, 0);
         getChildren().addAll(bands, groups, arrows, centre, figureLayer, tokens);
         widthProperty().addListener(change -> placeAll());
@@ -163,7 +164,7 @@ public final class RingPane extends Pane {
         figures.get(view.nodes().get(next).uid()).requestFocus();
     }
 
-    NodeFigure figure(Uid uid) {
+    public NodeFigure figure(Uid uid) {
         return figures.get(uid);
     }
 

@@ -1,4 +1,4 @@
-package org.gavel.desktop.screens.cluster;
+package org.gavel.desktop.screens.ring;
 
 import java.util.HashMap;
 import java.util.HashSet;

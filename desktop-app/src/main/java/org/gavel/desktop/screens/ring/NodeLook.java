@@ -1,11 +1,11 @@
-package org.gavel.desktop.screens.cluster;
+package org.gavel.desktop.screens.ring;
 
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 
 /** How a node is drawn: one shape and one colour for each, so that neither has to be trusted alone. */
-enum NodeLook {
+public enum NodeLook {
     /** Crown, double ring. */
     MANAGER("lead", true),
     /** Gavel, double ring. */
@@ -29,15 +29,15 @@ enum NodeLook {
         this.beats = beats;
     }
 
-    String styleClass() {
+    public String styleClass() {
         return styleClass;
     }
 
-    boolean beats() {
+    public boolean beats() {
         return beats;
     }
 
-    static NodeLook of(NodeView node, boolean feedLost) {
+    public static NodeLook of(NodeView node, boolean feedLost) {
         if (node.health() == Health.DEAD) {
             return DEAD;
         }
