@@ -1,20 +1,48 @@
 package org.gavel.desktop.ui;
 
+import org.gavel.desktop.model.MoneyFormat;
+
 /**
- * One auction in a few words, for screens that show auctions beside something else.
+ * A summary of one auction, for screens that show auctions beside something else.
  *
- * @param auctionId such as lamp-3
- * @param title     of the item
- * @param price     present one: the highest accepted bid, or the start price while there is none; or a dash
- * @param bids      accepted so far: '1 bid', '12 bids'; empty while unknown
- * @param leader    'you', a name, or empty
- * @param next      what the next bid must reach; empty when none would be taken
- * @param ends      '2:08', with '≈' before what only this window reckons, or 'over'
- * @param you       what the person has to do with it, or empty
- * @param tone      how that is for the person
- * @param notice    what keeps it from going on, as a sentence; empty if nothing does
+ * @param auctionId an ID such as lamp-3
+ * @param title the item's title
+ * @param price the formatted high bid, or the start price while there is no bid; a dash if it is unknown
+ * @param bids the accepted bids, such as "12 bids"; empty if unknown
+ * @param leader the high bidder: "you", a name, or empty
+ * @param next the formatted minimum bid; empty if no bid would be accepted
+ * @param ends the time left, such as "2:08"; "ended"; or a dash
+ * @param you the user's status, or empty
+ * @param tone whether that status is good or bad for the user
+ * @param notice a sentence on what holds the auction up; empty if nothing does
+ * @param paused whether the auction's clock is stopped
+ * @param money the format of this auction's amounts
  */
-public record BoardLine(String auctionId, String title, String price, String bids, String leader, String next, String ends, String you, Tone tone, String notice) {
-    /** Colour and weight of {@link #you}. */
-    public enum Tone { PLAIN, GOOD, BAD, OVER }
+public record BoardLine(
+        String auctionId,
+        String title,
+        String price,
+        String bids,
+        String leader,
+        String next,
+        String ends,
+        String you,
+        Tone tone,
+        String notice,
+        boolean paused,
+        MoneyFormat money) {
+    /** The colour and weight of {@link #you}. */
+    public enum Tone {
+        PLAIN,
+        GOOD,
+        BAD,
+        OVER
+    }
+
+    /** Creates the line of an auction of which only the price and the number of bids are known. */
+    public static BoardLine of(String auctionId, String title, long priceCents, long bids, MoneyFormat money) {
+        String count = bids + (bids == 1 ? " bid" : " bids");
+        return new BoardLine(
+                auctionId, title, money.format(priceCents), count, "", "", "", "", Tone.PLAIN, "", false, money);
+    }
 }

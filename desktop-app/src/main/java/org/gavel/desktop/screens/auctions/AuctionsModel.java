@@ -257,7 +257,7 @@ final class AuctionsModel {
             default -> "";
         };
         return new BoardLine(row.auctionId(), row.title(), AuctionRow.money(row.priceCents()), bids(row), row.leader(), row.isOver() ? "" : AuctionRow.money(row.minimumCents()),
-            row.remaining(), row.mine().words(), tone, waits);
+            row.remaining(), row.mine().words(), tone, waits, !row.isOver() && row.estimated(), org.gavel.desktop.model.MoneyFormat.PLAIN);
     }
 
     private static String bids(AuctionRow row) {

@@ -61,6 +61,16 @@ public final class AuctionsScreen implements Screen {
     private boolean inFront;
     private BidNotifier happenings;
 
+    /** Returns the card that the Cluster screen shows beside the ring. */
+    public org.gavel.desktop.ui.BidPanel bidPanel() {
+        return new CompactBidCard();
+    }
+
+    /** Returns a card for a replay, in which nobody can bid. */
+    public static org.gavel.desktop.ui.BidPanel replayPanel() {
+        return new CompactBidCard();
+    }
+
     @Override
     public ScreenId id() {
         return ScreenId.AUCTIONS;

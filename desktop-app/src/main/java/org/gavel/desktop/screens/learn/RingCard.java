@@ -5,12 +5,12 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Labels;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.identity.Uid;
 
 /** Shows the ring of a lesson's cluster, and one line about the selected node. */
@@ -49,18 +49,7 @@ final class RingCard extends VBox {
     }
 
     private static BoardLine line(GroupView group) {
-        String bids = group.bids() + (group.bids() == 1 ? " bid" : " bids");
-        return new BoardLine(
-                group.auctionId(),
-                group.auctionId(),
-                Money.format(group.priceCents()),
-                bids,
-                "",
-                "",
-                "",
-                "",
-                BoardLine.Tone.PLAIN,
-                "");
+        return BoardLine.of(group.auctionId(), group.auctionId(), group.priceCents(), group.bids(), MoneyFormat.PLAIN);
     }
 
     private static String sentence(NodeView node) {
