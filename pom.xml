@@ -43,6 +43,7 @@
     <!-- 2.1.0 needs JDK 21, as do monocle 21 and later. -->
     <atlantafx.version>2.0.1</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
+    <inter.version>4.1</inter.version>
     <testfx.version>4.0.18</testfx.version>
     <monocle.version>17.0.10</monocle.version>
     <junit.version>5.14.0</junit.version>
@@ -74,6 +75,11 @@
       <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId><version>${atlantafx.version}</version></dependency>
       <dependency><groupId>org.kordamp.ikonli</groupId><artifactId>ikonli-javafx</artifactId><version>${ikonli.version}</version></dependency>
       <dependency><groupId>org.kordamp.ikonli</groupId><artifactId>ikonli-feather-pack</artifactId><version>${ikonli.version}</version></dependency>
+      <!-- Only the font files are used, not the Swing look and feel that they are packaged for. -->
+      <dependency>
+        <groupId>com.formdev</groupId><artifactId>flatlaf-fonts-inter</artifactId><version>${inter.version}</version>
+        <exclusions><exclusion><groupId>com.formdev</groupId><artifactId>flatlaf</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><version>${testfx.version}</version></dependency>
       <dependency><groupId>org.testfx</groupId><artifactId>openjfx-monocle</artifactId><version>${monocle.version}</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -12,7 +12,7 @@ import org.gavel.desktop.model.preferences.Preferences;
 
 /** AtlantaFX's Primer, the bridge for ControlsFX, our own sheets, and the font's size. */
 public final class Theme {
-    private static final List<String> COMMON = List.of("modena-bridge.css", "gavel.css");
+    private static final List<String> COMMON = List.of("modena-bridge.css", "gavel.css", "shell.css");
 
     private static final String DARK = "colours-dark.css";
     private static final String LIGHT = "colours-light.css";
