@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 class DesktopArchitectureTest {
     /** Every package, from the bottom up. A package may import only those before it. The last is the root package. */
     private static final List<String> LAYERS = List.of(
-        "feed", "model", "model.preferences", "model.replay",
+        "feed", "model.election", "model", "model.preferences", "model.replay",
         "ui", "ui.glossary", "export",
-        "screens.bidform", "screens.sale", "screens.auctions", "screens.ring",
+        "screens.bidform", "screens.sale", "screens.auctions", "screens.ring", "screens.election",
         "screens.cluster", "screens.timeline", "screens.charts",
         "screens.settings", "screens.learn.lesson", "screens.learn",
         "shell.bars", "shell.help", "shell.snapshot", "shell", "launch", "");

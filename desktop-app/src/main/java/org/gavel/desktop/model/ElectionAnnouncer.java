@@ -51,7 +51,7 @@ final class ElectionAnnouncer {
             shown = all.get(next);
             sinceMs = now;
         }
-        return new ElectionsView(all, shown);
+        return new ElectionsView(all, shown, ElectionScene.NONE);
     }
 
     /**

@@ -11,8 +11,8 @@ import org.gavel.protocol.identity.Uid;
  * @param all the elections, oldest first
  * @param onRing the election whose summary is shown beside the ring, after its animation; null before the first
  */
-public record ElectionsView(List<Election> all, Election onRing) {
-    public static final ElectionsView NONE = new ElectionsView(List.of(), null);
+public record ElectionsView(List<Election> all, Election onRing, ElectionScene scene) {
+    public static final ElectionsView NONE = new ElectionsView(List.of(), null, ElectionScene.NONE);
 
     public ElectionsView {
         all = List.copyOf(all);

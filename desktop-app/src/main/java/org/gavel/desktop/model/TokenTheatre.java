@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.desktop.model.election.Flight;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 
@@ -35,7 +36,7 @@ final class TokenTheatre {
         private final TraceEvent sent;
         private final long startMs;
         private final long endMs;
-        private TokenView.Fate fate = TokenView.Fate.PASSED;
+        private Flight.Fate fate = Flight.Fate.PASSED;
 
         Hop(long id, TraceEvent sent, long startMs, long endMs) {
             this.id = id;
@@ -45,7 +46,7 @@ final class TokenTheatre {
         }
 
         long goneMs() {
-            return fate == TokenView.Fate.PASSED ? endMs : endMs + LINGER_MS;
+            return fate == Flight.Fate.PASSED ? endMs : endMs + LINGER_MS;
         }
     }
 
@@ -71,7 +72,7 @@ final class TokenTheatre {
                 each.remove();
             } else if (hop.startMs <= now) {
                 double progress = Math.min(1, (now - hop.startMs) / (double) (hop.endMs - hop.startMs));
-                shown.add(new TokenView(hop.id, hop.sent.subject(), hop.sent.node(), hop.sent.peer(), progress, hop.fate));
+                shown.add(new TokenView(hop.id, Flight.Kind.TOKEN, hop.sent.subject(), hop.sent.node(), hop.sent.peer(), progress, hop.fate, ""));
             }
         }
         if (hops.isEmpty() && waiting.isEmpty()) {
@@ -102,8 +103,8 @@ final class TokenTheatre {
         for (TraceEvent event : due) {
             Hop hop = hops.get(new Key(event.group(), event.peer(), event.message()));
             if (hop != null && hop.sent.peer().equals(event.node())) {
-                hop.fate = event.kind().equals("nominated") ? TokenView.Fate.HOME
-                    : event.kind().equals("token-swallowed") ? TokenView.Fate.SWALLOWED : hop.fate;
+                hop.fate = event.kind().equals("nominated") ? Flight.Fate.RETURNED
+                    : event.kind().equals("token-swallowed") ? Flight.Fate.DISCARDED : hop.fate;
             }
         }
     }

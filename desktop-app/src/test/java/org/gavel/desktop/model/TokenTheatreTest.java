@@ -3,6 +3,7 @@ package org.gavel.desktop.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.gavel.desktop.model.election.Flight;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class TokenTheatreTest {
         List<TokenView> tokens = theatre.at(start);
         assertThat(tokens).hasSize(1);
         assertThat(theatre.at(start + TokenTheatre.HOP_MS + 1)).singleElement()
-            .matches(token -> token.fate() == TokenView.Fate.SWALLOWED && token.progress() == 1);
+            .matches(token -> token.fate() == Flight.Fate.DISCARDED && token.progress() == 1);
         assertThat(theatre.at(start + TokenTheatre.HOP_MS + TokenTheatre.LINGER_MS)).isEmpty();
     }
 
@@ -53,7 +54,7 @@ class TokenTheatreTest {
         theatre.absorb(got(3, "nominated", C, B, A, 9), 1_000);
         long start = 1_000 + TokenTheatre.SETTLE_MS;
         assertThat(theatre.at(start + 1)).singleElement().matches(token -> token.to().equals(B));
-        assertThat(theatre.at(start + TokenTheatre.HOP_MS + 1)).singleElement().matches(token -> token.from().equals(B) && token.fate() == TokenView.Fate.HOME);
+        assertThat(theatre.at(start + TokenTheatre.HOP_MS + 1)).singleElement().matches(token -> token.from().equals(B) && token.fate() == Flight.Fate.RETURNED);
     }
 
     @Test

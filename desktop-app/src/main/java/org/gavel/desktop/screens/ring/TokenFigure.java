@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.ring;
 
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
+import org.gavel.desktop.model.election.Flight;
 import org.gavel.desktop.model.TokenView;
 
 /** A token: the uid that it carries, and a cross where it was swallowed. */
@@ -16,7 +17,7 @@ final class TokenFigure extends Label {
     private double progress;
     private double perNs;
     private long tickNs;
-    private TokenView.Fate fate;
+    private Flight.Fate fate;
 
     TokenFigure(String uid) {
         super(uid);
@@ -36,16 +37,16 @@ final class TokenFigure extends Label {
         pseudoClassStateChanged(SMALL, layout.isBrief());
     }
 
-    void tick(TokenView.Fate newFate, double newProgress, boolean still, long nowNs) {
+    void tick(Flight.Fate newFate, double newProgress, boolean still, long nowNs) {
         if (tickNs != 0 && nowNs > tickNs && newProgress > progress) {
             perNs = (newProgress - progress) / (nowNs - tickNs);
         }
         progress = newProgress;
         tickNs = nowNs;
         boolean arrived = still || progress >= 1;
-        if (newFate != fate && (arrived || newFate == TokenView.Fate.PASSED)) {
+        if (newFate != fate && (arrived || newFate == Flight.Fate.PASSED)) {
             fate = newFate;
-            setText(fate == TokenView.Fate.SWALLOWED ? uid + " ×" : uid);
+            setText(fate == Flight.Fate.DISCARDED ? uid + " ×" : uid);
             getStyleClass().setAll("label", "token", fate.name().toLowerCase(java.util.Locale.ROOT));
         }
         if (getSkin() == null) {

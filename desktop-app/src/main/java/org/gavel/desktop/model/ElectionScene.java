@@ -1,0 +1,24 @@
+package org.gavel.desktop.model;
+
+import java.util.Map;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * What the ring says about the election step that is on show.
+ *
+ * @param headline a few words for the middle of the ring, such as "Electing a manager"; empty if no step is on show
+ * @param auctionId the auction whose auctioneer is elected; empty for a manager's election
+ * @param notes a few words to put after a node's role, such as "not in this auction" or "nominated"
+ */
+public record ElectionScene(String headline, String auctionId, Map<Uid, String> notes) {
+    public static final ElectionScene NONE = new ElectionScene("", "", Map.of());
+
+    public boolean isShown() {
+        return !headline.isEmpty();
+    }
+
+    /** Returns the note about this node, or an empty string. */
+    public String note(Uid node) {
+        return notes.getOrDefault(node, "");
+    }
+}
