@@ -18,7 +18,7 @@ public final class DemoShow {
     private static final long DURATION_MS = 180_000;
     private static final long BID_MS = 400;
     private static final long RETRY_MS = 1_000;
-    private static final List<String> BIDDERS = List.of("tove", "juri");
+    private static final List<String> BIDDERS = List.of("Tove (automatic)", "Juri (automatic)");
     private static final long RAISE_CENTS = 500;
 
     private final GavelClient seller;

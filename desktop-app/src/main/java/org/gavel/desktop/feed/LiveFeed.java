@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,6 +47,7 @@ public final class LiveFeed implements ClusterFeed {
     private final RenamableClient house;
     private final LocalNodes localNodes;
     private final NodeCommands commands;
+    private final List<Runnable> companions = new CopyOnWriteArrayList<>();
     private final AtomicInteger asking = new AtomicInteger();
     /** Nodes that this feed was to start, while it is not sure that all of them run; else 0. */
     private volatile int doubted;
@@ -176,8 +178,14 @@ public final class LiveFeed implements ClusterFeed {
         buffer.dismiss(uid);
     }
 
+    /** Runs the task when this feed closes. */
+    void closeWith(Runnable task) {
+        companions.add(task);
+    }
+
     @Override
     public void close() {
+        companions.forEach(Runnable::run);
         localNodes.close();
         house.close();
         CompletableFuture<Void> said = new CompletableFuture<>();

@@ -21,7 +21,7 @@ import org.gavel.protocol.host.Host;
  * simulation's thread.
  */
 final class SimulatedBidders {
-    private static final List<String> NAMES = List.of("noa", "juri", "tove");
+    private static final List<String> NAMES = List.of("Noa (automatic)", "Juri (automatic)", "Tove (automatic)");
     private static final long PAUSE_MS = 1_500;
     /** A bidder pays at most this multiple of a lot's start price. */
     private static final int LIMIT_FACTOR_MAX = 4;

@@ -2,6 +2,7 @@ package org.gavel.desktop.shell;
 
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.feed.RivalBidder;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.protocol.identity.Uid;
 
@@ -23,7 +24,9 @@ public interface FeedSource {
 
     /** A whole cluster inside this window. */
     default ClusterFeed simulation(FeedSettings settings) {
-        return SimulatedFeed.open(Math.floorMod(System.nanoTime(), SEEDS), SIMULATED_NODES, settings.bidder(), settings.name());
+        SimulatedFeed feed = SimulatedFeed.open(Math.floorMod(System.nanoTime(), SEEDS), SIMULATED_NODES, settings.bidder(), settings.name());
+        feed.stage(RivalBidder::join);
+        return feed;
     }
 
     int SIMULATED_NODES = 7;

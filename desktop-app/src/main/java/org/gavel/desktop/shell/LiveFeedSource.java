@@ -8,6 +8,7 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.Identities;
 import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.feed.LocalNodes;
+import org.gavel.desktop.feed.RivalBidder;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.tools.processes.NodeProcesses;
 import org.gavel.node.tools.processes.OwnProgram;
@@ -51,7 +52,15 @@ public final class LiveFeedSource implements FeedSource {
         FeedSettings own = settings.withCluster(cluster).withWords(null).withBind("loopback").withPort(demoPort == null ? NodeProcesses.freePort() : demoPort);
         LocalNodes nodes = new LocalNodes(program, own.cluster(), own.port(), true, null);
         DemoCluster.plan(nodes);
-        return open(own, nodes);
+        ClusterFeed feed = open(own, nodes);
+        try {
+            if (feed instanceof LiveFeed live) {
+                RivalBidder.join(live);
+            }
+            return feed;
+        } catch (IOException e) {
+            return new FailedFeed(own, e.getMessage());
+        }
     }
 
     private static ClusterFeed open(FeedSettings settings, LocalNodes nodes) {

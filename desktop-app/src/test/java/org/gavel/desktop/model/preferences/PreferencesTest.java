@@ -34,7 +34,8 @@ class PreferencesTest {
     @Test
     void shouldKeepWhatWasChosenUntilTheNextStart() {
         assertThat(file().load()).isEqualTo(DEFAULTS);
-        Preferences chosen = DEFAULTS.withDark(true).withFontPx(17).withNetwork("lan", 45_000).withName("tove").withSound(true).withReducedMotion(true);
+        Preferences chosen = DEFAULTS.withDark(true).withFontPx(17).withNetwork("lan", 45_000).withName("tove").withSound(true).withReducedMotion(true)
+            .withGuideHidden(true).withBids("lamp-1 5500");
         file().save(chosen);
         assertThat(file().load()).isEqualTo(chosen);
         assertThat(complaints).isEmpty();
