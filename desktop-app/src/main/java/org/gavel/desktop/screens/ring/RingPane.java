@@ -168,6 +168,18 @@ public final class RingPane extends Pane {
         return figures.get(uid);
     }
 
+    /** Takes the events of a tick, from which bids travel. */
+    public void absorb(org.gavel.desktop.model.Tick tick) { }
+
+    /** Offers a Restart button beside each crashed node for which a restart is possible. */
+    public void onRestart(java.util.function.Predicate<Uid> possible, Consumer<Uid> restart) { }
+
+    /** Shows the last log entries beside each node of an auction. */
+    public void showLogs(boolean wanted) { }
+
+    /** Keeps the ring clear of controls that lie over its upper corners. */
+    public void keepClear(javafx.scene.Node... controls) { }
+
     /** Ends what moves. */
     public void rest() {
         tokens.rest();

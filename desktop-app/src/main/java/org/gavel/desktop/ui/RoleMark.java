@@ -1,0 +1,104 @@
+package org.gavel.desktop.ui;
+
+import java.util.Locale;
+import javafx.scene.layout.StackPane;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextBoundsType;
+import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
+
+/** The small shape of a node's role, for headers, lists and legends. Its size follows the font size. */
+public final class RoleMark extends StackPane {
+    /** What a node is drawn as. Each kind has its own shape or sign, so that colour is never the only cue. */
+    public enum Kind {
+        MANAGER("Manager"),
+        AUCTIONEER("Auctioneer"),
+        FOLLOWER("Follower"),
+        CANDIDATE("Candidate"),
+        IDLE("Idle"),
+        CRASHED("Crashed"),
+        SUSPECTED("Suspected"),
+        STARTING("Starting"),
+        OFF("Off"),
+        /** No node is responding, so the state of this one is unknown. */
+        UNKNOWN("Unknown");
+
+        private final String word;
+
+        Kind(String word) {
+            this.word = word;
+        }
+
+        public String word() {
+            return word;
+        }
+
+        public String styleClass() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /**
+         * Returns the kind of a node.
+         *
+         * @param stale whether the connection to the whole cluster is lost
+         */
+        public static Kind of(NodeView node, boolean stale) {
+            if (node.health() == Health.DEAD) {
+                return CRASHED;
+            }
+            if (stale) {
+                return UNKNOWN;
+            }
+            if (node.health() != Health.ALIVE) {
+                return SUSPECTED;
+            }
+            if (!"member".equals(node.status().phase())) {
+                return STARTING;
+            }
+            return node.electing() && !node.role().leads() ? CANDIDATE : of(node.role());
+        }
+
+        /** Returns the kind of a responding node with this role. */
+        public static Kind of(Role role) {
+            return switch (role) {
+                case INM -> MANAGER;
+                case ACTIVE -> AUCTIONEER;
+                case FOLLOWER -> FOLLOWER;
+                case IDLE, FORMER -> IDLE;
+            };
+        }
+    }
+
+    private static final String STYLE_SHEET =
+            RoleMark.class.getResource("role-mark.css").toExternalForm();
+
+    private final Text sign = new Text("?");
+    private Kind kind;
+
+    public RoleMark(Kind kind) {
+        getStylesheets().add(STYLE_SHEET);
+        sign.getStyleClass().add("role-mark-sign");
+        sign.setBoundsType(TextBoundsType.VISUAL);
+        getChildren().add(sign);
+        setKind(kind);
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public void setKind(Kind newKind) {
+        if (newKind == kind) {
+            return;
+        }
+        if (kind == null) {
+            getStyleClass().add("role-mark");
+        } else {
+            getStyleClass().remove("mark-" + kind.styleClass());
+        }
+        kind = newKind;
+        getStyleClass().add("mark-" + kind.styleClass());
+        sign.setVisible(kind == Kind.SUSPECTED || kind == Kind.UNKNOWN);
+    }
+}
