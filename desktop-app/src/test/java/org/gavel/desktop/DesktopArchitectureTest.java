@@ -28,7 +28,7 @@ class DesktopArchitectureTest {
         "feed", "model.election", "model", "model.preferences", "model.replay",
         "ui", "ui.glossary", "export",
         "screens.bidform", "screens.sale", "screens.auctions", "screens.ring", "screens.election",
-        "screens.cluster", "screens.timeline", "screens.charts",
+        "screens.power", "screens.cluster", "screens.timeline", "screens.charts",
         "screens.settings", "screens.learn.lesson", "screens.learn",
         "shell.bars", "shell.help", "shell.snapshot", "shell", "launch", "");
     /** The sale and the bid form are parts of the Auctions screen. */

@@ -22,8 +22,14 @@ public final class FeedBuffer {
     public static final int REMEMBERED_MAX = 100_000;
     /** Nodes remembered, lost ones included: a cluster has up to 100, and each may come back under another uid. */
     public static final int NODES_MAX = 512;
+    /** A status that arrives this soon after a power cut was sent before it. */
+    private static final long IN_FLIGHT_MS = 1_000;
+    /** A node that has not rejoined the ring after this time is shown as what it is: dead, or waiting for a quorum. */
+    static final long STARTING_MAX_MS = 45_000;
 
     private final Map<String, NodeReport> nodes = new TreeMap<>();
+    /** When each starting node was started, by its uid. */
+    private final Map<String, Long> startedMs = new TreeMap<>();
     private final Deque<TraceEvent> events = new ArrayDeque<>();
     private final List<TraceEvent> remembered = new ArrayList<>();
     private int past;
@@ -38,9 +44,31 @@ public final class FeedBuffer {
             forgetLongestSilent();
         }
         NodeReport known = nodes.get(status.uid());
-        if (known == null || known.status().incarnation() <= status.incarnation()) {
-            nodes.put(status.uid(), new NodeReport(status, nowMs, 0, ""));
+        NodePower power = known == null ? NodePower.ON : known.power();
+        if (power == NodePower.OFF && nowMs - known.lostMs() < IN_FLIGHT_MS) {
+            return;
         }
+        if (known == null || known.status().incarnation() <= status.incarnation()) {
+            boolean starting = power == NodePower.STARTING && !"member".equals(status.phase());
+            nodes.put(status.uid(), new NodeReport(status, nowMs, 0, "", starting ? NodePower.STARTING : NodePower.ON));
+        }
+    }
+
+    /** Records that the user cut a node's power, so that nobody has to wait for its heartbeats to be missed. */
+    public synchronized void poweredOff(String uid, long nowMs) {
+        nodes.computeIfPresent(uid, (key, known) -> new NodeReport(known.status(), known.heardMs(), nowMs, "its power was cut", NodePower.OFF));
+    }
+
+    /** Records that the user started a node again. It is starting until it reports that it is a member of the ring. */
+    public synchronized void starting(String uid, long nowMs) {
+        if (nodes.computeIfPresent(uid, (key, known) -> known.with(NodePower.STARTING)) != null) {
+            startedMs.put(uid, nowMs);
+        }
+    }
+
+    /** Records that a node is not starting any more, although it has not rejoined the ring. */
+    public synchronized void notStarting(String uid) {
+        nodes.computeIfPresent(uid, (key, known) -> known.power() == NodePower.STARTING ? known.with(NodePower.ON) : known);
     }
 
     /** @param droppedByNode events that the sender had dropped before these */
@@ -100,6 +128,7 @@ public final class FeedBuffer {
     /** Everything so far is void: the feed has jumped. */
     public synchronized void reset() {
         nodes.clear();
+        startedMs.clear();
         events.clear();
         remembered.clear();
         past = 0;
@@ -110,6 +139,9 @@ public final class FeedBuffer {
 
     /** Hands out the frame, and begins the next one. */
     public synchronized FeedFrame take(long nowMs) {
+        List<String> overdue = startedMs.keySet().stream().filter(uid -> nowMs - startedMs.get(uid) > STARTING_MAX_MS).toList();
+        overdue.forEach(this::notStarting);
+        overdue.forEach(startedMs::remove);
         FeedFrame frame = new FeedFrame(nowMs, reset, new ArrayList<>(nodes.values()), List.copyOf(events), remembered, Math.min(past, events.size()), total, dropped, market, trouble);
         events.clear();
         remembered.clear();

@@ -10,8 +10,10 @@ import org.gavel.protocol.identity.Uid;
 final class LiveCommands implements NodeCommands {
     private final AuctionHouse house;
     private final LocalNodes local;
+    private final FeedBuffer buffer;
 
-    LiveCommands(AuctionHouse house, LocalNodes local) {
+    LiveCommands(AuctionHouse house, LocalNodes local, FeedBuffer buffer) {
+        this.buffer = buffer;
         this.house = house;
         this.local = local;
     }
@@ -43,12 +45,20 @@ final class LiveCommands implements NodeCommands {
 
     @Override
     public CompletableFuture<Void> restart(Uid node) {
-        return local.restart(node);
+        if (local.whyNoRestart(node).isPresent()) {
+            return local.restart(node);
+        }
+        buffer.starting(node.toString(), System.currentTimeMillis());
+        return local.restart(node).whenComplete((nothing, failure) -> {
+            if (failure != null) {
+                buffer.notStarting(node.toString());
+            }
+        });
     }
 
     @Override
     public CompletableFuture<Void> cutPower() {
-        local.cutPower();
+        local.cutPower(node -> buffer.poweredOff(node.toString(), System.currentTimeMillis()));
         return CompletableFuture.completedFuture(null);
     }
 

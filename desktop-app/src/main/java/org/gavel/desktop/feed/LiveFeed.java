@@ -59,7 +59,7 @@ public final class LiveFeed implements ClusterFeed {
         this.host = host;
         this.house = new RenamableClient(house);
         this.localNodes = localNodes;
-        this.commands = new LiveCommands(house, localNodes);
+        this.commands = new LiveCommands(house, localNodes, buffer);
         LinkLayer[] links = new LinkLayer[1];
         watcher = new ClusterWatcher(host, (self, listener) -> {
             links[0] = new LinkLayer(host, self, settings.cluster(), listener);

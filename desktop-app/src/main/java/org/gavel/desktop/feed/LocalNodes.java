@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gavel.node.server.context.NodeNames;
 import org.gavel.node.tools.processes.JvmFlags;
@@ -135,8 +136,13 @@ public final class LocalNodes implements AutoCloseable {
         }
     }
 
-    /** Kill -9 to all that live. */
-    public synchronized void cutPower() {
+    /**
+     * Kills all running nodes with SIGKILL.
+     *
+     * @param before receives each of them before the first is killed, so that no node is mistaken for a crashed one
+     */
+    public synchronized void cutPower(Consumer<Uid> before) {
+        nodes.entrySet().stream().filter(node -> node.getValue().isAlive()).map(Map.Entry::getKey).forEach(before);
         nodes.values().forEach(LocalNode::kill);
     }
 

@@ -3,15 +3,25 @@ package org.gavel.desktop.feed;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
- * The newest that is known of one node.
+ * The latest information about one node.
  *
- * @param status  what it said last of itself
- * @param heardMs when that arrived, by the feed's clock
- * @param lostMs  since when it is not heard any more, by the feed's clock; 0 while it is heard
- * @param lostWhy in words; empty while it is heard
+ * @param status the last status that the node sent
+ * @param heardMs when that status arrived, by the feed's clock
+ * @param lostMs since when the node has been unreachable, by the feed's clock; 0 while it is reachable
+ * @param lostWhy the reason for that; empty while the node is reachable
+ * @param power whether the node is switched off or starting
  */
-public record NodeReport(NodeStatus status, long heardMs, long lostMs, String lostWhy) {
+public record NodeReport(NodeStatus status, long heardMs, long lostMs, String lostWhy, NodePower power) {
+    /** Creates the report of a node that has power. */
+    public NodeReport(NodeStatus status, long heardMs, long lostMs, String lostWhy) {
+        this(status, heardMs, lostMs, lostWhy, NodePower.ON);
+    }
+
     public boolean isLost() {
         return lostMs != 0;
+    }
+
+    NodeReport with(NodePower newPower) {
+        return new NodeReport(status, heardMs, lostMs, lostWhy, newPower);
     }
 }

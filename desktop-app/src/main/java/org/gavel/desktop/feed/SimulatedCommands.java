@@ -15,9 +15,11 @@ import org.gavel.protocol.identity.Uid;
 final class SimulatedCommands implements NodeCommands {
     private final SimulatedFeed feed;
     private final AuctionHouse house;
+    private final FeedBuffer buffer;
     private final Random uids = new Random();
 
-    SimulatedCommands(SimulatedFeed feed, AuctionHouse house) {
+    SimulatedCommands(SimulatedFeed feed, AuctionHouse house, FeedBuffer buffer) {
+        this.buffer = buffer;
         this.feed = feed;
         this.house = house;
     }
@@ -65,6 +67,7 @@ final class SimulatedCommands implements NodeCommands {
     @Override
     public CompletableFuture<Void> restart(Uid node) {
         return onNode(node, found -> !found.isAlive(), "is still running", found -> {
+            buffer.starting(node.toString(), feed.wallClockMs());
             feed.world().restart(found, false, true);
             return null;
         });
@@ -73,7 +76,12 @@ final class SimulatedCommands implements NodeCommands {
     @Override
     public CompletableFuture<Void> cutPower() {
         return onSimulation(() -> {
-            feed.world().livingNodes().forEach(SimulatedNode::powerOff);
+            synchronized (buffer) { // No frame shows only some of the nodes without power.
+                for (SimulatedNode node : feed.world().livingNodes()) {
+                    buffer.poweredOff(node.uid().toString(), feed.wallClockMs());
+                    node.powerOff();
+                }
+            }
             return null;
         });
     }

@@ -91,7 +91,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         house = new RenamableClient(new ConfinedClient(this::post, client, ENDED));
         speaker = bidder;
         speakerName = bidderName;
-        commands = new SimulatedCommands(this, house);
+        commands = new SimulatedCommands(this, house, buffer);
         nowMs = watcherHost.wallClockMs();
         watcherHost.schedule(MARKET_MS, () -> askMarket(client));
         thread = new Thread(this::run, "simulation");
@@ -173,6 +173,11 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         if (closed || !tasks.offer(task)) {
             throw new RejectedExecutionException("the simulation has ended, or its queue is full");
         }
+    }
+
+    /** Returns the feed's clock. Called on the simulation's thread. */
+    long wallClockMs() {
+        return watcherHost.wallClockMs();
     }
 
     World world() {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.identity.Uid;
@@ -62,7 +63,7 @@ public final class ClusterModel {
         }
         long now = frame.nowMs();
         Map<String, NodeReport> reports = new TreeMap<>();
-        frame.nodes().stream().filter(report -> !isGhost(report, frame)).forEach(report -> reports.put(report.status().uid(), report));
+        AbsentMachines.addTo(frame).stream().filter(report -> !isGhost(report, frame)).forEach(report -> reports.put(report.status().uid(), report));
         frame.nodes().forEach(report -> heardMs = Math.max(heardMs, report.heardMs()));
         rate.add(now, frame.events().size());
         Map<Uid, String> names = names(reports);
@@ -91,16 +92,17 @@ public final class ClusterModel {
         int alive = (int) nodes.stream().filter(node -> node.health().isLiving()).count();
         List<NodeView> living = nodes.stream().filter(node -> node.health().isLiving()).toList();
         List<GroupView> groups = groups(nodes, frame);
-        List<Banner> banners = sides.banners(nodes, groups, names, frame);
+        PowerView power = PowerView.from(reports.values());
+        List<Banner> banners = sides.banners(nodes, groups, names, power, frame);
         return new ClusterView(now, connection(nodes), nodes, groups, LeaderView.of(living, names), newest.id(), alive,
             sides.lasting(), banners, tokens.at(now), news.at(now, tokens), lastEvent, Sentences.of(lastEvent, names),
-            heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market());
+            heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market(), power);
     }
 
     /** Dead for long, and no member of the ring any more. While nobody at all is heard, everyone stays. */
     private static boolean isGhost(NodeReport report, FeedFrame frame) {
         boolean anyHeard = frame.nodes().stream().anyMatch(other -> !other.isLost());
-        return report.isLost() && anyHeard && frame.nowMs() - report.lostMs() > GHOST_MS && (frame.market().status() == null
+        return report.isLost() && report.power() == NodePower.ON && anyHeard && frame.nowMs() - report.lostMs() > GHOST_MS && (frame.market().status() == null
             || frame.market().status().nodes().stream().noneMatch(node -> node.uid().equals(report.status().uid())));
     }
 
@@ -161,7 +163,7 @@ public final class ClusterModel {
         return now - report.heardMs() > MISSED_BEATS * heartbeatMs(report.status()) + GRACE_MS ? Health.LATE : Health.ALIVE;
     }
 
-    private static long heartbeatMs(NodeStatus status) {
+    static long heartbeatMs(NodeStatus status) {
         return status.details() == null || status.details().heartbeatMs() <= 0 ? HEARTBEAT_MS : status.details().heartbeatMs();
     }
 

@@ -26,10 +26,11 @@ import org.gavel.protocol.monitor.TraceEvent;
  * @param eventsPerS     over the last seconds
  * @param eventsDropped  since the feed was opened
  * @param market         items and auctions as the INM tells them
+ * @param power          which nodes are switched off or starting
  */
 public record ClusterView(long nowMs, Connection connection, List<NodeView> nodes, List<GroupView> groups, LeaderView leaders, String viewId,
                           int alive, List<List<Uid>> sides, List<Banner> banners, List<TokenView> tokens, ElectionsView elections, TraceEvent lastEvent, String lastSentence, long feedAgeMs,
-                          double eventsPerS, long eventsDropped, Market market) {
+                          double eventsPerS, long eventsDropped, Market market, PowerView power) {
     /** What is heard. */
     public enum Connection {
         /** Nothing yet: perhaps there is no cluster. */
@@ -41,7 +42,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
     }
 
     public static final ClusterView EMPTY = new ClusterView(0, Connection.SEARCHING, List.of(), List.of(), new LeaderView(List.of()), "", 0,
-        List.of(), List.of(), List.of(), ElectionsView.NONE, null, "", -1, 0, 0, Market.NONE);
+        List.of(), List.of(), List.of(), ElectionsView.NONE, null, "", -1, 0, 0, Market.NONE, PowerView.NONE);
 
     public ClusterView {
         nodes = List.copyOf(nodes);

@@ -18,7 +18,7 @@ final class Sides {
     private Map<String, List<NodeView>> sides = Map.of();
     private boolean lasting;
 
-    List<Banner> banners(List<NodeView> all, List<GroupView> groups, Map<Uid, String> names, FeedFrame frame) {
+    List<Banner> banners(List<NodeView> all, List<GroupView> groups, Map<Uid, String> names, PowerView power, FeedFrame frame) {
         List<NodeView> living = all.stream().filter(node -> node.health().isLiving()).toList();
         long now = frame.nowMs();
         List<Banner> banners = new ArrayList<>();

@@ -73,7 +73,7 @@ class LiveClusterTest {
 
     /** The ring goes grey, and comes back. */
     private static void loseEverybody(LiveWindow live) {
-        live.nodes().cutPower();
+        live.nodes().cutPower(node -> { });
         live.see("everything grey", ClusterView::isStale);
         Label badge = live.window().find(Ids.LEADER_BADGE, Label.class);
         assertThat(TestWindow.call(() -> badge.getStyleClass())).contains("stale");

@@ -1,0 +1,13 @@
+package org.gavel.desktop.feed;
+
+/** What the app knows about a node's power switch, which explains why a node may not be responding. */
+public enum NodePower {
+    /** Nothing is known to be switched off. If the node is dead, it crashed or shut down. */
+    ON,
+    /** The user cut the node's power. */
+    OFF,
+    /** The user started the node again, and it has not rejoined the ring yet. */
+    STARTING,
+    /** The node is a member of the ring, but has been unreachable ever since the app opened. */
+    ABSENT
+}

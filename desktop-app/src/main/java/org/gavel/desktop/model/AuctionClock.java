@@ -1,0 +1,93 @@
+package org.gavel.desktop.model;
+
+import org.gavel.protocol.client.AuctionInfo;
+
+/**
+ * The countdown of one auction. It runs only while the nodes' own auction time does, which is while an auctioneer can
+ * commit (protocol.md, section 9).
+ *
+ * <p>The nodes resume from the time in the last heartbeat that a quorum stored, which is a few seconds earlier than the
+ * moment at which they stopped. The countdown does not jump back by those seconds: it keeps its value until the nodes'
+ * clock has reached it, so it never shows more time than bidders have. Used on one thread.
+ */
+public final class AuctionClock {
+    /** The time left of an auction for which no node has reported one. */
+    public static final long UNKNOWN = -1;
+
+    /** An auctioneer's clock stops when its heartbeat is this late. */
+    private static final long LATE_MS = 500;
+    /**
+     * The most that the nodes' clock can be set back, in heartbeats: the stored time is up to two heartbeats old, and a
+     * silent auctioneer is noticed one heartbeat and a little later.
+     */
+    private static final int SETBACK_MAX_BEATS = 4;
+
+    private long shownMs = UNKNOWN;
+    private long reportedLeftMs = UNKNOWN;
+    private long reportedAtMs;
+    private long stoppedAtMs = Long.MIN_VALUE;
+    private boolean stopped;
+    private boolean catchingUp;
+
+    /**
+     * Moves the countdown to the view's moment. Call this on every tick.
+     *
+     * @param info the auction as the manager last listed it
+     * @param leftMs the newest time left that the caller knows, or {@link #UNKNOWN}
+     * @param atMs when that time arrived, by the feed's clock
+     * @return the time left to show, or {@link #UNKNOWN}
+     */
+    public long update(AuctionInfo info, long leftMs, long atMs, ClusterView view) {
+        if (standsStill(info, view)) {
+            stopped = true;
+            stoppedAtMs = view.nowMs();
+            shownMs = shownMs == UNKNOWN ? leftMs : shownMs;
+            return shownMs;
+        }
+        if (leftMs == UNKNOWN || stopped && atMs <= stoppedAtMs) {
+            return shownMs; // A time from before the stop would count the stop as elapsed.
+        }
+        // The manager repeats an auctioneer's report until the next heartbeat. Only its first arrival dates it.
+        if (stopped || leftMs != reportedLeftMs) {
+            reportedLeftMs = leftMs;
+            reportedAtMs = atMs;
+        }
+        long nodesLeftMs = Math.max(0, reportedLeftMs - Math.max(0, view.nowMs() - reportedAtMs));
+        long setbackMs = nodesLeftMs - shownMs;
+        catchingUp = (stopped || catchingUp)
+                && shownMs != UNKNOWN
+                && setbackMs > 0
+                && setbackMs <= SETBACK_MAX_BEATS * ClusterModel.HEARTBEAT_MS;
+        stopped = false;
+        shownMs = catchingUp ? shownMs : nodesLeftMs;
+        return shownMs;
+    }
+
+    /** Returns whether the countdown stood still at the last {@link #update}, because nobody can bid. */
+    public boolean isStopped() {
+        return stopped;
+    }
+
+    /** Returns whether the auction's time stands still, as far as the view shows. */
+    public static boolean standsStill(AuctionInfo info, ClusterView view) {
+        if (info.standsStill() || view.isStale()) {
+            return true;
+        }
+        boolean anyMember = false;
+        for (NodeView node : view.nodes()) {
+            if (Served.by(node.status()).isThatOf(info)) {
+                anyMember = true;
+                if (isServing(node)) {
+                    return info.state().equals("paused");
+                }
+            }
+        }
+        return anyMember || !info.state().equals("running");
+    }
+
+    private static boolean isServing(NodeView node) {
+        return node.role() == Role.ACTIVE
+                && node.health().isLiving()
+                && node.seenMsAgo() <= ClusterModel.heartbeatMs(node.status()) + LATE_MS;
+    }
+}
