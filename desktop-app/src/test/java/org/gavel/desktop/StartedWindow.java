@@ -36,7 +36,7 @@ final class StartedWindow {
         private final Scene scene;
         private final Deque<Sight> awaited = new ArrayDeque<>(List.of(new Sight("shown", StartedWindow::hasContent),
             new Sight("first-node", s -> !s.getRoot().lookupAll(".node-figure").isEmpty()),
-            new Sight("all-nodes", s -> ((Label) s.lookup("#" + Ids.ALIVE_COUNT)).getText().equals(DEMO_NODES + " of " + DEMO_NODES + " alive"))));
+            new Sight("all-nodes", s -> ((Label) s.lookup("#" + Ids.ALIVE_COUNT)).getText().equals(DEMO_NODES + " of " + DEMO_NODES + " nodes responding"))));
         private int pulsesSince = -1;
 
         private Bystander(Scene scene) {

@@ -15,15 +15,16 @@ import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.gavel.desktop.feed.ClusterFeed;
-import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.preferences.PreferencesStore;
 import org.gavel.desktop.shell.bars.Bars;
+import org.gavel.desktop.shell.bars.Header;
 import org.gavel.desktop.shell.bars.ReplayBar;
 import org.gavel.desktop.shell.bars.TopBar;
 import org.gavel.desktop.shell.help.HelpSheet;
+import org.gavel.desktop.ui.AppIcon;
 import org.gavel.desktop.ui.Feeds;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlays;
@@ -44,7 +45,6 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     private final RewindController lookBack = new RewindController(this, toasts, Platform::runLater);
     private final LeaveConfirmation departure = new LeaveConfirmation(this, Platform::runLater);
     private final Connection connection;
-    private final Bars bars;
     private final Scene scene;
     private final Overlays overlays;
     private final FontSize letters;
@@ -62,7 +62,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         this.readOnly = readOnly;
         preferences = new SimpleObjectProperty<>(store.load());
         connection = new Connection(this, source, pump, departure, feed, settings);
-        bars = new Bars(this, new TopBar(this, this::startNode, this::help), new ReplayBar(election -> past().show(election), null));
+        Bars bars = new Bars(this, new TopBar(this, this::help), new ReplayBar(election -> past().show(election), null));
         StackPane.setAlignment(toasts, Pos.BOTTOM_LEFT);
         BorderPane content = new BorderPane(frame(bars, toasts), null, null, null, rail);
         content.setMinSize(0, 0);
@@ -79,14 +79,14 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         letters.px().addListener(change -> dress());
         dress();
         Keys.install(scene, this, presentation);
-        stage.setTitle("Gavel");
+        showTitle();
+        AppIcon.install(stage);
         stage.setMinWidth(800);
         stage.setMinHeight(560);
         WindowSize.keep(stage, preferences);
         FocusKeeper.install(scene, this::frontRoot);
         departure.guard(stage);
         open(ScreenId.CLUSTER);
-        bars.show(feed, view().get());
         pump.start();
         FirstFrame.of(stage, connection::begin);
     }
@@ -122,10 +122,17 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         }
         setView(tick.view());
         lookBack.record(tick);
-        bars.show(feed(), tick.view());
+        showTitle();
         dispatch(tick);
         connection.askForPassphrase();
         afterTick.run();
+    }
+
+    private void showTitle() {
+        String title = Header.title(feed(), readOnly ? "" : settings().name());
+        if (!title.equals(stage.getTitle())) {
+            stage.setTitle(title);
+        }
     }
 
     /** Runs whenever all that a tick brought is shown, also if nothing has changed. */
@@ -250,15 +257,5 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     @Override
     public void help() {
         HelpSheet.show(this);
-    }
-
-    private void startNode() {
-        feed().nodes().startNode().whenCompleteAsync((uid, failure) -> {
-            if (failure != null) {
-                notify(Notice.warning("No node was started", Failures.message(failure)));
-            } else {
-                notify(Notice.of("Node started", uid.shortForm() + " is joining the ring"));
-            }
-        }, pump);
     }
 }

@@ -48,7 +48,7 @@ final class RewindScreens extends ScreenHost {
         this.fx = fx;
         this.back = back;
         feed = emptyFeed();
-        bars = new Bars(this, new TopBar(this, () -> {}, help), new ReplayBar(past()::show, back));
+        bars = new Bars(this, new TopBar(this, help), new ReplayBar(past()::show, back));
         Screens.ofThePast().forEach(this::add);
     }
 
@@ -96,7 +96,6 @@ final class RewindScreens extends ScreenHost {
             selectedAuction().set("");
         }
         setView(tick.view());
-        bars.show(feed, tick.view());
         dispatch(tick);
     }
 

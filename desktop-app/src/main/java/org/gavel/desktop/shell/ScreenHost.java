@@ -32,6 +32,7 @@ abstract class ScreenHost implements Desk {
     private final Map<ScreenId, Parent> roots = new EnumMap<>(ScreenId.class);
     private final StackPane area = new StackPane();
     private final ScreenPreloader preloader = new ScreenPreloader(area);
+    private Bars bars;
     private Screen inFront;
 
     ScreenHost() {
@@ -45,9 +46,10 @@ abstract class ScreenHost implements Desk {
         roots.put(screen.id(), root);
     }
 
-    /** Lays out the screens between the bars and underneath the notifications. */
-    final BorderPane frame(Bars bars, Node toasts) {
-        return new BorderPane(new StackPane(area, toasts), bars, null, bars.bottom(), null);
+    /** Lays out the screens below the bars, which this host keeps up to date, and behind the notifications. */
+    final BorderPane frame(Bars above, Node toasts) {
+        bars = above;
+        return new BorderPane(new StackPane(area, toasts), bars, null, null, null);
     }
 
     final List<String> sheets() {
@@ -60,11 +62,18 @@ abstract class ScreenHost implements Desk {
 
     final void dispatch(Tick tick) {
         screens.values().forEach(screen -> screen.onTick(tick));
+        updateBars();
         if (preloader.isReady()) {
             screens.values().stream()
                     .filter(screen -> screen != inFront && screen.prepare())
                     .findFirst()
                     .ifPresent(screen -> preloader.layOut(roots.get(screen.id())));
+        }
+    }
+
+    private void updateBars() {
+        if (inFront != null) {
+            bars.show(inFront.id(), inFront.presented(view.get()));
         }
     }
 
@@ -97,6 +106,7 @@ abstract class ScreenHost implements Desk {
             next.prepare();
             area.getChildren().setAll(roots.get(id));
             next.shown();
+            updateBars();
         }
     }
 

@@ -22,6 +22,8 @@ final class WindowSize {
     private static final Duration WATCHED = Duration.seconds(10);
     /** The tolerance in pixels, because a window's bounds can be fractional. */
     private static final double NEAR = 1;
+    /** The room on each side of a new window for its title bar and frame, whose size is unknown before it is shown. */
+    private static final double MARGIN_PX = 32;
 
     private final Stage stage;
     /** The scene's size before the window manager responded, without the window's frame. */
@@ -69,7 +71,10 @@ final class WindowSize {
         }
     }
 
-    /** Restores the saved bounds. If there are none that fit, it keeps the whole window on the screen. */
+    /**
+     * Restores the saved bounds. If there are none that fit, it shrinks the window to the screen, where JavaFX
+     * centres it.
+     */
     static void place(Stage stage, String last, Rectangle2D screenBounds) {
         WindowPlace place = WindowPlace.parse(last).orElse(null);
         if (place != null) {
@@ -77,12 +82,13 @@ final class WindowSize {
             stage.setY(place.y());
             stage.setWidth(place.width());
             stage.setHeight(place.height());
-        } else if (stage.getScene().getWidth() > screenBounds.getWidth()
-                || stage.getScene().getHeight() > screenBounds.getHeight()) {
-            stage.setX(screenBounds.getMinX());
-            stage.setY(screenBounds.getMinY());
-            stage.setWidth(Math.min(stage.getScene().getWidth(), screenBounds.getWidth()));
-            stage.setHeight(Math.min(stage.getScene().getHeight(), screenBounds.getHeight()));
+        } else {
+            double widthMax = screenBounds.getWidth() - 2 * MARGIN_PX;
+            double heightMax = screenBounds.getHeight() - 2 * MARGIN_PX;
+            if (stage.getScene().getWidth() > widthMax || stage.getScene().getHeight() > heightMax) {
+                stage.setWidth(Math.min(stage.getScene().getWidth(), widthMax));
+                stage.setHeight(Math.min(stage.getScene().getHeight(), heightMax));
+            }
         }
         stage.setMaximized(last.equals(WindowPlace.MAXIMIZED));
     }

@@ -12,7 +12,6 @@ public final class Ids {
     public static final String MODE_CHIP = "mode-chip";
     public static final String LEADER_BADGE = "leader-badge";
     public static final String ALIVE_COUNT = "alive-count";
-    public static final String VIEW_NUMBER = "view-number";
     public static final String READ_ONLY_CHIP = "read-only-chip";
     public static final String START_NODE = "start-node";
     public static final String HELP = "help";
@@ -38,9 +37,6 @@ public final class Ids {
     public static final String SIMULATION_CRASHES = "simulation-crashes";
     public static final String SIMULATION_CUT = "simulation-cut";
     public static final String SIMULATION_HEAL = "simulation-heal";
-    public static final String BOTTOM_BAR = "bottom-bar";
-    public static final String LAST_EVENT = "last-event";
-    public static final String FEED_FIGURES = "feed-figures";
 
     public static final String LEAVING = "leaving";
     public static final String NAME_QUESTION = "name-question";

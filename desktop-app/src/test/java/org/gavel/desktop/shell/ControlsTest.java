@@ -99,6 +99,7 @@ class ControlsTest {
                 root.applyCss();
                 root.layout();
                 Labeled place = (Labeled) root.lookup("#" + Ids.CLUSTER_PLACE);
+                assertThat(place.isVisible()).isTrue();
                 assertThat(place.getWidth()).isGreaterThanOrEqualTo(place.prefWidth(-1));
             });
         }
@@ -154,7 +155,7 @@ class ControlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hall", "distributed systems, winter term, group 7: a name of 64 letters."})
-    void shouldTakeTheSecondRowAlsoInAWindowThatWasWideBefore(String cluster) {
+    void shouldKeepHelpInSightInAWindowThatWasWideBefore(String cluster) {
         FakeFeed feed = FakeFeed.ringOf(RING);
         feed.cluster(cluster);
         try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withFontPx(18), 1_000, 700)) {
@@ -166,19 +167,16 @@ class ControlsTest {
                     root.resize(width, 700);
                     root.applyCss();
                     root.layout();
-                    // What changes its rows while it is laid out is laid out by the next pulse.
-                    root.layout();
                     assertThat(help.localToScene(help.getLayoutBounds()).getMaxX()).isBetween(width - 60.0, (double) width);
                 }
             });
         }
     }
 
-    /** The last event's sentence may be longer than any window. */
     private static boolean isInABar(Node node) {
         for (Node one = node.getParent(); one != null; one = one.getParent()) {
-            if (Ids.TOP_BAR.equals(one.getId()) || Ids.RAIL.equals(one.getId()) || Ids.BOTTOM_BAR.equals(one.getId())) {
-                return !Ids.LAST_EVENT.equals(node.getId());
+            if (Ids.TOP_BAR.equals(one.getId()) || Ids.RAIL.equals(one.getId())) {
+                return true;
             }
         }
         return false;
@@ -187,10 +185,6 @@ class ControlsTest {
     private static boolean isCut(Node node) {
         if (!(node instanceof Labeled labeled) || node instanceof Cell<?> || labeled.getText() == null || labeled.getText().isEmpty()) {
             return false;
-        }
-        // Where the cluster is may give way in a narrow window: a tooltip says it in full.
-        if (Ids.CLUSTER_PLACE.equals(node.getId())) {
-            return !labeled.getTooltip().getText().equals(labeled.getText());
         }
         return labeled.getChildrenUnmodifiable().stream().filter(Text.class::isInstance).map(text -> ((Text) text).getText())
             .anyMatch(shown -> !shown.equals(labeled.getText()) && shown.endsWith(labeled.getEllipsisString()));

@@ -9,6 +9,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.gavel.desktop.feed.Market;
@@ -39,10 +40,12 @@ class MainWindowTest {
 
     @Test
     void shouldNameTheManagerAndCountTheLivingOnceNodesAreHeard() {
-        TestWindow.await("6 of 6 alive", () -> text(Ids.ALIVE_COUNT).equals("6 of 6 alive"));
-        assertThat(text(Ids.LEADER_BADGE)).isEqualTo("✓ Manager: birch (all nodes agree)");
-        assertThat(text(Ids.VIEW_NUMBER)).isEqualTo("view 1.1");
-        assertThat(text(Ids.MODE_CHIP)).isEqualTo("LIVE");
+        TestWindow.await("6 of 6 nodes responding", () -> text(Ids.ALIVE_COUNT).equals("6 of 6 nodes responding"));
+        assertThat(text(Ids.LEADER_BADGE)).isEqualTo("Manager: birch");
+        assertThat(text("leader-agreement")).isEqualTo("(all agree)");
+        assertThat(text(Ids.MODE_CHIP)).isEqualTo("Live");
+        assertThat(TestWindow.call(window.stage()::getTitle)).isEqualTo(feed.cluster() + " – mika – Gavel");
+        assertThat(window.stage().getIcons()).isNotEmpty().noneMatch(Image::isError);
     }
 
     @Test
@@ -60,7 +63,7 @@ class MainWindowTest {
 
     @Test
     void shouldGiveTheKeyboardToTheScreenThatComesToTheFront() {
-        TestWindow.await("6 of 6 alive", () -> text(Ids.ALIVE_COUNT).equals("6 of 6 alive"));
+        TestWindow.await("6 of 6 nodes responding", () -> text(Ids.ALIVE_COUNT).equals("6 of 6 nodes responding"));
         for (ScreenId screen : List.of(ScreenId.AUCTIONS, ScreenId.PREFERENCES, ScreenId.CHARTS, ScreenId.TIMELINE, ScreenId.CLUSTER)) {
             TestWindow.run(() -> window.window().open(screen));
             TestWindow.await(screen + " has the focus", () -> isWithin(window.window().scene().getFocusOwner(), Ids.screen(screen)));
@@ -117,13 +120,13 @@ class MainWindowTest {
     @Test
     void shouldNameEachClaimWhenNodesDisagreeOnTheirManager() {
         feed.say(Statuses.with(Statuses.member(3, 6), "inm", Statuses.uid(3).toString(), List.of(), false));
-        TestWindow.await("a cross and both claims", () -> text(Ids.LEADER_BADGE).startsWith("✗") && text(Ids.LEADER_BADGE).contains("birch")
+        TestWindow.await("a warning and both claims", () -> text("leader-agreement").equals("nodes disagree") && text(Ids.LEADER_BADGE).contains("birch")
             && text(Ids.LEADER_BADGE).contains(Statuses.name(3)));
     }
 
     @Test
     void shouldStartANodeHereOrSayWhyNot() {
-        TestWindow.await("6 of 6 alive", () -> text(Ids.ALIVE_COUNT).equals("6 of 6 alive"));
+        TestWindow.await("6 of 6 nodes responding", () -> text(Ids.ALIVE_COUNT).equals("6 of 6 nodes responding"));
         robot.clickOn("#" + Ids.START_NODE);
         TestWindow.await("asked", () -> feed.asked.contains("start"));
         feed.whyNoStart("32 nodes run on this machine already");

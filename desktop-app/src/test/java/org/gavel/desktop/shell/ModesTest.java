@@ -54,7 +54,7 @@ class ModesTest {
         SimulatedFeed feed = SimulatedFeed.open(SEED, 5, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed)) {
             TestWindow.await("five nodes", () -> window.window().view().get().alive() == 5);
-            assertThat(text(window, Ids.MODE_CHIP)).isEqualTo("SIMULATION");
+            assertThat(text(window, Ids.MODE_CHIP)).isEqualTo("Simulation");
             turn(window, Ids.SIMULATION_SPEED, Math.log10(SimulatedFeed.SPEED_MAX));
             TestWindow.await("one INM", () -> window.window().view().get().leaders().agreed());
             turn(window, Ids.SIMULATION_LOSS, 3);
@@ -80,7 +80,7 @@ class ModesTest {
     void shouldPlayStepAndScrubARecording() throws IOException {
         try (TestWindow window = TestWindow.open(ReplayFeed.open(recorded()))) {
             TestWindow.await("three nodes", () -> window.window().view().get().nodes().size() == 3);
-            assertThat(text(window, Ids.MODE_CHIP)).isEqualTo("REPLAY");
+            assertThat(text(window, Ids.MODE_CHIP)).matches("Replay|Paused at .*");
             assertThat(isSeen(window, Ids.REPLAY_BAR)).isTrue();
             assertThat(isSeen(window, Ids.SIMULATION_BAR)).isFalse();
             turn(window, Ids.REPLAY_SCRUB, 0);

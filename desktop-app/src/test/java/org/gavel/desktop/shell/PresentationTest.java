@@ -62,7 +62,7 @@ class PresentationTest {
                 press(window, KeyCode.CONTROL, KeyCode.PLUS);
             }
             assertThat(window.window().preferences().get().fontPx()).isEqualTo(40);
-            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, Ids.BOTTOM_BAR, Ids.Cluster.INSPECTOR))
+            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, Ids.Cluster.INSPECTOR))
                     .noneMatch(part -> isSeen(window, part));
             assertThat(bounds(window, ring).getHeight()).isGreaterThan(1.5 * before);
             for (int i = 0; i < NODES; i++) {
@@ -77,7 +77,7 @@ class PresentationTest {
             }
             press(window, KeyCode.ESCAPE);
             TestWindow.await("as before", () -> !window.stage().isFullScreen());
-            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, Ids.BOTTOM_BAR, Ids.Cluster.INSPECTOR))
+            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, Ids.Cluster.INSPECTOR))
                     .allMatch(part -> isSeen(window, part));
         }
     }

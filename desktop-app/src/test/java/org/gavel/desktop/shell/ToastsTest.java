@@ -47,7 +47,7 @@ class ToastsTest {
                 Bounds bounds = toast.localToScene(toast.getLayoutBounds());
                 assertThat(bounds.getMaxX()).as("beside the ticket").isLessThan(610);
                 assertThat(bounds.getHeight()).as("two or three lines").isBetween(30.0, 150.0);
-                assertThat(bounds.getMaxY()).isLessThan(root.lookup("#" + Ids.BOTTOM_BAR).getLayoutY() + 1);
+                assertThat(bounds.getMaxY()).isLessThan(root.getScene().getHeight());
             });
         }
     }

@@ -15,6 +15,8 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("full")
 class WindowSizeTest {
@@ -44,13 +46,15 @@ class WindowSizeTest {
         return stage;
     }
 
-    @Test
-    void shouldOpenWithinASmallScreenWithoutAWindowManager() {
+    @ParameterizedTest
+    @CsvSource({"1280, 720", "1366, 768", "1440, 900", "1600, 900"})
+    void shouldLeaveRoomForItsTitleBarOnASmallScreen(int width, int height) {
         TestWindow.open(FakeFeed.ringOf(1)).close();
         TestWindow.run(() -> {
             Stage first = stage();
-            WindowSize.place(first, "", new Rectangle2D(0, 0, 1_280, 720));
-            assertThat(WindowPlace.of(first)).isEqualTo("1280x720+0+0");
+            WindowSize.place(first, "", new Rectangle2D(0, 0, width, height));
+            assertThat(first.getWidth()).isBetween(width * 0.85, (double) width);
+            assertThat(first.getHeight()).isBetween(height * 0.85, height - 40.0);
         });
     }
 

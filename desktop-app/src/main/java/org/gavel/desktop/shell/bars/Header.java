@@ -1,0 +1,152 @@
+package org.gavel.desktop.shell.bars;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.FeedMode;
+import org.gavel.desktop.feed.LiveFeed;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.LeaderView;
+import org.gavel.desktop.model.replay.ReplayControls;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.TimeOfDay;
+
+/**
+ * What the header and the window's title say about a cluster. A text is empty if there is nothing to say.
+ *
+ * @param place where the cluster is
+ * @param status the text of the chip, such as "Live"
+ * @param nodes how many nodes are responding
+ * @param manager whom the nodes name as their manager
+ * @param dropped how many events never reached the app
+ */
+public record Header(
+        String cluster, String place, State state, String status, String nodes, Manager manager, String dropped) {
+    private static final long OLD_MS = 10_000;
+
+    /** Whether the picture is moving, and where it comes from. */
+    public enum State {
+        LIVE,
+        SIMULATION,
+        REPLAY,
+        PAUSED,
+        SEARCHING,
+        LOST
+    }
+
+    /** How far the header's statement about the manager can be trusted. */
+    public enum Agreement {
+        AGREED,
+        DISPUTED,
+        NONE,
+        STALE
+    }
+
+    /**
+     * The manager, as the living nodes report it.
+     *
+     * @param note follows the text in a quieter colour
+     */
+    public record Manager(Agreement agreement, String text, String note) {}
+
+    /** Describes the cluster of this feed. */
+    public static Header of(ClusterFeed feed, ClusterView view) {
+        State state = state(feed, view);
+        boolean any = !view.nodes().isEmpty();
+        int machines = view.market().machines(view.nodes().size());
+        String nodes = (view.isStale() ? 0 : view.alive()) + " of " + machines + (machines == 1 ? " node" : " nodes");
+        long dropped = view.eventsDropped();
+        return new Header(
+                feed.cluster(),
+                any && feed instanceof LiveFeed live ? network(live.settings().bind()) : feed.place(),
+                state,
+                status(state, view),
+                any ? nodes + " responding" : "",
+                any ? manager(view) : new Manager(Agreement.NONE, "", ""),
+                dropped == 0 ? "" : dropped + (dropped == 1 ? " event" : " events") + " dropped");
+    }
+
+    /** Returns the window's title, with the most specific part first because a task bar cuts off the end. */
+    public static String title(ClusterFeed feed, String bidder) {
+        String mode = switch (feed.mode()) {
+            case LIVE -> "";
+            case SIMULATION -> " (simulation)";
+            case REPLAY -> " (replay)";
+        };
+        boolean bids = !bidder.isEmpty() && feed.mode() != FeedMode.REPLAY;
+        return ReadingOrder.leftToRight(feed.cluster() + mode + (bids ? " – " + bidder : "") + " – Gavel");
+    }
+
+    /** Returns the facts about the connection that are needed only when something seems wrong, one to a line. */
+    public static String details(ClusterFeed feed, ClusterView view) {
+        List<String> lines = new ArrayList<>(List.of(feed.mode().sentence(), feed.place()));
+        if (!view.viewId().isEmpty()) {
+            lines.add("Membership view " + view.viewId());
+        }
+        long ageMs = view.feedAgeMs();
+        lines.add(
+                ageMs < 0
+                        ? "No node has reported yet"
+                        : "Last report " + (ageMs < OLD_MS ? ageMs + " ms" : ageMs / 1_000 + " s") + " ago");
+        lines.add(String.format(Locale.ROOT, "%.0f events/s, %d dropped", view.eventsPerS(), view.eventsDropped()));
+        return String.join("\n", lines);
+    }
+
+    private static String network(String bind) {
+        return switch (bind) {
+            case "loopback" -> "This computer only";
+            case "lan" -> "Local network";
+            default -> bind;
+        };
+    }
+
+    private static State state(ClusterFeed feed, ClusterView view) {
+        boolean paused = feed.simulation().map(controls -> controls.dials().paused()).orElse(false)
+                || ReplayControls.of(feed).map(controls -> !controls.playing()).orElse(false);
+        if (paused) {
+            return State.PAUSED;
+        }
+        return switch (feed.mode()) {
+            case SIMULATION -> State.SIMULATION;
+            case REPLAY -> State.REPLAY;
+            case LIVE ->
+                switch (view.connection()) {
+                    case SEARCHING -> State.SEARCHING;
+                    case HEARD -> State.LIVE;
+                    case LOST -> State.LOST;
+                };
+        };
+    }
+
+    private static String status(State state, ClusterView view) {
+        return switch (state) {
+            case LIVE -> "Live";
+            case SIMULATION -> "Simulation";
+            case REPLAY -> "Replay";
+            case PAUSED -> "Paused at " + TimeOfDay.of(view.nowMs());
+            case SEARCHING -> "Searching";
+            case LOST -> "No connection";
+        };
+    }
+
+    private static Manager manager(ClusterView view) {
+        List<LeaderView.Claim> claims = view.leaders().claims();
+        if (claims.stream().allMatch(claim -> claim.inm().isNobody())) {
+            return new Manager(Agreement.NONE, "No manager", "");
+        }
+        if (view.leaders().agreed()) {
+            String text = "Manager: " + claims.get(0).name();
+            return view.isStale()
+                    ? new Manager(Agreement.STALE, text, "(last known)")
+                    : new Manager(Agreement.AGREED, text, "(all agree)");
+        }
+        String text = claims.stream()
+                .map(claim -> claim.name() + " (" + claim.by() + ")")
+                .collect(Collectors.joining(", ", "Manager: ", ""));
+        return view.isStale()
+                ? new Manager(Agreement.STALE, text, "(last known)")
+                : new Manager(Agreement.DISPUTED, text, "nodes disagree");
+    }
+}
