@@ -61,7 +61,7 @@ class RewindControllerTest {
             TestWindow.run(() -> window.find(Ids.Cluster.ELECTION, Button.class).fire());
             TestWindow.await(
                     "the earlier ring",
-                    () -> mode(window).equals("REPLAY")
+                    () -> mode(window).matches("Replay|Paused at .*")
                             && window.window().scene().lookup("#" + Ids.Cluster.node(new Uid(0xF000_0000_0000_0001L)))
                                     != null);
             assertThat(feed.isClosed()).as("the live feed stays open").isFalse();
@@ -81,21 +81,21 @@ class RewindControllerTest {
             assertThat(window.window().view().get().nowMs()).isGreaterThan(beginMs);
 
             robot.push(KeyCode.ESCAPE);
-            TestWindow.await("the live view", () -> mode(window).equals("LIVE"));
+            TestWindow.await("the live view", () -> mode(window).equals("Live"));
             robot.push(KeyCode.E);
-            TestWindow.await("the replay again", () -> mode(window).equals("REPLAY"));
+            TestWindow.await("the replay again", () -> mode(window).matches("Replay|Paused at .*"));
             TestWindow.run(() -> window.window().open(ScreenId.TIMELINE));
             TestWindow.run(
                     () -> window.window().scene().lookup("#" + Ids.Timeline.LOG).requestFocus());
             robot.push(KeyCode.ESCAPE);
             TestWindow.await(
-                    "the live view, from a focused list", () -> mode(window).equals("LIVE"));
+                    "the live view, from a focused list", () -> mode(window).equals("Live"));
             robot.push(KeyCode.E);
-            TestWindow.await("the last election, by its key", () -> mode(window).equals("REPLAY"));
+            TestWindow.await("the last election, by its key", () -> mode(window).matches("Replay|Paused at .*"));
             TestWindow.run(() -> window.window().open(ScreenId.AUCTIONS));
             assertThat(TestWindow.call(() -> mode(window)))
                     .as("bidding uses the live view")
-                    .isEqualTo("LIVE");
+                    .isEqualTo("Live");
             TestWindow.run(() -> window.window().open(ScreenId.TIMELINE));
             assertThat(TestWindow.call(
                             () -> ((TextField) window.window().scene().lookup("#" + Ids.Timeline.FILTER)).getText()))

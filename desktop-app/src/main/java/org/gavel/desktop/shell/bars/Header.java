@@ -32,6 +32,8 @@ public record Header(
         SIMULATION,
         REPLAY,
         PAUSED,
+        POWER_OFF,
+        STARTING,
         SEARCHING,
         LOST
     }
@@ -108,6 +110,14 @@ public record Header(
         if (paused) {
             return State.PAUSED;
         }
+        if (view.alive() == 0 || view.isStale()) {
+            if (view.power().isStarting()) {
+                return State.STARTING;
+            }
+            if (view.power().isCut()) {
+                return State.POWER_OFF;
+            }
+        }
         return switch (feed.mode()) {
             case SIMULATION -> State.SIMULATION;
             case REPLAY -> State.REPLAY;
@@ -126,6 +136,8 @@ public record Header(
             case SIMULATION -> "Simulation";
             case REPLAY -> "Replay";
             case PAUSED -> "Paused at " + TimeOfDay.of(view.nowMs());
+            case POWER_OFF -> "Power off";
+            case STARTING -> "Starting";
             case SEARCHING -> "Searching";
             case LOST -> "No connection";
         };

@@ -164,6 +164,8 @@ public final class TopBar {
             case SIMULATION -> styleStatus("follow", new FontIcon(Feather.CPU));
             case REPLAY -> styleStatus("elect", new FontIcon(Feather.ROTATE_CCW));
             case PAUSED -> styleStatus("warning", new FontIcon(Feather.PAUSE));
+            case POWER_OFF -> styleStatus("warning", new FontIcon(Feather.POWER));
+            case STARTING -> styleStatus("follow", new FontIcon(Feather.LOADER));
             case SEARCHING -> styleStatus("stale", new FontIcon(Feather.SEARCH));
             default -> styleStatus("bad", new FontIcon(Feather.WIFI_OFF));
         }

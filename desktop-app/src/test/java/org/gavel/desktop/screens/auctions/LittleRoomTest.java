@@ -61,8 +61,8 @@ class LittleRoomTest {
         try (TestWindow window = open(fontPx, height)) {
             TestWindow.run(() -> {
                 Parent root = laidOut(window);
-                Node bar = root.lookup("#" + Ids.BOTTOM_BAR);
-                double barsTop = bottom(bar) - bar.getLayoutBounds().getHeight();
+                Node bar = root.lookup("#" + Ids.SCREEN_AREA);
+                double barsTop = bottom(bar);
                 assertThat(bottom(bar)).isLessThanOrEqualTo(height + 0.5);
                 for (String id : List.of(Ids.Auctions.TICKET, Ids.Auctions.BID, Ids.Auctions.TICKET_MESSAGE, Ids.Auctions.BOARD)) {
                     assertThat(bottom(root.lookup("#" + id))).as(id).isLessThanOrEqualTo(barsTop + 0.5);

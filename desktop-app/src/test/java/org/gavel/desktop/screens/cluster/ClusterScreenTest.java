@@ -378,7 +378,7 @@ class ClusterScreenTest {
         open();
         feed.pass(6_000);
         TestWindow.await("all grey", () -> window.window().scene().getRoot().lookupAll(".node-figure.stale").size() == RING);
-        assertThat(TestWindow.call(() -> window.find(Ids.ALIVE_COUNT, Label.class).getText())).isEqualTo("none of 6 responding");
+        assertThat(TestWindow.call(() -> window.find(Ids.ALIVE_COUNT, Label.class).getText())).isEqualTo("0 of 6 nodes responding");
         picture("cluster-stale");
     }
 }
