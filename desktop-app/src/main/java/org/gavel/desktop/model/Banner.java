@@ -3,17 +3,19 @@ package org.gavel.desktop.model;
 /**
  * One line across the top of the screens.
  *
- * @param kind     how grave
- * @param sentence for whoever bids or sells
- * @param details  the same in the protocol's words, for whoever asks; empty if there is nothing to add
+ * @param kind what the line is about, which decides its look
+ * @param sentence the text for bidders and sellers
+ * @param details the same in the protocol's terms; empty if there is nothing to add
  */
 public record Banner(Kind kind, String sentence, String details) {
-    /** How grave. */
+    /** What a banner is about. */
     public enum Kind {
-        /** Worth knowing. */
+        /** Something that is worth knowing. */
         NOTICE,
         /** Something does not work as it should. */
-        WARNING
+        WARNING,
+        /** The user cut the power, and can restore it. */
+        POWER_OFF
     }
 
     Banner(Kind kind, String sentence) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
 
@@ -25,11 +26,22 @@ final class Sides {
         if (!frame.trouble().isEmpty()) {
             banners.add(new Banner(Banner.Kind.WARNING, frame.trouble()));
         }
-        if (!all.isEmpty() && all.stream().noneMatch(node -> node.health() == Health.ALIVE || node.health() == Health.SUSPECTED)) {
+        boolean managed = living.stream().anyMatch(node -> node.role() == Role.INM);
+        boolean starting = power.isStarting() && !managed;
+        if (power.isCut()) {
+            banners.add(new Banner(Banner.Kind.POWER_OFF, powerOff(power, living.size(), all.size())));
+        } else if (starting) {
+            banners.add(new Banner(Banner.Kind.NOTICE, "Nodes are starting. Auctions resume when a quorum is back."));
+        } else if (!all.isEmpty() && all.stream().noneMatch(node -> node.health() == Health.ALIVE || node.health() == Health.SUSPECTED)) {
             banners.add(new Banner(Banner.Kind.WARNING, "Connection lost: no machine is responding. Showing the last known state."));
         }
         if (frame.market().list() != null && frame.market().list().warning() != null) {
             banners.add(new Banner(Banner.Kind.WARNING, frame.market().list().warning()));
+        }
+        if (starting || power.isCut() && living.isEmpty()) {
+            // The manager's last answer is outdated, and nodes that are still looking for each other are no partition.
+            clear();
+            return banners;
         }
         sides = sides(living);
         disagreeSinceMs = sides.size() < 2 ? -1 : disagreeSinceMs < 0 ? now : disagreeSinceMs;
@@ -37,7 +49,7 @@ final class Sides {
         String told = frame.market().list() == null || frame.market().list().notice() == null || !frame.market().trouble().isEmpty() ? "" : frame.market().list().notice();
         String cut = lasting ? sentence(sides, names) : "";
         String details = told + (told.isEmpty() || cut.isEmpty() ? "" : "\n") + cut;
-        if (living.stream().anyMatch(NodeView::readOnly) && living.stream().noneMatch(node -> node.role() == Role.INM)) {
+        if (living.stream().anyMatch(NodeView::readOnly) && !managed) {
             banners.add(new Banner(Banner.Kind.WARNING, standstill(living.size(), frame.market().machines(all.size()), groups) + wayOut(frame.market()), details));
         } else if (lasting) {
             String sizes = String.join(" and ", sides.values().stream().map(side -> Integer.toString(side.size())).toList());
@@ -46,6 +58,10 @@ final class Sides {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
         }
         return banners;
+    }
+
+    private static String powerOff(PowerView power, int living, int all) {
+        return living == 0 ? "The power is off." : "The power is off on " + power.count(NodePower.OFF) + " of " + all + " machines.";
     }
 
     /** Too few are left to manage the ring. An auction of which enough machines are left goes on nevertheless. */

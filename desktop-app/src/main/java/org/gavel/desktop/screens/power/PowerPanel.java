@@ -1,19 +1,58 @@
 package org.gavel.desktop.screens.power;
 
+import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Visibility;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The parts of the Cluster screen that cut the power and report on the cut. */
 public final class PowerPanel {
-    private final HBox card = new HBox();
-    private final HBox buttons = new HBox();
+    private static final double GAP = 8;
 
-    public PowerPanel(Desk desk) {}
+    private final Desk desk;
+    private final PowerSwitch power;
+    private final PowerCutModel model = new PowerCutModel();
+    private final PowerCard card = new PowerCard(model::dismiss);
+    private final Button cut = new Button("Cut power…", new FontIcon(Feather.POWER));
+    private final Button restart = new Button("Restart all", new FontIcon(Feather.REFRESH_CW));
+    private final HBox buttons = new HBox(GAP, restart, cut);
+
+    public PowerPanel(Desk desk) {
+        this.desk = desk;
+        power = new PowerSwitch(desk);
+        cut.setId(Ids.Cluster.POWER_CUT);
+        cut.setOnAction(event -> power.askAndCut());
+        restart.setId(Ids.Cluster.SWITCH_ON);
+        restart.setAccessibleText("Restart all stopped nodes");
+        restart.setOnAction(event -> power.startStoppedNodes());
+        buttons.setAlignment(Pos.CENTER_RIGHT);
+        buttons.setMinWidth(Region.USE_PREF_SIZE);
+        Visibility.show(false, buttons, restart);
+    }
 
     /** Follows the cluster. Call this on every tick, even while the screen is hidden. */
-    public void onTick(Tick tick) {}
+    public void onTick(Tick tick) {
+        if (tick.reset()) {
+            model.clear();
+        }
+        ClusterView view = tick.view();
+        model.update(view, desk.board().get());
+        model.report().ifPresent(report -> card.show(report, desk.letters().get()));
+        boolean available = power.isAvailable();
+        Visibility.show(available, buttons);
+        cut.setDisable(view.alive() == 0);
+        // After a power cut the banner offers this, and a single node has its own button.
+        Visibility.show(
+                available && !view.power().isCut() && power.stoppedNodes(view).size() > 1, restart);
+    }
 
     /** Returns the card for the slot above the ring. */
     public Node card() {
@@ -22,7 +61,7 @@ public final class PowerPanel {
 
     /** Returns whether the card has something to show. */
     public boolean isWanted() {
-        return false;
+        return model.report().isPresent();
     }
 
     /** Returns the buttons for the ring's heading. They hide themselves where the app cannot control the nodes. */

@@ -3,7 +3,7 @@ package org.gavel.desktop.shell.bars;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -11,21 +11,33 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.Banner;
+import org.gavel.desktop.screens.power.PowerSwitch;
+import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Lines across the window that nobody should miss. They are few and short, so that what people work with stays in sight; the protocol's own words come with a click. */
+/**
+ * Shows the lines across the window that nobody should miss. They are few and short, so that the screen stays in sight.
+ * Technical details appear on request.
+ */
 final class BannerBar extends VBox {
-    /** The gravest come first. */
+    /** The number of banners shown. The model lists the most serious first. */
     private static final int SHOWN_MAX = 2;
 
-    /** Changed in place: the protocol's words change every second, and a click takes its time. */
+    private final PowerSwitch power;
+    /** The lines are updated in place, because their details change every second and a click must not be lost. */
     private final List<Line> lines = new ArrayList<>();
+
     private List<Banner> shown = List.of();
 
-    BannerBar() {
+    BannerBar(Desk desk) {
+        power = new PowerSwitch(desk);
         setId(Ids.BANNERS);
         getStyleClass().add("banners");
+        getStylesheets().add(BannerBar.class.getResource("banners.css").toExternalForm());
         Visibility.show(false, this);
     }
 
@@ -47,27 +59,43 @@ final class BannerBar extends VBox {
         Visibility.show(count > 0, this);
     }
 
-    private static final class Line extends VBox {
-        private final Label sentence = label();
-        private final Label details = label();
+    private final class Line extends HBox {
+        private final FontIcon icon = new FontIcon();
+        private final Label sentence = Labels.wrapping("", "sentence");
+        private final Label details = Labels.wrapping("", "subtle", "small");
         private final Hyperlink more = new Hyperlink();
+        private final Button restore = new Button("Restore power");
         private boolean open;
 
         Line() {
-            HBox first = new HBox(sentence, more);
-            first.setAlignment(Pos.CENTER_LEFT);
-            details.getStyleClass().add("subtle");
+            VBox text = new VBox(sentence, details);
+            text.getStyleClass().add("banner-text");
+            HBox.setHgrow(text, Priority.ALWAYS);
+            icon.getStyleClass().add("banner-icon");
             more.setId(Ids.BANNER_DETAILS);
             more.setMinWidth(Region.USE_PREF_SIZE);
             more.setOnAction(event -> {
                 open = !open;
                 arrange();
             });
-            getChildren().addAll(first, details);
+            restore.getStyleClass().add("accent");
+            restore.setMinWidth(Region.USE_PREF_SIZE);
+            restore.setOnAction(event -> power.startStoppedNodes());
+            getChildren().addAll(icon, text, more, restore);
         }
 
         void show(Banner banner) {
-            getStyleClass().setAll("banner", banner.kind().name().toLowerCase(Locale.ROOT));
+            getStyleClass()
+                    .setAll("banner", banner.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            icon.setIconCode(
+                    switch (banner.kind()) {
+                        case NOTICE -> Feather.INFO;
+                        case WARNING -> Feather.ALERT_TRIANGLE;
+                        case POWER_OFF -> Feather.POWER;
+                    });
+            boolean restorable = banner.kind() == Banner.Kind.POWER_OFF && power.isAvailable();
+            restore.setId(restorable ? PowerSwitch.RESTORE_ID : null);
+            Visibility.show(restorable, restore);
             sentence.setText(banner.sentence());
             details.setText(banner.details());
             arrange();
@@ -79,14 +107,6 @@ final class BannerBar extends VBox {
             more.setAccessibleText(open ? "Hide the technical details" : "Show the technical details");
             Visibility.show(any, more);
             Visibility.show(any && open, details);
-        }
-
-        private static Label label() {
-            Label label = new Label();
-            label.setWrapText(true);
-            label.setMaxWidth(Double.MAX_VALUE);
-            HBox.setHgrow(label, Priority.ALWAYS);
-            return label;
         }
     }
 }

@@ -11,7 +11,7 @@ public final class Bars extends VBox {
     private final TopBar top;
     private final ReplayBar replay;
     private final SimulationBar simulation;
-    private final BannerBar banners = new BannerBar();
+    private final BannerBar banners;
 
     /**
      * Assembles the bars.
@@ -22,6 +22,7 @@ public final class Bars extends VBox {
         this.desk = desk;
         this.top = top;
         this.replay = replay;
+        banners = new BannerBar(desk);
         simulation = new SimulationBar(desk);
         VBox controls = new VBox(top.root(), simulation, replay);
         controls.getStyleClass().add("dials");

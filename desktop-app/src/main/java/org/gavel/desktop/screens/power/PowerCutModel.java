@@ -1,0 +1,127 @@
+package org.gavel.desktop.screens.power;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.gavel.desktop.feed.NodePower;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.PowerView;
+import org.gavel.desktop.screens.power.PowerReport.Figure;
+import org.gavel.desktop.screens.power.PowerReport.Stage;
+import org.gavel.desktop.ui.BoardLine;
+import org.gavel.node.text.Durations;
+
+/** Follows a power cut from the moment at which the nodes stop to its result. It knows no control. */
+final class PowerCutModel {
+    private PowerView power = PowerView.NONE;
+    private PowerCut cut;
+    private PowerReport report;
+    /** The most nodes that have responded at once since the result was shown. */
+    private long healthy;
+
+    void update(ClusterView view, List<BoardLine> board) {
+        boolean newlyCut = view.power().nodes().keySet().stream()
+                .anyMatch(uid -> view.power().of(uid) == NodePower.OFF && power.of(uid) != NodePower.OFF);
+        power = view.power();
+        if (newlyCut) {
+            PowerCut unfinished = cut;
+            cut = new PowerCut(view, board);
+            if (unfinished != null) {
+                cut.continueFrom(unfinished);
+            }
+        }
+        long responding = view.nodes().stream()
+                .filter(node -> node.health() == Health.ALIVE)
+                .count();
+        if (cut != null) {
+            cut.update(view, board);
+            report = cut.isMeasured() ? result(view) : power.isCut() ? off(view) : starting(view);
+            cut = cut.isMeasured() ? null : cut;
+            healthy = responding;
+        } else if (responding < healthy) {
+            report = null; // The next failure needs the card's place.
+        } else {
+            healthy = responding;
+        }
+    }
+
+    /** Returns what the card shows; empty if there is no card. */
+    Optional<PowerReport> report() {
+        return Optional.ofNullable(report);
+    }
+
+    /** Closes the card, and gives up a comparison that is not finished. */
+    void dismiss() {
+        cut = null;
+        report = null;
+    }
+
+    void clear() {
+        dismiss();
+        power = PowerView.NONE;
+    }
+
+    private PowerReport off(ClusterView view) {
+        int off = power.count(NodePower.OFF);
+        String headline = view.alive() == 0 && off > 1
+                ? "All " + off + " nodes stopped at once."
+                : off + (off == 1 ? " node is" : " nodes are") + " still stopped.";
+        String detail = cut.auctions() == 0
+                ? "Their memory is gone. Only what they wrote to disk is left."
+                : "Only what they wrote to disk is left. An auction’s clock stands still while nobody can bid.";
+        Figure time = new Figure(Durations.clock(cut.offMs(view.nowMs()) / 1_000 * 1_000), "without power");
+        return new PowerReport(Stage.OFF, headline, detail, figures(time));
+    }
+
+    private PowerReport starting(ClusterView view) {
+        long back = view.nodes().stream()
+                .filter(node -> node.health().isLiving() && power.of(node.uid()) == NodePower.ON)
+                .count();
+        String detail = power.isStarting()
+                ? "Each node reads its log from disk and looks for the others."
+                : "The nodes elect their leaders, who continue from the stored logs.";
+        Figure nodes = new Figure(back + " of " + view.nodes().size(), "nodes in the ring");
+        return new PowerReport(Stage.STARTING, "The power is back.", detail, figures(nodes));
+    }
+
+    private List<Figure> figures(Figure progress) {
+        long bids = cut.bidsBefore();
+        return cut.auctions() == 0
+                ? List.of(progress)
+                : List.of(progress, new Figure(number(bids), (bids == 1 ? "bid" : "bids") + " before the cut"));
+    }
+
+    private PowerReport result(ClusterView view) {
+        Figure off = new Figure(Durations.clock(cut.offMs(view.nowMs()) / 1_000 * 1_000), "without power");
+        Figure recovery = new Figure(String.format(Locale.ROOT, "%.1f s", cut.recoveryMs() / 1_000.0), "to recover");
+        List<PowerCut.Outcome> outcomes = cut.outcomes();
+        String auctions = outcomes.isEmpty()
+                ? "No auction was running."
+                : outcomes.size() == 1 ? outcomes.get(0).sentence() : "This covers all " + outcomes.size() + " auctions.";
+        long bids = cut.bidsBefore();
+        if (bids == 0) {
+            return new PowerReport(
+                    Stage.ALL_KEPT,
+                    "The cluster is back.",
+                    auctions + "\nBid before the next cut to see whether bids survive.",
+                    List.of(off, recovery));
+        }
+        long kept = outcomes.stream().mapToLong(PowerCut.Outcome::kept).sum();
+        long lost = bids - kept;
+        List<Figure> figures = List.of(off, recovery, new Figure(number(kept) + " of " + number(bids), "bids kept"));
+        if (lost > 0) {
+            String headline = number(lost) + (lost == 1 ? " bid was lost." : " bids were lost.");
+            return new PowerReport(Stage.SOME_LOST, headline, auctions, figures);
+        }
+        return new PowerReport(
+                Stage.ALL_KEPT,
+                "Every bid survived.",
+                "A quorum stores each bid on disk before it is accepted.\n" + auctions,
+                figures);
+    }
+
+    private static String number(long count) {
+        return String.format(Locale.ROOT, "%,d", count);
+    }
+}
