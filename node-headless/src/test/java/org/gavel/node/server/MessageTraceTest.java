@@ -84,6 +84,17 @@ class MessageTraceTest {
         assertThat(told("committed")).filteredOn(e -> !e.isReceipt()).singleElement().extracting(TraceEvent::sentence).asString().endsWith("; tove is winning at 125.00");
     }
 
+    @Test
+    void shouldNameTheAmountAndTheResultOfABid() {
+        startLamp();
+        cluster.bid(tove, LAMP, 125_00);
+        cluster.run(QUIET_MS);
+        cluster.bid(tove, LAMP, 100_00);
+
+        assertThat(told("committed")).extracting(TraceEvent::sentence).anyMatch(sentence -> sentence.contains("(bid of 125.00 accepted)"))
+            .anyMatch(sentence -> sentence.contains("(bid of 100.00 rejected)"));
+    }
+
     private List<Uid> members() {
         List<Uid> members = new ArrayList<>(cluster.followers(LAMP).stream().map(Running::uid).toList());
         members.add(cluster.active(LAMP).uid());

@@ -496,7 +496,7 @@ public final class AuctionGroup {
                 adoptMembers(log.committedConfiguration());
             }
             replica.onApplied(entry);
-            auctioneer.onApplied(entry);
+            auctioneer.onApplied(entry, outcome);
         }
 
         @Override

@@ -386,11 +386,11 @@ public final class Auctioneer {
 
     // ---------------------------------------------------------------- events of the replicated log
 
-    void onApplied(LogEntry entry) {
+    void onApplied(LogEntry entry, byte[] outcome) {
         if (!serving) {
             return;
         }
-        trace.onCommitted(entry);
+        trace.onCommitted(entry, outcome);
         trace.onDelivered(entry);
         if (entry.kind() != LogEntry.Kind.COMMAND) {
             replacement.reconfigureIfNeeded();

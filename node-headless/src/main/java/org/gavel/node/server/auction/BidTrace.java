@@ -7,6 +7,7 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.Sampling;
 import org.gavel.node.server.replication.SubmitResult;
 import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
@@ -14,6 +15,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -64,8 +66,8 @@ final class BidTrace {
                 alone ? submit.sequence() << CODE_BITS | SUBMIT : 0);
     }
 
-    /** Traces an entry that has been applied here, with the price that results from it. */
-    void onCommitted(LogEntry entry) {
+    /** Traces an entry that has been applied here, with the bid that it holds and the resulting price. */
+    void onCommitted(LogEntry entry, byte[] outcome) {
         if (context.host().tracingMessages() && isSampled(entry.index())) {
             Standing standing = replica.state().standing();
             String price = standing.leaderName().isEmpty()
@@ -79,7 +81,7 @@ final class BidTrace {
                                     "committed",
                                     replica.number(),
                                     Uid.NOBODY,
-                                    "committed entry " + entry.index() + price)
+                                    "committed entry " + entry.index() + bid(entry, outcome) + price)
                             .with(replica.number(), log.epoch(), entry.index(), null));
         }
     }
@@ -99,6 +101,22 @@ final class BidTrace {
 
     void clear() {
         inFlight.clear();
+    }
+
+    /** Describes the bid in an entry, such as " (bid of 55.00 accepted)". The result is empty for other entries. */
+    private static String bid(LogEntry entry, byte[] json) {
+        if (entry.kind() != LogEntry.Kind.COMMAND) {
+            return "";
+        }
+        try {
+            Outcome outcome = Outcome.fromJson(json);
+            return outcome.type().equals("bid")
+                    ? " (bid of " + Money.format(outcome.amountCents()) + " " + outcome.result().word() + ")"
+                    : "";
+        } catch (MalformedException e) {
+            // A trace only describes, so it must not stop the auctioneer.
+            return "";
+        }
     }
 
     private boolean isSampled(long index) {
