@@ -46,6 +46,7 @@ final class Toasts extends VBox {
         HBox toast = new HBox();
         toast.setUserData(notice);
         FontIcon icon = new FontIcon(notice.warning() ? Feather.ALERT_TRIANGLE : Feather.INFO);
+        icon.getStyleClass().add("toast-icon");
         toast.getChildren().addAll(icon, words(notice));
         if (notice.action() != null) {
             toast.getChildren().add(button(notice.actionWord(), notice.actionWord() + ": " + notice.title(), () -> {
@@ -80,7 +81,7 @@ final class Toasts extends VBox {
 
     private static VBox words(Notice notice) {
         Label title = Labels.wrapping(ReadingOrder.leftToRight(notice.title()), "toast-title");
-        Label sentence = Labels.wrapping(ReadingOrder.leftToRight(notice.sentence()));
+        Label sentence = Labels.wrapping(ReadingOrder.leftToRight(notice.sentence()), "small");
         VBox words = new VBox(title, sentence);
         HBox.setHgrow(words, Priority.ALWAYS);
         return words;

@@ -111,7 +111,7 @@ class MainWindowTest {
                     new KeyEvent(KeyEvent.KEY_PRESSED, "?", "?", KeyCode.SLASH, true, false, false, false)));
             }
             TestWindow.await("the sheet", () -> robot.lookup("#" + Ids.HELP_SHEET).tryQuery().isPresent());
-            assertThat(robot.lookup("send the bid; Enter alone does nothing").tryQuery()).isPresent();
+            assertThat(robot.lookup("Send the bid; Enter alone does nothing").tryQuery()).isPresent();
             robot.type(KeyCode.ESCAPE);
             TestWindow.await("it is gone", () -> robot.lookup("#" + Ids.HELP_SHEET).tryQuery().isEmpty());
         }

@@ -40,7 +40,7 @@ class ToastsTest {
             TestWindow.run(() -> {
                 Parent root = shown(window, 1);
                 Region toast = (Region) root.lookup(".toast");
-                Color ground = (Color) toast.getBackground().getFills().get(2).getFill();
+                Color ground = (Color) toast.getBackground().getFills().get(1).getFill();
                 for (Node label : toast.lookupAll(".label")) {
                     assertThat(contrast((Color) ((Label) label).getTextFill(), ground)).as(((Label) label).getText()).isGreaterThan(CONTRAST_MIN);
                 }

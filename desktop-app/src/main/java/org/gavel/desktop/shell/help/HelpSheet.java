@@ -1,8 +1,12 @@
 package org.gavel.desktop.shell.help;
 
 import java.util.List;
+import javafx.geometry.VPos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
+import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.KeyNames;
@@ -10,50 +14,82 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.glossary.GlossarySheet;
 
-/** The list of keys: F1 or ?. */
+/** The list of keyboard shortcuts, which F1 and the question mark open. */
 public final class HelpSheet {
-    private record Key(String keys, String does) { }
+    private record Key(String keys, String action) {}
 
-    private static final List<Key> KEYS = List.of(
-        new Key("Ctrl+1 … Ctrl+6", "Cluster, Auctions, Timeline, Charts, Preferences, Learn"),
-        new Key("Ctrl+F", "filter the auctions or the events of the Timeline"),
-        new Key("N", "new auction"),
-        new Key("B", "go to the amount in the bid form"),
-        new Key("Ctrl+Enter", "send the bid; Enter alone does nothing"),
-        new Key("S", "in a sale: notify me when this lot comes up"),
-        new Key("← → ↑ ↓", "move around the ring, or through a table or the events"),
-        new Key("Enter", "inspect the node, or open the selected auction"),
-        new Key("Esc", "deselect the auction, or leave a replay"),
-        new Key("E", "replay the last election; in a replay, go to the next one"),
-        new Key("K", "kill the node (asks for confirmation)"),
-        new Key("R", "restart a node on this machine"),
-        new Key("Space", "freeze the node (asks for how long)"),
-        new Key("Ctrl+C", "copy the selected events"),
-        new Key("Ctrl+ + - 0", "increase, decrease or reset the font size"),
-        new Key("F11 or F5", "full screen for presenting; F11 or Esc leaves it. In full screen:"),
-        new Key("  Page ↓ ↑", "next or previous step of a replay or lesson, otherwise screen"),
-        new Key("  F5 / B or .", "pause or play / black out the screen"),
-        new Key("F11 in a sale", "projector view of the current lot"),
-        new Key("Ctrl+Q", "close the window"),
-        new Key("F1 or ?", "this list; Shift+F1 explains the underlined terms"));
+    private record Section(String title, Key... keys) {}
 
-    /** So wide that every key has one line. */
-    private static final double WIDTH_EM = 44;
+    private static final List<Section> LEFT = List.of(
+            new Section(
+                    "Ring",
+                    new Key("← → ↑ ↓", "Select a node, a row or an event"),
+                    new Key("Enter", "Inspect the node"),
+                    new Key("K", "Kill the node, after a question"),
+                    new Key("R", "Restart a node on this computer"),
+                    new Key("Space", "Freeze the node for a while"),
+                    new Key("E", "Replay the last or the next election"),
+                    new Key("G", "Show or hide the guide"),
+                    new Key("Esc", "Deselect, or leave a replay")),
+            new Section(
+                    "Auctions",
+                    new Key("N", "Start a new auction"),
+                    new Key("Enter", "Open the selected auction"),
+                    new Key("B", "Go to the amount of your bid"),
+                    new Key("Ctrl+Enter", "Send the bid; Enter alone does nothing"),
+                    new Key("S", "Notify me when this lot comes up")));
+    private static final List<Section> RIGHT = List.of(
+            new Section(
+                    "Everywhere",
+                    new Key("Ctrl+1 … 4", "Cluster, Auctions, Timeline, Charts"),
+                    new Key("Ctrl+5, 6", "Preferences, Learn"),
+                    new Key("Ctrl+F", "Filter the auctions or the events"),
+                    new Key("Ctrl+C", "Copy the selected events"),
+                    new Key("Ctrl+ + - 0", "Change or reset the font size"),
+                    new Key("F1 or ?", "Show this list"),
+                    new Key("Shift+F1", "Explain the underlined terms"),
+                    new Key("Ctrl+Q", "Close the window")),
+            new Section(
+                    "Presenting",
+                    new Key("F11", "Full screen; in a sale, projector view"),
+                    new Key("F5", "Full screen, then pause or play"),
+                    new Key("Page ↓ ↑", "Next or previous step or screen"),
+                    new Key("B or .", "Black out the full screen"),
+                    new Key("Esc", "Leave the full screen")));
 
-    private HelpSheet() { }
+    /** This width gives every shortcut a single line. */
+    private static final double WIDTH_EM = 54;
 
+    private static final double HALF_PERCENT = 50;
+
+    private HelpSheet() {}
+
+    /** Opens the list above the current screen. */
     public static void show(Desk desk) {
+        GridPane columns = new GridPane();
+        columns.getStyleClass().add("help-columns");
+        ColumnConstraints half = new ColumnConstraints();
+        half.setPercentWidth(HALF_PERCENT);
+        columns.getColumnConstraints().addAll(half, half);
+        columns.addRow(0, column(LEFT), column(RIGHT));
+        VBox content = new VBox(Labels.of("Single-letter shortcuts are off while you type.", "subtle"), columns);
+        Overlay sheet = new Overlay(Ids.HELP_SHEET, "Keyboard shortcuts", content, WIDTH_EM);
+        sheet.addButton("Glossary", () -> GlossarySheet.show(desk));
+        sheet.setInitialFocus(sheet.addButton("Close", () -> {}));
+        desk.overlays().show(sheet);
+    }
+
+    private static Node column(List<Section> sections) {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("help-grid");
-        for (int row = 0; row < KEYS.size(); row++) {
-            Label keys = Labels.untruncated(KeyNames.in(KEYS.get(row).keys()), "mono");
-            grid.addRow(row, keys, new Label(KEYS.get(row).does()));
+        for (Section section : sections) {
+            grid.add(Labels.of(section.title(), "strong", "help-section"), 0, grid.getRowCount(), 2, 1);
+            for (Key key : section.keys()) {
+                Label keys = Labels.untruncated(KeyNames.in(key.keys()), "key-cap");
+                GridPane.setValignment(keys, VPos.TOP);
+                grid.addRow(grid.getRowCount(), keys, Labels.wrapping(key.action(), "small"));
+            }
         }
-        grid.setHgap(24);
-        grid.setVgap(0);
-        Overlay sheet = new Overlay(Ids.HELP_SHEET, "Keyboard shortcuts. Single-letter shortcuts are off while you type.", grid, WIDTH_EM);
-        sheet.addButton("Glossary", () -> GlossarySheet.show(desk));
-        sheet.setInitialFocus(sheet.addButton("Close", () -> { }));
-        desk.overlays().show(sheet);
+        return grid;
     }
 }
