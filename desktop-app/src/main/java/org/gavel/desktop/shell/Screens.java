@@ -1,7 +1,6 @@
 package org.gavel.desktop.shell;
 
 import java.util.List;
-import java.util.function.Supplier;
 import org.gavel.desktop.screens.auctions.AuctionsScreen;
 import org.gavel.desktop.screens.charts.ChartsScreen;
 import org.gavel.desktop.screens.cluster.ClusterScreen;
@@ -12,17 +11,16 @@ import org.gavel.desktop.ui.Screen;
 
 /** The register of screens; a new one is added here and in {@code ScreenId}. */
 final class Screens {
-    private static final List<Supplier<Screen>> ALL = List.of(ClusterScreen::new, AuctionsScreen::new, TimelineScreen::new, ChartsScreen::new,
-        PreferencesScreen::new, LearnScreen::new);
-
     private Screens() { }
 
     /** Those that have something to show of a recording. */
     static List<Screen> ofThePast() {
-        return List.of(new ClusterScreen(), new TimelineScreen(), new ChartsScreen());
+        return List.of(new ClusterScreen(AuctionsScreen.replayPanel()), new TimelineScreen(), new ChartsScreen());
     }
 
     static List<Screen> create() {
-        return ALL.stream().map(Supplier::get).toList();
+        AuctionsScreen auctions = new AuctionsScreen();
+        return List.of(new ClusterScreen(auctions.bidPanel()), auctions, new TimelineScreen(), new ChartsScreen(),
+            new PreferencesScreen(), new LearnScreen());
     }
 }

@@ -26,9 +26,9 @@ final class InspectorModel {
         this.view = view;
     }
 
-    static List<InspectorRow> rows(InspectorTab tab, NodeView node, ClusterView view) {
+    static List<InspectorRow> rows(InspectorSection section, NodeView node, ClusterView view) {
         InspectorModel model = new InspectorModel(node, view);
-        switch (tab) {
+        switch (section) {
             case DISCOVERY -> model.discovery();
             case LINK -> model.link();
             case HEARTBEAT -> model.heartbeat();
@@ -53,6 +53,7 @@ final class InspectorModel {
     }
 
     private void discovery() {
+        row("node ID", node.uid().toString(), "Elections compare the whole ID. The ring shows its first four digits.");
         row("phase", status.phase(), "bound".equals(status.phase())
             ? "The node holds a replica of an auction, so it waits for that auction's ring and joins no other. "
                 + "If that ring never returns, stop the node, delete its data folder if it has one, and restart it. This discards the replica."

@@ -1,10 +1,13 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.NodeCommands;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.ui.BoardLine;
 
 /** What may be done to a node, and, if it may not, why. Knows no control. */
 enum NodeAction {
@@ -57,15 +60,15 @@ enum NodeAction {
         return Optional.empty();
     }
 
-    /** 'Kill amber (active of lamp-3)?' */
-    String question(NodeView node) {
-        return word + " " + node.name() + " (" + node.duty() + ")?";
+    /** Returns a question such as "Kill amber (auctioneer of Banker's lamp)?". */
+    String question(NodeView node, List<BoardLine> board) {
+        return word + " " + node.name() + " (" + Wording.duty(node, board) + ")?";
     }
 
     /** What happens then. */
-    String consequence(NodeView node) {
+    String consequence(NodeView node, ClusterView view) {
         return switch (this) {
-            case KILL -> "The process stops immediately, as in a crash." + (node.role().leads() ? " The remaining candidates will elect the one with the highest ID." : "");
+            case KILL -> KillForecast.of(node, view);
             case PAUSE -> "The process is frozen for this time. The other nodes will suspect it and may evict it until it responds again.";
             case ISOLATE -> "All packets to and from the node are dropped for this time.";
             case FORGET -> "This permanently removes " + node.name() + ", so that it no longer counts towards the quorum. Do this only if it will never return with its data. Entries that only this node stored are lost.";

@@ -29,8 +29,9 @@ final class Questions {
         Dialogs.confirm(desk, question(action, node, copiesAwaited(action, node)), yes);
     }
 
-    private static Dialogs.Question question(NodeAction action, NodeView node, String more) {
-        return new Dialogs.Question(Ids.Cluster.QUESTION, action.question(node), action.consequence(node) + more, action.word() + " " + node.name(), "Cancel");
+    private Dialogs.Question question(NodeAction action, NodeView node, String more) {
+        return new Dialogs.Question(Ids.Cluster.QUESTION, action.question(node, desk.board().get()),
+            action.consequence(node, desk.view().get()) + more, action.word() + " " + node.name(), "Cancel");
     }
 
     private String copiesAwaited(NodeAction action, NodeView node) {

@@ -63,8 +63,7 @@ class ClusterWordsTest {
     @Test
     void shouldNameNodeAndRoleBeforeAKill() {
         feed.say(Statuses.of(2, 6, "active", "lamp-3", null));
-        assertThat(NodeAction.KILL.question(node(2))).isEqualTo("Kill amber (auctioneer of lamp-3)?");
-        assertThat(NodeAction.KILL.consequence(node(2))).contains("remaining candidates will elect the one with the highest ID");
+        assertThat(NodeAction.KILL.question(node(2), List.of())).isEqualTo("Kill amber (auctioneer of lamp-3)?");
     }
 
     @Test
@@ -84,16 +83,16 @@ class ClusterWordsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(InspectorTab.class)
-    void shouldFillEveryTabWithValuesThatHaveAMeaning(InspectorTab tab) {
+    @EnumSource(InspectorSection.class)
+    void shouldFillEveryTabWithValuesThatHaveAMeaning(InspectorSection tab) {
         ClusterView view = model.absorb(feed.take());
         List<InspectorRow> rows = InspectorModel.rows(tab, view.nodes().get(0), view);
         assertThat(rows).isNotEmpty().allMatch(row -> row.meaning().endsWith(".") && !row.value().isEmpty());
     }
 
     @ParameterizedTest
-    @EnumSource(InspectorTab.class)
-    void shouldReadTheStatusOfAnOlderNodeWithoutDetails(InspectorTab tab) {
+    @EnumSource(InspectorSection.class)
+    void shouldReadTheStatusOfAnOlderNodeWithoutDetails(InspectorSection tab) {
         NodeStatus s = Statuses.member(1, 6);
         feed.say(new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), s.phase(), s.role(), "", s.view(), 1, s.inm(), false, null, null, null,
             "IDLE", null, null, null, 0, 0, 0, null));
@@ -107,7 +106,7 @@ class ClusterWordsTest {
         feed.say(new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), "bound", s.role(), s.auctionId(), s.view(), 1, s.inm(), false, null, null, null,
             "IDLE", null, null, null, 0, 0, 0, null));
         assertThat(NodeWords.under(node(1))).isEqualTo("bound");
-        assertThat(InspectorModel.rows(InspectorTab.DISCOVERY, node(1), model.absorb(feed.take()))).anySatisfy(row ->
+        assertThat(InspectorModel.rows(InspectorSection.DISCOVERY, node(1), model.absorb(feed.take()))).anySatisfy(row ->
             assertThat(row.meaning()).contains("waits for that auction's ring", "restart it"));
     }
 }

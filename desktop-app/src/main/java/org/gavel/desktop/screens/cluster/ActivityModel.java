@@ -1,0 +1,146 @@
+package org.gavel.desktop.screens.cluster;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
+import org.gavel.desktop.ui.BidPanel;
+import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/** The view model of the Activity list: bids, leaders, auctions and crashes in plain sentences. */
+final class ActivityModel {
+    /** The Timeline has the full history, so the list holds only about three screens. */
+    static final int ENTRIES_MAX = 20;
+    /** Bids come faster than anything else, and more of them would push elections and crashes off the list. */
+    static final int BIDS_MAX = 5;
+
+    private final NodeChanges nodes = new NodeChanges();
+    private final Map<Long, Long> startedMs = new LinkedHashMap<>();
+    private final Map<Long, Long> endedMs = new LinkedHashMap<>();
+    private final Set<Long> running = new HashSet<>();
+
+    /** Records what a tick reports. It must see every tick, even while the list is hidden. */
+    void absorb(Tick tick) {
+        if (tick.reset()) {
+            startedMs.clear();
+            endedMs.clear();
+            running.clear();
+        }
+        nodes.absorb(tick);
+        for (TraceEvent event : tick.events()) {
+            if (event.protocol().equals("auction") && event.kind().equals("assigned")) {
+                noteAssignment(event, tick.view());
+            }
+        }
+        Set<Long> stillRunning = new HashSet<>();
+        for (AuctionInfo auction : auctions(tick.view())) {
+            if (!auction.state().equals("finished")) {
+                stillRunning.add(auction.group());
+            } else if (running.contains(auction.group())) {
+                remember(endedMs, auction.group(), tick.view().nowMs());
+            }
+        }
+        running.clear();
+        running.addAll(stillRunning);
+    }
+
+    /** A replacement follower is assigned too, so only an assignment to a new auction is a start. */
+    private void noteAssignment(TraceEvent event, ClusterView view) {
+        boolean elected = view.elections().all().stream()
+                .anyMatch(election -> election.account().group() == event.group() && election.atMs() < event.atMs());
+        if (!elected && !running.contains(event.group())) {
+            remember(startedMs, event.group(), event.atMs());
+        }
+    }
+
+    private static void remember(Map<Long, Long> times, long group, long atMs) {
+        times.putIfAbsent(group, atMs);
+        if (times.size() > ENTRIES_MAX) {
+            times.remove(times.keySet().iterator().next());
+        }
+    }
+
+    private static List<AuctionInfo> auctions(ClusterView view) {
+        return view.market().status() == null ? List.of() : view.market().status().auctions();
+    }
+
+    /**
+     * Returns the entries, newest first.
+     *
+     * @param view the cluster as the ring presents it, so that no leader is named before the ring shows it
+     * @param bids the accepted bids of the auction beside the ring, newest first
+     */
+    List<ActivityEntry> entries(ClusterView view, List<BoardLine> board, List<BidPanel.Bid> bids) {
+        List<ActivityEntry> entries = new ArrayList<>();
+        Map<Long, String> titles = new HashMap<>();
+        for (AuctionInfo auction : auctions(view)) {
+            String title = auction.title() == null ? auction.auctionId() : auction.title();
+            titles.put(auction.group(), title);
+            if (endedMs.containsKey(auction.group())) {
+                entries.add(ended(auction, title, board));
+            }
+        }
+        bids.stream().limit(BIDS_MAX).map(ActivityModel::bid).forEach(entries::add);
+        List<Election> elections = view.elections().all();
+        for (int i = elections.size() - 1; i >= Math.max(0, elections.size() - ENTRIES_MAX); i--) {
+            entries.add(leader(elections.get(i), view, titles));
+        }
+        entries.addAll(nodes.entries(board));
+        startedMs.forEach((group, atMs) -> entries.add(new ActivityEntry(
+                atMs, Kind.STARTED, "Auction started", "", "", titles.getOrDefault(group, ""), null)));
+        return entries.stream()
+                .sorted(Comparator.comparingLong(ActivityEntry::atMs).reversed())
+                .limit(ENTRIES_MAX)
+                .toList();
+    }
+
+    private static ActivityEntry bid(BidPanel.Bid bid) {
+        String who = bid.own() ? "You" : bid.bidder();
+        return new ActivityEntry(
+                bid.atMs(), Kind.BID, who + " bid ", bid.amount(), "", "Accepted and stored by a majority", null);
+    }
+
+    private ActivityEntry ended(AuctionInfo auction, String title, List<BoardLine> board) {
+        String detail = board.stream()
+                .filter(line -> line.auctionId().equals(auction.auctionId()) && auction.winner() != null)
+                .map(line -> title + ", sold to " + line.leader() + " for " + line.price())
+                .findFirst()
+                .orElse(title);
+        return new ActivityEntry(endedMs.get(auction.group()), Kind.ENDED, "Auction ended", "", "", detail, null);
+    }
+
+    private static ActivityEntry leader(Election election, ClusterView view, Map<Long, String> titles) {
+        ElectionAccount account = election.account();
+        int candidates = account.candidates().size();
+        String detail;
+        if (candidates > 1) {
+            detail = "Highest ID of " + candidates + " candidates";
+        } else if (candidates == 1) {
+            detail = "It was the only candidate";
+        } else {
+            detail = account.isOfRing() ? "It assigns idle nodes to auctions" : "It takes the bids";
+        }
+        if (titles.size() > 1 && titles.containsKey(account.group())) {
+            detail = titles.get(account.group()) + " · " + detail;
+        }
+        return new ActivityEntry(
+                election.atMs(),
+                account.isOfRing() ? Kind.MANAGER : Kind.AUCTIONEER,
+                "",
+                view.nameOf(account.leader()),
+                account.isOfRing() ? " became the manager" : " became the auctioneer",
+                detail,
+                election);
+    }
+}

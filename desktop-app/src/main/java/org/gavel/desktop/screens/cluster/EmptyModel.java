@@ -1,0 +1,61 @@
+package org.gavel.desktop.screens.cluster;
+
+import org.gavel.desktop.feed.FeedMode;
+import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.node.tools.processes.OwnProgram;
+
+/**
+ * The view model of the Cluster screen while it has no node to show.
+ *
+ * @param starting the number of nodes that the app is starting
+ */
+record EmptyModel(FeedMode mode, int starting, FeedSettings settings) {
+    /** Returns whether the app is looking for a live cluster, in which case it offers ways to get one. */
+    boolean isSearching() {
+        return mode == FeedMode.LIVE && starting == 0;
+    }
+
+    boolean isLoopback() {
+        return settings.bind().equals("loopback") || settings.bind().startsWith("127.");
+    }
+
+    String title() {
+        return switch (mode) {
+            case REPLAY -> "No nodes at this point in the recording";
+            case SIMULATION -> "Starting the simulated nodes";
+            case LIVE -> isSearching()
+                    ? "No cluster found on port " + settings.port()
+                    : "Starting " + Wording.count(starting, "node") + " on this computer";
+        };
+    }
+
+    String explanation() {
+        if (mode == FeedMode.REPLAY) {
+            return "Press Play, or skip ahead.";
+        }
+        if (!isSearching()) {
+            return "The nodes will appear in a few seconds.";
+        }
+        return isLoopback()
+                ? "The app is listening to this computer only. Nodes on other computers are not shown."
+                : "Nodes announce themselves by broadcast and appear here as soon as they are found.";
+    }
+
+    /** Returns the command that starts a node which this app would find. */
+    String command() {
+        return (OwnProgram.launcher() == null ? "java -jar gavel-node.jar" : "gavel-node")
+                + " node --cluster " + quoted(settings.cluster(), System.getProperty("os.name"))
+                + " --port " + settings.port()
+                + (settings.bind().equals("loopback") ? "" : " --bind " + settings.bind());
+    }
+
+    /** Quotes a word for the system's shell. The shell of Windows has no single quotes. */
+    static String quoted(String word, String osName) {
+        if (word.matches("[A-Za-z0-9._-]+")) {
+            return word;
+        }
+        return osName.startsWith("Windows")
+                ? '"' + word.replace("\"", "\\\"") + '"'
+                : "'" + word.replace("'", "'\\''") + "'";
+    }
+}

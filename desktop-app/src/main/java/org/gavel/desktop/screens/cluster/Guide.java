@@ -1,0 +1,63 @@
+package org.gavel.desktop.screens.cluster;
+
+import javafx.scene.Node;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.ui.BidPanel;
+import org.gavel.desktop.ui.BoardLine;
+import org.gavel.desktop.ui.Desk;
+
+/** Connects the first-minute guide to the bid panel, the node actions and the preferences. */
+final class Guide {
+    private final Desk desk;
+    private final BidPanel bids;
+    private final NodeActions actions;
+    private final GuideModel model;
+    private final GuideCard card;
+
+    Guide(Desk desk, BidPanel bids, NodeActions actions) {
+        this.desk = desk;
+        this.bids = bids;
+        this.actions = actions;
+        model = new GuideModel(node -> actions.whyNot(NodeAction.KILL, node));
+        card = new GuideCard(desk, model, this::perform);
+    }
+
+    void reset() {
+        model.reset();
+    }
+
+    /** Follows the cluster, even while the guide is hidden. */
+    void update(ClusterView presented) {
+        String auctionId = bids.auctionId();
+        BoardLine line = desk.board().get().stream()
+                .filter(each -> each.auctionId().equals(auctionId))
+                .findFirst()
+                .orElse(null);
+        model.update(presented, line, bids.progress(), bids.hasBid(auctionId));
+        card.show();
+    }
+
+    boolean isPossible() {
+        return model.isPossible();
+    }
+
+    boolean isWanted() {
+        return isPossible() && !desk.preferences().get().guideHidden();
+    }
+
+    Node node() {
+        return card.node();
+    }
+
+    void focus() {
+        card.focus();
+    }
+
+    private void perform(GuideModel.Task task) {
+        switch (task) {
+            case START -> bids.startSample();
+            case BID -> bids.bidMinimum();
+            case KILL -> model.auctioneer().ifPresent(node -> actions.perform(NodeAction.KILL, node.uid()));
+        }
+    }
+}

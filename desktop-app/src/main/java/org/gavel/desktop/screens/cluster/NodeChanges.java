@@ -1,0 +1,153 @@
+package org.gavel.desktop.screens.cluster;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
+import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/** Records when nodes join, fail and return, for the Activity list. */
+final class NodeChanges {
+    /** This holds a power cut and the restart of the largest cluster. */
+    private static final int CHANGES_MAX = 256;
+    /** Like changes within this time share an entry, so that a power cut does not fill the list. */
+    private static final long TOGETHER_MS = 3_000;
+
+    /** What happened to a node. A failure is called a crash only if another node has proof that the process ended. */
+    private enum What {
+        JOINED(Kind.UP, " joined the ring"),
+        RETURNED(Kind.UP, " came back"),
+        SILENT(Kind.DOWN, " stopped responding"),
+        CRASHED(Kind.DOWN, " crashed"),
+        SHUT_DOWN(Kind.DOWN, " shut down");
+
+        private final Kind kind;
+        private final String words;
+
+        What(Kind kind, String words) {
+            this.kind = kind;
+            this.words = words;
+        }
+    }
+
+    /** One change. Reports about a failure may refine it later. */
+    private static final class Change {
+        private final NodeView node;
+        private What what;
+        private long atMs;
+
+        Change(NodeView node, What what, long atMs) {
+            this.node = node;
+            this.what = what;
+            this.atMs = atMs;
+        }
+    }
+
+    private final Deque<Change> changes = new ArrayDeque<>();
+    private final Map<Uid, NodeView> before = new HashMap<>();
+    /** The failure of each node that is down. */
+    private final Map<Uid, Change> failures = new HashMap<>();
+    /** When each node that has no status yet reported its joining. */
+    private final Map<Uid, Long> joinedMs = new HashMap<>();
+
+    private final Set<Uid> returned = new HashSet<>();
+
+    void absorb(Tick tick) {
+        if (tick.reset()) {
+            changes.clear();
+            List.of(before, failures, joinedMs).forEach(Map::clear);
+            returned.clear();
+        }
+        for (TraceEvent event : tick.events()) {
+            if (event.protocol().equals("discovery") && event.kind().equals("joined") && joinedMs.size() < CHANGES_MAX) {
+                joinedMs.put(event.node(), event.atMs());
+            }
+        }
+        tick.view().nodes().forEach(node -> compare(node, tick.view().nowMs()));
+        tick.events().forEach(this::refine);
+        before.clear();
+        tick.view().nodes().forEach(node -> before.put(node.uid(), node));
+        failures.keySet().retainAll(before.keySet());
+        returned.retainAll(before.keySet());
+    }
+
+    private void compare(NodeView node, long nowMs) {
+        NodeView earlier = before.get(node.uid());
+        boolean living = node.health().isLiving();
+        if (earlier != null && earlier.health().isLiving() && !living) {
+            failures.put(node.uid(), add(new Change(earlier, What.SILENT, nowMs - node.downMs())));
+        } else if (earlier != null && !earlier.health().isLiving() && living) {
+            failures.remove(node.uid());
+            returned.add(node.uid());
+            add(new Change(node, What.RETURNED, nowMs));
+        }
+        Long joined = living ? joinedMs.remove(node.uid()) : null;
+        if (joined != null && !returned.remove(node.uid())) {
+            add(new Change(node, What.JOINED, joined));
+        }
+    }
+
+    private void refine(TraceEvent event) {
+        Change failure = failures.get(event.subject());
+        if (failure == null || !event.protocol().equals("heartbeat") || !event.kind().equals("dead")) {
+            return;
+        }
+        failure.atMs = Math.min(failure.atMs, event.atMs());
+        if (event.isShutdownNotice()) {
+            failure.what = What.SHUT_DOWN;
+        } else if (event.isProofOfEnd() && failure.what == What.SILENT) {
+            failure.what = What.CRASHED;
+        }
+    }
+
+    private Change add(Change change) {
+        changes.addFirst(change);
+        if (changes.size() > CHANGES_MAX) {
+            changes.removeLast();
+        }
+        return change;
+    }
+
+    /** Returns the entries, newest first. */
+    List<ActivityEntry> entries(List<BoardLine> board) {
+        List<ActivityEntry> entries = new ArrayList<>();
+        List<Change> run = new ArrayList<>();
+        for (Change change : changes) {
+            if (!run.isEmpty() && (change.what != run.get(0).what || run.get(0).atMs - change.atMs > TOGETHER_MS)) {
+                entries.add(entry(run, board));
+                run.clear();
+            }
+            run.add(0, change);
+        }
+        if (!run.isEmpty()) {
+            entries.add(entry(run, board));
+        }
+        return entries;
+    }
+
+    private static ActivityEntry entry(List<Change> run, List<BoardLine> board) {
+        Change first = run.get(0);
+        List<String> names = run.stream().map(change -> change.node.name()).distinct().toList();
+        String who = names.size() == 1 ? names.get(0) : names.size() + " nodes";
+        String detail;
+        if (names.size() > 1) {
+            detail = Wording.list(names);
+        } else if (first.what.kind == Kind.UP) {
+            detail = "Its ID is " + first.node.shortUid();
+        } else {
+            String article = first.node.role().leads() ? "the " : first.node.role() == Role.IDLE ? "" : "a ";
+            detail = "It was " + article + Wording.duty(first.node, board);
+        }
+        return new ActivityEntry(first.atMs, first.what.kind, "", who, first.what.words, detail, null);
+    }
+}

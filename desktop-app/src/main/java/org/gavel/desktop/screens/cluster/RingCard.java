@@ -1,0 +1,131 @@
+package org.gavel.desktop.screens.cluster;
+
+import java.util.function.Consumer;
+import javafx.fxml.FXML;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.screens.ring.RingLegend;
+import org.gavel.desktop.screens.ring.RingPane;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.NotesMenu;
+import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.identity.Uid;
+
+/** The card around the ring, with its buttons, its context menu and the legend. */
+final class RingCard {
+    private final Desk desk;
+    private final NodeActions actions;
+    private final RingPane ring;
+    private final VBox root;
+    private final Tooltip addTip = new Tooltip();
+    private ContextMenu menu;
+
+    @FXML
+    private StackPane stage;
+
+    @FXML
+    private HBox left;
+
+    @FXML
+    private HBox right;
+
+    @FXML
+    private MenuButton export;
+
+    @FXML
+    private ToggleButton logs;
+
+    @FXML
+    private HBox addArea;
+
+    @FXML
+    private Button add;
+
+    RingCard(Desk desk, NodeActions actions, Node powerButtons, Consumer<Uid> select) {
+        this.desk = desk;
+        this.actions = actions;
+        root = Fxml.load(this, "ring-card.fxml");
+        ring = new RingPane(select);
+        ring.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::onMenu);
+        ring.onRestart(this::canRestart, uid -> actions.perform(NodeAction.RESTART, uid));
+        ring.keepClear(left, right);
+        stage.getChildren().add(0, ring);
+        root.getChildren().add(new RingLegend(ring));
+        NotesMenu.addTo(export, desk);
+        logs.selectedProperty().addListener((property, before, wanted) -> ring.showLogs(wanted));
+        add.setOnAction(event -> addNode());
+        // A disabled button shows no tooltip, so the tooltip belongs to the box around it.
+        Tooltip.install(addArea, addTip);
+        right.getChildren().add(powerButtons);
+    }
+
+    Node node() {
+        return root;
+    }
+
+    RingPane ring() {
+        return ring;
+    }
+
+    /**
+     * Draws the cluster.
+     *
+     * @param auctionId the auction whose nodes are highlighted, or an empty string
+     */
+    void show(ClusterView presented, String auctionId) {
+        String whyNot = desk.feed().nodes().whyNoStart().orElse("");
+        Visibility.show(actions.anything(), addArea);
+        add.setDisable(!whyNot.isEmpty());
+        add.setAccessibleHelp(whyNot);
+        addTip.setText(whyNot.isEmpty() ? "Start one more node" : whyNot);
+        ring.show(presented, auctionId, desk.board().get());
+    }
+
+    private boolean canRestart(Uid uid) {
+        return desk.view()
+                .get()
+                .node(uid)
+                .filter(node -> actions.whyNot(NodeAction.RESTART, node).isEmpty())
+                .isPresent();
+    }
+
+    private void addNode() {
+        desk.feed()
+                .nodes()
+                .startNode()
+                .whenCompleteAsync(
+                        (uid, failure) -> desk.notify(
+                                failure == null
+                                        ? Notice.of("Node started", uid.shortForm() + " is joining the ring")
+                                        : Notice.warning("No node was started", Failures.message(failure))),
+                        desk.ui());
+    }
+
+    private void onMenu(ContextMenuEvent event) {
+        if (menu != null) {
+            menu.hide();
+        }
+        NodeView node = desk.view().get().node(desk.selectedNode().get()).orElse(null);
+        Node figure = node == null ? null : ring.figure(node.uid());
+        if (figure != null
+                && (event.isKeyboardTrigger()
+                        || event.getTarget() instanceof Node target && Visibility.isWithin(target, figure))) {
+            menu = actions.menu(node);
+            menu.show(figure, event.getScreenX(), event.getScreenY());
+            event.consume();
+        }
+    }
+}

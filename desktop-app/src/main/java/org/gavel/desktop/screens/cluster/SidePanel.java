@@ -1,0 +1,105 @@
+package org.gavel.desktop.screens.cluster;
+
+import javafx.scene.Node;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.screens.election.ElectionPanel;
+import org.gavel.desktop.ui.BidPanel;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * The column beside the ring. The bid panel is at the top. Below it is the inspector or an election's tokens, whichever
+ * was asked for last, or else the Activity list.
+ */
+final class SidePanel extends VBox {
+    private final Desk desk;
+    private final BidPanel bids;
+    private final ElectionPanel election;
+    private final NodeActions actions;
+    private final Node home;
+    private final AuctionChooser chooser;
+    private final ActivityModel activityModel = new ActivityModel();
+    private final ActivityCard activity;
+    private final Deck lower = new Deck();
+    private Inspector inspector;
+    private boolean hadTokens;
+    private boolean tokensInFront;
+
+    /**
+     * Creates the panel.
+     *
+     * @param home receives the keyboard focus when the card that has it closes
+     */
+    SidePanel(Desk desk, BidPanel bids, ElectionPanel election, NodeActions actions, Node home) {
+        this.desk = desk;
+        this.bids = bids;
+        this.election = election;
+        this.actions = actions;
+        this.home = home;
+        setId(ClusterIds.SIDE);
+        getStyleClass().add("cluster-side");
+        setMinHeight(0);
+        chooser = new AuctionChooser(desk);
+        activity = new ActivityCard(desk);
+        Node card = bids.build(desk);
+        if (card instanceof Region region) {
+            region.setMinHeight(USE_PREF_SIZE);
+        }
+        VBox upper = new VBox(chooser, card);
+        upper.getStyleClass().add("side-upper");
+        VBox.setVgrow(lower, Priority.ALWAYS);
+        getChildren().addAll(upper, lower);
+    }
+
+    void absorb(Tick tick) {
+        activityModel.absorb(tick);
+    }
+
+    void show(ClusterView presented) {
+        chooser.show(desk.board().get(), bids.auctionId());
+        if (election.wantsSide() != hadTokens) {
+            hadTokens = election.wantsSide();
+            tokensInFront = hadTokens;
+        }
+        NodeView selected = presented.node(desk.selectedNode().get()).orElse(null);
+        if (hadTokens && (tokensInFront || selected == null)) {
+            lower.show(election.side(), home);
+        } else if (selected != null) {
+            inspector().show(selected, presented);
+            lower.show(inspector.node(), home);
+        } else {
+            activity.show(activityModel.entries(presented, desk.board().get(), bids.bids(bids.auctionId())));
+            lower.show(activity.node(), home);
+        }
+    }
+
+    /** Lets the inspector cover the tokens of the election that is on show. */
+    void preferInspector() {
+        tokensInFront = false;
+    }
+
+    void focusInspector() {
+        if (inspector != null && lower.shows(inspector.node())) {
+            inspector.focus();
+        }
+    }
+
+    /** The focus leaves the ring, because a focused node is a selected node. */
+    void closeInspector() {
+        home.requestFocus();
+        desk.selectedNode().set(Uid.NOBODY);
+    }
+
+    /** The inspector starts closed, so it is built on first use, which keeps it out of the app's start-up time. */
+    private Inspector inspector() {
+        if (inspector == null) {
+            inspector = new Inspector(desk, actions, this::closeInspector);
+        }
+        return inspector;
+    }
+}
