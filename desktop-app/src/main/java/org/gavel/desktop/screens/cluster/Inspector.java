@@ -115,7 +115,10 @@ final class Inspector {
         GlossaryTerm.attach(duty, node.role() == Role.FORMER ? "" : node.role().word());
         showStatus(model.status());
         summary.show(model.rows());
-        sections.values().forEach(section -> section.show(model));
+        for (SectionPane section : sections.values()) {
+            Visibility.show(model.hasReported(), section);
+            section.show(model);
+        }
         lastElection = view.elections().lastOf(node.uid()).orElse(null);
         Visibility.show(lastElection != null, replay);
         replay.setAccessibleHelp(lastElection == null ? "" : lastElection.sentence());

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.NodeCommands;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
@@ -51,6 +52,17 @@ enum NodeAction {
             case FORGET -> dead ? Optional.empty() : Optional.of(node.name() + " is still responding. Only a permanently dead node can be forgotten.");
             case DISMISS -> dead ? Optional.empty() : Optional.of(node.name() + " is still responding");
         };
+    }
+
+    /** Says why the node's power state rules this out; empty if it does not. */
+    Optional<String> whyNot(NodeView node, NodePower power) {
+        if (power == NodePower.STARTING && (this == RESTART || this == FORGET)) {
+            return Optional.of(node.name() + " is starting");
+        }
+        if (power == NodePower.ABSENT && (this == RESTART || this == DISMISS)) {
+            return Optional.of(node.name() + " was off before this app opened. Switch its machine on, or forget it.");
+        }
+        return Optional.empty();
     }
 
     private static Optional<String> whyNoFault(NodeView node) {

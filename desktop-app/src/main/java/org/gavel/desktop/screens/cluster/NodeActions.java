@@ -30,7 +30,8 @@ final class NodeActions {
     }
 
     Optional<String> whyNot(NodeAction action, NodeView node) {
-        return action.whyNot(node, desk.feed().nodes(), desk.feed().mode(), desk.readOnly());
+        return action.whyNot(node, desk.feed().nodes(), desk.feed().mode(), desk.readOnly())
+            .or(() -> action.whyNot(node, desk.view().get().power().of(node.uid())));
     }
 
     /** Whether anything can be done to nodes from here at all. */

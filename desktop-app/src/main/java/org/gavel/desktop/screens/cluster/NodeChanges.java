@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Tick;
@@ -29,6 +30,7 @@ final class NodeChanges {
         RETURNED(Kind.UP, " came back"),
         SILENT(Kind.DOWN, " stopped responding"),
         CRASHED(Kind.DOWN, " crashed"),
+        POWER_OFF(Kind.DOWN, " lost power"),
         SHUT_DOWN(Kind.DOWN, " shut down");
 
         private final Kind kind;
@@ -75,6 +77,11 @@ final class NodeChanges {
         }
         tick.view().nodes().forEach(node -> compare(node, tick.view().nowMs()));
         tick.events().forEach(this::refine);
+        failures.forEach((uid, failure) -> {
+            if (failure.what == What.SILENT && tick.view().power().of(uid) == NodePower.OFF) {
+                failure.what = What.POWER_OFF;
+            }
+        });
         before.clear();
         tick.view().nodes().forEach(node -> before.put(node.uid(), node));
         failures.keySet().retainAll(before.keySet());

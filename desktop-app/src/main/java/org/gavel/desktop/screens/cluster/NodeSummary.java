@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
@@ -24,21 +25,41 @@ record NodeSummary(NodeView node, ClusterView view) {
 
     String duty(List<BoardLine> board) {
         String duty = Wording.duty(node, board);
+        if (!hasReported()) {
+            return "Member of the ring";
+        }
         return node.health().isLiving() ? Wording.capitalised(duty) : "Was " + duty;
     }
 
     Status status() {
         String seen = NodeWords.time(node.seenMsAgo()) + " ago";
         return switch (node.health()) {
-            case DEAD -> new Status(Tone.BAD, "Down", "for " + NodeWords.time(node.downMs()));
+            case DEAD -> stopped();
             case SUSPECTED -> new Status(Tone.WARNING, "Suspected", "seen " + seen);
             case LATE -> new Status(Tone.WARNING, "Late", "seen " + seen);
             case ALIVE -> new Status(Tone.GOOD, "Responding", seen);
         };
     }
 
+    private Status stopped() {
+        return switch (view.power().of(node.uid())) {
+            case STARTING -> new Status(Tone.WARNING, "Starting", "");
+            case OFF -> new Status(Tone.BAD, "Power off", "");
+            case ABSENT -> new Status(Tone.BAD, "Off", "since before the app opened");
+            case ON -> new Status(Tone.BAD, "Down", "for " + NodeWords.time(node.downMs()));
+        };
+    }
+
+    /** Returns false for a machine that the app has never seen running, which has no values to show. */
+    boolean hasReported() {
+        return view.power().of(node.uid()) != NodePower.ABSENT;
+    }
+
     List<InspectorRow> rows() {
         List<InspectorRow> rows = new ArrayList<>();
+        if (!hasReported()) {
+            return rows;
+        }
         if (!node.health().isLiving()) {
             rows.add(new InspectorRow(
                     "Reason", Wording.capitalised(node.why()), "Why the node counts as down."));
