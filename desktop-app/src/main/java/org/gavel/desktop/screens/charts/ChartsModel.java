@@ -1,20 +1,39 @@
 package org.gavel.desktop.screens.charts;
 
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.protocol.monitor.NodeStatus;
 
-/** Four figures, a point a second by the feed's clock. Knows no control. */
+/**
+ * Samples four figures once a second of the feed's clock, and lists the failovers and outages. A figure that no node
+ * has reported recently leaves a gap. The model knows no control.
+ */
 final class ChartsModel {
     static final long PERIOD_MS = 1_000;
+    /** The manager is asked every second, so an older answer means that it has stopped answering. */
+    static final long MARKET_STALE_MS = 3_000;
+    /** A round trip counts as present for one heartbeat and a little more, since nodes report once per heartbeat. */
+    static final long ROUND_TRIP_STALE_MS = 3_000;
+    /** The number of outages kept, which is more than a chart can name. */
+    private static final int OUTAGES_MAX = 200;
+
     private static final double MICROS_PER_MS = 1_000;
     private static final double MS_PER_S = 1_000;
 
-    private record Counter(long incarnation, long value) { }
+    private record Counter(long incarnation, long value) {}
+
+    /** A node's smoothed round trip, and when it was last seen to change; never, for its first value. */
+    private record RoundTrip(long micros, long changedMs) {}
 
     private final TimeSeries bids = new TimeSeries();
     private final TimeSeries roundTrip = new TimeSeries();
@@ -24,107 +43,205 @@ final class ChartsModel {
     private final RecentRate resendRate = new RecentRate();
     private final Map<String, Long> bidsBefore = new HashMap<>();
     private final Map<String, Counter> resentBefore = new HashMap<>();
+    private final List<Marker> outages = new ArrayList<>();
+    private Map<String, RoundTrip> roundTrips = Map.of();
+    private Map<Election, Failover> elections = Map.of();
+    private long firstMs = Long.MIN_VALUE;
     private long atMs = Long.MIN_VALUE;
     private boolean silent;
 
-    /** @return true if there is something to draw: a second has passed */
+    /** Returns true if a second has passed, so that there is something new to draw. */
     boolean tick(ClusterView view) {
-        if (atMs != Long.MIN_VALUE && view.nowMs() - atMs < PERIOD_MS || view.nodes().isEmpty()) {
+        if (atMs != Long.MIN_VALUE && view.nowMs() - atMs < PERIOD_MS
+                || view.nodes().isEmpty()) {
             return false;
         }
         double seconds = atMs == Long.MIN_VALUE ? 1 : (view.nowMs() - atMs) / MS_PER_S;
         atMs = view.nowMs();
-        silent = view.alive() == 0;
-        if (silent) {
-            // Nobody says anything: no figure is a figure of 0. What came meanwhile is not told as the work of one second afterwards.
-            bidsBefore.clear();
-            resentBefore.clear();
-            bidRate.clear();
-            resendRate.clear();
+        firstMs = firstMs == Long.MIN_VALUE ? atMs : firstMs;
+        describeElections(view);
+        if (view.isStale()) {
+            recordOutage(view);
+            forgetCounters();
+            series().forEach(TimeSeries::addGap);
             return true;
         }
-        bids.add(atMs, bidRate.with(newBids(view), seconds));
+        silent = false;
+        List<NodeView> living =
+                view.nodes().stream().filter(node -> node.health().isLiving()).toList();
+        sampleBids(view, seconds);
+        sampleRoundTrip(living);
         resends.add(atMs, resendRate.with(newResends(view), seconds));
-        long[] roundTrips = view.nodes().stream().filter(node -> node.health().isLiving() && node.status().details() != null && node.status().details().link() != null)
-            .mapToLong(node -> node.status().details().link().successorRoundTripMicros()).filter(micros -> micros > 0).sorted().toArray();
-        if (roundTrips.length > 0) {
-            roundTrip.add(atMs, roundTrips[roundTrips.length / 2] / MICROS_PER_MS);
-        }
-        heartbeatAge.add(atMs, view.nodes().stream().filter(node -> node.health().isLiving()).mapToLong(NodeView::seenMsAgo).max().orElse(0) / MS_PER_S);
+        heartbeatAge.add(
+                atMs, living.stream().mapToLong(NodeView::seenMsAgo).max().orElse(0) / MS_PER_S);
         return true;
+    }
+
+    /** Describes each election once, while the names of its nodes are still known. */
+    private void describeElections(ClusterView view) {
+        Map<Election, Failover> described = new IdentityHashMap<>();
+        for (Election election : view.elections().all()) {
+            Failover known = elections.get(election);
+            described.put(election, known == null ? Failover.of(election, view) : known);
+        }
+        elections = described;
+    }
+
+    private void recordOutage(ClusterView view) {
+        if (silent) {
+            Marker running = outages.remove(outages.size() - 1);
+            outages.add(new Marker(running.fromMs(), atMs, running.name(), null));
+            return;
+        }
+        silent = true;
+        if (outages.size() >= OUTAGES_MAX) {
+            outages.remove(0);
+        }
+        long fromMs = heartbeatAge.last().map(TimeSeries.Point::atMs).orElse(atMs);
+        outages.add(new Marker(fromMs, atMs, view.power().isCut() ? "Power off" : "No response", null));
+    }
+
+    private void sampleBids(ClusterView view, double seconds) {
+        boolean answered = view.market().list() != null
+                && view.market().trouble().isEmpty()
+                && atMs - view.market().atMs() <= MARKET_STALE_MS;
+        if (answered) {
+            bids.add(atMs, bidRate.with(newBids(view), seconds));
+        } else {
+            // The bids that are accepted meanwhile must not be drawn at the time of the next answer.
+            bidsBefore.clear();
+            bidRate.clear();
+            bids.addGap();
+        }
     }
 
     private long newBids(ClusterView view) {
         long sum = 0;
-        Set<String> there = new LinkedHashSet<>();
+        Set<String> present = new HashSet<>();
         for (GroupView group : view.groups()) {
-            there.add(group.auctionId());
+            present.add(group.auctionId());
             if (group.priceCents() < 0) {
-                // Its nodes are heard before anybody has told its bids.
-                continue;
+                continue; // Its nodes are known, but its bids have not been reported yet.
             }
             Long before = bidsBefore.get(group.auctionId());
             sum += before == null ? 0 : Math.max(0, group.bids() - before);
-            // A new INM tells 0 until the active has reported to it.
+            // A new manager lists 0 bids until the auctioneer has reported to it.
             bidsBefore.merge(group.auctionId(), group.bids(), Math::max);
         }
-        bidsBefore.keySet().retainAll(there);
+        bidsBefore.keySet().retainAll(present);
         return sum;
+    }
+
+    /** A node repeats its last round trip until it measures another, so only a value that has changed is a new one. */
+    private void sampleRoundTrip(List<NodeView> living) {
+        Map<String, RoundTrip> latest = new HashMap<>();
+        for (NodeView node : living) {
+            NodeStatus.Details details = node.status().details();
+            if (details != null && details.link() != null) {
+                long micros = details.link().successorRoundTripMicros();
+                RoundTrip before = roundTrips.get(node.status().uid());
+                long changedMs =
+                        before == null ? Long.MIN_VALUE : before.micros() == micros ? before.changedMs() : atMs;
+                latest.put(node.status().uid(), new RoundTrip(micros, changedMs));
+            }
+        }
+        roundTrips = latest;
+        long[] fresh = latest.values().stream()
+                .filter(trip -> trip.micros() > 0 && trip.changedMs() > atMs - ROUND_TRIP_STALE_MS)
+                .mapToLong(RoundTrip::micros)
+                .sorted()
+                .toArray();
+        if (fresh.length == 0) {
+            roundTrip.addGap();
+        } else {
+            roundTrip.add(atMs, fresh[fresh.length / 2] / MICROS_PER_MS);
+        }
     }
 
     private long newResends(ClusterView view) {
         long sum = 0;
-        Set<String> there = new LinkedHashSet<>();
+        Set<String> present = new HashSet<>();
         for (NodeView node : view.nodes()) {
             String uid = node.status().uid();
-            there.add(uid);
+            present.add(uid);
             Counter now = new Counter(node.status().incarnation(), node.status().datagramsResent());
             Counter before = resentBefore.put(uid, now);
-            // A node that started anew counts from 0 again.
+            // A restarted node counts from 0.
             sum += before == null || before.incarnation != now.incarnation ? 0 : Math.max(0, now.value - before.value);
         }
-        resentBefore.keySet().retainAll(there);
+        resentBefore.keySet().retainAll(present);
         return sum;
     }
 
-    void clear() {
-        bids.clear();
-        roundTrip.clear();
-        resends.clear();
-        heartbeatAge.clear();
+    private void forgetCounters() {
         bidsBefore.clear();
         resentBefore.clear();
         bidRate.clear();
         resendRate.clear();
+    }
+
+    void clear() {
+        forgetCounters();
+        series().forEach(TimeSeries::clear);
+        outages.clear();
+        roundTrips = Map.of();
+        elections = Map.of();
+        firstMs = Long.MIN_VALUE;
         atMs = Long.MIN_VALUE;
         silent = false;
     }
 
-    /** Nobody is heard: there is no present figure. */
-    boolean isSilent() {
-        return silent;
+    private List<TimeSeries> series() {
+        return List.of(bids, roundTrip, resends, heartbeatAge);
     }
 
+    /** Returns the elections that replaced or confirmed a leader, newest first. */
+    List<Failover> failovers() {
+        return elections.values().stream()
+                .filter(Failover::hadLeader)
+                .sorted((a, b) -> Long.compare(b.marker().toMs(), a.marker().toMs()))
+                .toList();
+    }
+
+    /** Returns the elections and outages that reach into the time since {@code fromMs}, oldest first. */
+    List<Marker> markers(long fromMs) {
+        return Stream.concat(outages.stream(), elections.values().stream().map(Failover::marker))
+                .filter(marker -> marker.toMs() >= fromMs && marker.fromMs() <= atMs)
+                .sorted((a, b) -> Long.compare(a.fromMs(), b.fromMs()))
+                .toList();
+    }
+
+    /** Returns whether the model has taken a sample. */
+    boolean hasBegun() {
+        return atMs != Long.MIN_VALUE;
+    }
+
+    /** Returns the time of the first sample. */
+    long firstMs() {
+        return firstMs;
+    }
+
+    /** Returns the time of the latest sample. */
     long atMs() {
         return atMs;
     }
 
-    /** Accepted bids a second, all auctions together. */
+    /** Returns the accepted bids per second, of all auctions together. */
     TimeSeries bids() {
         return bids;
     }
 
-    /** Median of the smoothed round trips between neighbours of the ring, ms. One that was measured while a machine was busy stays until the two speak again. */
+    /** Returns the median of the round trips that neighbours in the ring have just measured, in ms. */
     TimeSeries roundTrip() {
         return roundTrip;
     }
 
-    /** Datagrams sent again, a second, all nodes together. */
+    /** Returns the retransmitted datagrams per second, of all nodes together. */
     TimeSeries resends() {
         return resends;
     }
 
-    /** Age of the oldest last word among living nodes, s. */
+    /** Returns the age of the oldest status among the living nodes, in s. */
     TimeSeries heartbeatAge() {
         return heartbeatAge;
     }

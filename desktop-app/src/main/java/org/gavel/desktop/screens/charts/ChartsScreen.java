@@ -1,59 +1,63 @@
 package org.gavel.desktop.screens.charts;
 
-import atlantafx.base.controls.Spacer;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
-import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
+import javafx.fxml.FXML;
+import javafx.fxml.FXMLLoader;
 import javafx.scene.Parent;
-import javafx.scene.chart.NumberAxis;
-import javafx.scene.chart.XYChart;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
-import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.RowConstraints;
-import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
-import org.controlsfx.control.SegmentedButton;
+import javafx.scene.layout.Region;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.FileSaver;
-import org.gavel.desktop.ui.Ids;
-import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.desktop.ui.glossary.Glossary;
-import org.gavel.desktop.ui.glossary.GlossaryTerm;
-import org.gavel.node.text.Durations;
 import org.gavel.protocol.link.LinkSettings;
 
-/** The Charts screen: bids a second, round trip, resends, heartbeat age, over one minute, five minutes, or everything since the feed was opened. */
+/** The Charts screen: four figures over time, and the duration of each failover. */
 public final class ChartsScreen implements Screen {
     private static final long MINUTE_MS = 60_000;
     private static final long FIVE_MINUTES_MS = 5 * MINUTE_MS;
-    private static final double HALF = 50;
-    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
+    private static final long ALL_MS = Long.MAX_VALUE;
+    /** The failovers take this share of the width, between the limits in charts.css. */
+    private static final double SIDE_SHARE = 0.255;
 
     private final ChartsModel model = new ChartsModel();
-    private final Map<TimeSeries, XYChart.Series<Number, Number>> lines = new LinkedHashMap<>();
-    private final Map<TimeSeries, NumberAxis> axes = new LinkedHashMap<>();
-    private final Map<TimeSeries, Label> newest = new LinkedHashMap<>();
-    private final List<MarkedChart> charts = new ArrayList<>();
-    private final GridPane grid = new GridPane();
+    private List<ChartCard> cards = List.of();
     private Desk desk;
     private long spanMs = MINUTE_MS;
+
+    @FXML
+    private Region picture;
+
+    @FXML
+    private GridPane grid;
+
+    @FXML
+    private Region side;
+
+    @FXML
+    private ListView<Failover> failovers;
+
+    @FXML
+    private ToggleButton minute;
+
+    @FXML
+    private ToggleButton fiveMinutes;
+
+    @FXML
+    private ToggleButton all;
+
+    @FXML
+    private Button export;
 
     @Override
     public ScreenId id() {
@@ -63,88 +67,78 @@ public final class ChartsScreen implements Screen {
     @Override
     public Parent build(Desk window) {
         desk = window;
-        grid.setId(Ids.Charts.GRID);
-        grid.getStyleClass().add("grid");
-        grid.add(card("Bids per second", "Accepted bids in all auctions", "", model.bids()), 0, 0);
-        grid.add(card("Round trip", "Median between neighbours, in ms. Idle links delay acks by up to " + LinkSettings.DEFAULTS.ackDelayMs() + " ms.", " ms", model.roundTrip()), 1, 0);
-        grid.add(card("Resends per second", "Datagrams retransmitted by all nodes", "", model.resends()), 0, 1);
-        grid.add(card("Heartbeat age", "Longest silence of a live node, in s", " s", model.heartbeatAge()), 1, 1);
-        for (int i = 0; i < 2; i++) {
-            ColumnConstraints column = new ColumnConstraints();
-            column.setPercentWidth(HALF);
-            RowConstraints row = new RowConstraints();
-            row.setPercentHeight(HALF);
-            grid.getColumnConstraints().add(column);
-            grid.getRowConstraints().add(row);
+        FXMLLoader loader = new FXMLLoader(ChartsScreen.class.getResource("charts.fxml"));
+        loader.setController(this);
+        Parent root;
+        try {
+            root = loader.load();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the built-in charts.fxml", e);
         }
-        VBox.setVgrow(grid, Priority.ALWAYS);
-        VBox root = new VBox(bar(), grid);
-        root.getStyleClass().add("charts");
-        window.view().addListener((property, was, now) -> {
-            if (was.isStale() != now.isStale()) {
-                root.pseudoClassStateChanged(STALE, now.isStale());
+        addCards();
+        selects(minute, MINUTE_MS);
+        selects(fiveMinutes, FIVE_MINUTES_MS);
+        selects(all, ALL_MS);
+        export.setOnAction(event -> export());
+        side.prefWidthProperty().bind(picture.widthProperty().multiply(SIDE_SHARE));
+        failovers.setCellFactory(list -> new FailoverCell(this::replay));
+        failovers.setOnKeyPressed(event -> {
+            Failover selected = failovers.getFocusModel().getFocusedItem();
+            if (event.getCode() == KeyCode.ENTER && selected != null) {
+                replay(selected.election());
             }
         });
         return root;
     }
 
-    private HBox bar() {
-        SegmentedButton spans = new SegmentedButton(span("1 min", Ids.Charts.MINUTE, MINUTE_MS), span("5 min", Ids.Charts.FIVE_MINUTES, FIVE_MINUTES_MS),
-            span("All", Ids.Charts.ALL, Long.MAX_VALUE));
-        spans.getButtons().get(0).setSelected(true);
-        Button export = new Button("Export picture…");
-        export.setId(Ids.Charts.EXPORT);
-        export.setTooltip(new Tooltip("Save all four charts as one PNG file"));
-        export.setOnAction(event -> export());
-        HBox bar = new HBox(spans, new Spacer(), export);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        return bar;
+    private void addCards() {
+        String waiting = "No node has reported this yet.";
+        cards = List.of(
+                new ChartCard(
+                        "Bids per second",
+                        "Accepted in all auctions, averaged over " + RecentRate.POINTS + " s",
+                        "",
+                        waiting,
+                        model.bids(),
+                        this::replay),
+                new ChartCard(
+                        "Round trip",
+                        "Between neighbours; acks wait up to " + LinkSettings.DEFAULTS.ackDelayMs() + " ms",
+                        " ms",
+                        "Neighbours measure this only when they have something to acknowledge.",
+                        model.roundTrip(),
+                        this::replay),
+                new ChartCard(
+                        "Resends per second",
+                        "Datagrams retransmitted by all nodes",
+                        "",
+                        waiting,
+                        model.resends(),
+                        this::replay),
+                new ChartCard(
+                        "Heartbeat age",
+                        "Longest silence of a live node",
+                        " s",
+                        waiting,
+                        model.heartbeatAge(),
+                        this::replay));
+        for (int i = 0; i < cards.size(); i++) {
+            grid.add(cards.get(i), i % 2, i / 2);
+        }
     }
 
-    private ToggleButton span(String name, String id, long ms) {
-        ToggleButton button = new ToggleButton(name);
-        button.setId(id);
-        button.setAccessibleText("Show " + name);
-        button.setOnAction(event -> {
-            button.setSelected(true);
-            spanMs = ms;
-            draw();
+    private void replay(Election election) {
+        desk.past().show(election);
+    }
+
+    private void selects(ToggleButton button, long ms) {
+        button.selectedProperty().addListener((property, was, selected) -> {
+            if (selected) {
+                spanMs = ms;
+                draw();
+            }
         });
-        return button;
-    }
-
-    private VBox card(String title, String sentence, String unit, TimeSeries series) {
-        NumberAxis time = new NumberAxis();
-        time.setAutoRanging(false);
-        time.setForceZeroInRange(false);
-        time.setMinorTickVisible(false);
-        time.setTickLabelFormatter(new Ago());
-        NumberAxis value = new NumberAxis();
-        value.setMinorTickVisible(false);
-        value.setTickLabelFormatter(new Plain());
-        value.setForceZeroInRange(true);
-        MarkedChart chart = new MarkedChart(time, value, desk.past()::show);
-        charts.add(chart);
-        chart.setAnimated(false);
-        chart.setVerticalZeroLineVisible(false);
-        chart.setCreateSymbols(false);
-        chart.setLegendVisible(false);
-        chart.setAccessibleText(title);
-        chart.setMinSize(0, 0);
-        XYChart.Series<Number, Number> line = new XYChart.Series<>();
-        chart.getData().add(line);
-        lines.put(series, line);
-        axes.put(series, time);
-        Label now = Labels.of("–", "mono", "now");
-        now.setUserData(unit);
-        newest.put(series, now);
-        Label name = Labels.of(title, "title");
-        GlossaryTerm.attach(name, Glossary.usedIn(title).stream().findFirst().orElse(""));
-        Label what = Labels.wrapping(sentence, "subtle", "subtitle");
-        VBox.setVgrow(chart, Priority.ALWAYS);
-        VBox card = new VBox(new HBox(name, new Spacer(), now), what, chart);
-        card.getStyleClass().add("card");
-        return card;
+        button.setOnAction(event -> button.setSelected(true));
     }
 
     @Override
@@ -152,43 +146,27 @@ public final class ChartsScreen implements Screen {
         if (tick.reset()) {
             model.clear();
         }
-        if (model.tick(tick.view()) && grid.getScene() != null) {
+        if ((model.tick(tick.view()) || tick.reset()) && grid.getScene() != null) {
             draw();
         }
     }
 
     private void draw() {
-        long now = model.atMs();
-        long fromMs = spanMs == Long.MAX_VALUE ? lines.keySet().stream().flatMap(series -> series.since(Long.MIN_VALUE).stream().limit(1)).mapToLong(TimeSeries.Point::atMs).min().orElse(now)
-            : now - spanMs;
-        List<Election> elections = desk.view().get().elections().all().stream().filter(election -> election.atMs() >= fromMs && election.atMs() <= now).toList();
-        charts.forEach(chart -> chart.mark(elections, now));
-        lines.forEach((series, line) -> {
-            List<TimeSeries.Point> points = series.since(spanMs == Long.MAX_VALUE ? Long.MIN_VALUE : now - spanMs);
-            line.getData().setAll(points.stream().map(point -> new XYChart.Data<Number, Number>((point.atMs() - now) / 1_000.0, point.value())).toList());
-            double from = spanMs != Long.MAX_VALUE ? -spanMs / 1_000.0 : points.isEmpty() ? -60 : Math.min(-60, (points.get(0).atMs() - now) / 1_000.0);
-            NumberAxis axis = axes.get(series);
-            axis.setLowerBound(from);
-            axis.setUpperBound(0);
-            axis.setTickUnit(-from / 4);
-            scale((NumberAxis) line.getChart().getYAxis(), points.stream().allMatch(point -> point.value() == 0));
-            newest.get(series).setText(points.isEmpty() || model.isSilent() ? "–" : String.format(java.util.Locale.ROOT, "%.1f", points.get(points.size() - 1).value()) + newest.get(series).getUserData());
-        });
-    }
-
-    /** An axis that takes its measure from nothing but zeros has no lines. */
-    private static void scale(NumberAxis value, boolean zeros) {
-        value.setAutoRanging(!zeros);
-        if (zeros) {
-            value.setLowerBound(0);
-            value.setUpperBound(1);
-            value.setTickUnit(0.25);
+        long toMs = model.hasBegun() ? model.atMs() : 0;
+        long recordedMs = model.hasBegun() ? toMs - model.firstMs() : 0;
+        long fromMs = toMs - (spanMs == ALL_MS ? Math.max(MINUTE_MS, recordedMs) : spanMs);
+        List<Marker> markers = model.markers(fromMs);
+        cards.forEach(card -> card.show(markers, fromMs, toMs));
+        List<Failover> latest = model.failovers();
+        if (!latest.equals(failovers.getItems())) {
+            failovers.getItems().setAll(latest);
+            failovers.refresh(); // The longest failover sets the scale of every bar.
         }
     }
 
     private void export() {
         FileSaver.ask(desk, "Export the charts", "gavel-charts.png", "The charts were not exported", file -> {
-            PngFile.write(grid.snapshot(null, null), file);
+            PngFile.write(picture.snapshot(null, null), file);
             return Notice.of("Charts exported", file.toString());
         });
     }
@@ -197,34 +175,5 @@ public final class ChartsScreen implements Screen {
     public void shown() {
         draw();
         grid.requestFocus();
-    }
-
-    /** Seconds before now, as '-0:45'. */
-    private static final class Ago extends StringConverter<Number> {
-        @Override
-        public String toString(Number seconds) {
-            return Math.round(seconds.doubleValue()) == 0 ? "now" : "-" + Durations.clock(Math.round(-seconds.doubleValue()) * 1_000);
-        }
-
-        @Override
-        public Number fromString(String text) {
-            throw new UnsupportedOperationException("the axis is read-only");
-        }
-    }
-
-    /** JavaFX's own takes the digits of the person's country, beside those of everything else here. */
-    private static final class Plain extends StringConverter<Number> {
-        private static final MathContext SHORT = new MathContext(4);
-
-        @Override
-        public String toString(Number value) {
-            BigDecimal rounded = new BigDecimal(value.doubleValue()).round(SHORT);
-            return rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
-        }
-
-        @Override
-        public Number fromString(String text) {
-            throw new UnsupportedOperationException("the axis is read-only");
-        }
     }
 }

@@ -2,63 +2,92 @@ package org.gavel.desktop.screens.charts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** A figure over time in bounded memory: the last minutes second by second; of what is older ever fewer points, each the mean of those it stands for. */
+/**
+ * A figure over time, in bounded memory. The last minutes are kept second by second. Older points are merged into their
+ * means, more of them the longer the series runs.
+ */
 final class TimeSeries {
-    /** Points second by second: five minutes. */
+    /** The number of unmerged points, which is five minutes. */
     static final int FINE_MAX = 300;
-    /** Points of everything older; when they are full each two become one. */
+    /** The number of older points. When it is reached, each two become one. */
     static final int COARSE_MAX = 600;
 
-    /** One point. */
-    record Point(long atMs, double value) { }
+    /**
+     * One measurement.
+     *
+     * @param afterGap true if the figure was unknown for some time before it, so that no line may lead to it
+     */
+    record Point(long atMs, double value, boolean afterGap) {}
 
     private final List<Point> fine = new ArrayList<>();
     private final List<Point> coarse = new ArrayList<>();
-    /** Seconds that one coarse point stands for. */
+    /** The points that will become the next coarse point. */
+    private final List<Point> merging = new ArrayList<>();
+
     private int perPoint = 1;
-    private double sum;
-    private int summed;
+    private boolean live;
 
     void add(long atMs, double value) {
         if (fine.size() >= FINE_MAX) {
-            Point oldest = fine.remove(0);
-            sum += oldest.value();
-            if (++summed >= perPoint) {
-                coarse.add(new Point(oldest.atMs(), sum / summed));
-                sum = 0;
-                summed = 0;
+            merging.add(fine.remove(0));
+            if (merging.size() >= perPoint) {
+                coarse.add(mean(merging));
+                merging.clear();
             }
         }
-        fine.add(new Point(atMs, value));
+        fine.add(new Point(atMs, value, !live));
+        live = true;
         if (coarse.size() >= COARSE_MAX) {
             halve();
         }
     }
 
+    /** Records that the figure is unknown at present. */
+    void addGap() {
+        live = false;
+    }
+
     private void halve() {
         List<Point> halved = new ArrayList<>(COARSE_MAX / 2);
         for (int i = 0; i + 1 < coarse.size(); i += 2) {
-            halved.add(new Point(coarse.get(i + 1).atMs(), (coarse.get(i).value() + coarse.get(i + 1).value()) / 2));
+            halved.add(mean(coarse.subList(i, i + 2)));
         }
         coarse.clear();
         coarse.addAll(halved);
         perPoint *= 2;
     }
 
-    /** Points at or after this time, the oldest first. */
+    private static Point mean(List<Point> points) {
+        return new Point(
+                points.get(points.size() - 1).atMs(),
+                points.stream().mapToDouble(Point::value).average().orElseThrow(),
+                points.stream().anyMatch(Point::afterGap));
+    }
+
+    /** Returns the points at or after this time, oldest first. */
     List<Point> since(long atMs) {
-        List<Point> points = new ArrayList<>();
-        coarse.stream().filter(point -> point.atMs() >= atMs).forEach(points::add);
-        fine.stream().filter(point -> point.atMs() >= atMs).forEach(points::add);
-        return points;
+        return Stream.concat(coarse.stream(), fine.stream())
+                .filter(point -> point.atMs() >= atMs)
+                .toList();
+    }
+
+    Optional<Point> last() {
+        return fine.isEmpty() ? Optional.empty() : Optional.of(fine.get(fine.size() - 1));
+    }
+
+    /** Returns whether the last point is the figure's present value. */
+    boolean isLive() {
+        return live;
     }
 
     void clear() {
         fine.clear();
         coarse.clear();
+        merging.clear();
         perPoint = 1;
-        sum = 0;
-        summed = 0;
+        live = false;
     }
 }

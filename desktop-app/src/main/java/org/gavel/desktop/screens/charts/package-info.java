@@ -1,5 +1,8 @@
 /**
- * The Charts screen: bids a second, round trip, resends and heartbeat age. {@code ChartsModel} samples once a second of the feed's clock and knows no control.
- * <p>Source: docs/reference/desktop-app.md. Limits: {@code TimeSeries.FINE_MAX} and {@code COARSE_MAX} points a figure, whatever time passes. What nobody has said is no point: while nobody is heard nothing is drawn, and what had been counted before is no work of the first second. Tested in {@code ChartsModelTest}.
+ * The Charts screen: bids per second, round trip, resends, heartbeat age, and the duration of each failover.
+ *
+ * <p>{@code ChartsModel} samples once a second of the feed's clock and knows no control. A figure that no node has
+ * reported recently is a gap, never a zero or a repeated value. Each figure keeps at most {@code TimeSeries.FINE_MAX}
+ * and {@code COARSE_MAX} points. The screen is described in docs/reference/desktop-app.md.
  */
 package org.gavel.desktop.screens.charts;

@@ -70,7 +70,7 @@ final class PowerCutModel {
         String detail = cut.auctions() == 0
                 ? "Their memory is gone. Only what they wrote to disk is left."
                 : "Only what they wrote to disk is left. An auction’s clock stands still while nobody can bid.";
-        Figure time = new Figure(Durations.clock(cut.offMs(view.nowMs()) / 1_000 * 1_000), "without power");
+        Figure time = new Figure(Durations.clock(cut.offMs(view.nowMs())), "without power");
         return new PowerReport(Stage.OFF, headline, detail, figures(time));
     }
 
@@ -93,7 +93,7 @@ final class PowerCutModel {
     }
 
     private PowerReport result(ClusterView view) {
-        Figure off = new Figure(Durations.clock(cut.offMs(view.nowMs()) / 1_000 * 1_000), "without power");
+        Figure off = new Figure(Durations.clock(cut.offMs(view.nowMs())), "without power");
         Figure recovery = new Figure(String.format(Locale.ROOT, "%.1f s", cut.recoveryMs() / 1_000.0), "to recover");
         List<PowerCut.Outcome> outcomes = cut.outcomes();
         String auctions = outcomes.isEmpty()

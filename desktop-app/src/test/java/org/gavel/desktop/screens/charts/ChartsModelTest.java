@@ -49,7 +49,7 @@ class ChartsModelTest {
         second(true, Market.NONE);
         second(true, bids(27));
         second(true, bids(33));
-        assertThat(values(charts.bids())).containsExactly(0.0, 0.0, 2.0);
+        assertThat(values(charts.bids())).containsExactly(0.0, 3.0);
     }
 
     @Test
@@ -73,19 +73,43 @@ class ChartsModelTest {
     void shouldShowNoFigureRatherThanZeroWhileNobodyIsHeard() {
         second(true, bids(1));
         second(false, bids(1));
-        assertThat(charts.isSilent()).isTrue();
-        assertThat(List.of(charts.bids().since(Long.MIN_VALUE).size(), charts.roundTrip().since(Long.MIN_VALUE).size(), charts.resends().since(Long.MIN_VALUE).size(), charts.heartbeatAge().since(Long.MIN_VALUE).size())).containsOnly(1);
+        assertThat(List.of(charts.bids(), charts.roundTrip(), charts.resends(), charts.heartbeatAge())).noneMatch(TimeSeries::isLive);
+        assertThat(charts.markers(0)).extracting(Marker::name).containsExactly("No response");
+        assertThat(List.of(charts.bids().since(Long.MIN_VALUE).size(), charts.resends().since(Long.MIN_VALUE).size(), charts.heartbeatAge().since(Long.MIN_VALUE).size())).containsOnly(1);
         second(true, bids(40));
-        assertThat(charts.isSilent()).isFalse();
+        assertThat(charts.bids().isLive()).isTrue();
+        assertThat(charts.bids().since(0)).as("no line crosses the outage").allMatch(TimeSeries.Point::afterGap);
         assertThat(values(charts.bids())).as("nobody knows when the others came").containsExactly(0.0, 0.0);
     }
 
     @Test
     void shouldTakeTheMiddleOfTheRoundTripsWithoutThoseThatHaveNone() {
+        second(true, Market.NONE, 0, 0, 0, 0);
         second(true, Market.NONE, 0, 240_000, 900, 400);
         assertThat(values(charts.roundTrip())).containsExactly(0.9);
         second(true, Market.NONE, 0, 0, 0, 0);
         assertThat(charts.roundTrip().since(Long.MIN_VALUE).size()).as("none is not 0 ms").isEqualTo(1);
+    }
+
+    @Test
+    void shouldNotRepeatARoundTripThatNobodyHasMeasuredAgain() {
+        second(true, Market.NONE, 130_000, 130_000, 130_000, 130_000);
+        assertThat(values(charts.roundTrip())).as("the age of a first value is unknown").isEmpty();
+        for (int i = 0; i < 20; i++) {
+            second(true, Market.NONE, 130_000, 130_000, 130_000, 400);
+        }
+        assertThat(values(charts.roundTrip())).containsExactly(0.4, 0.4, 0.4);
+        assertThat(charts.roundTrip().isLive()).isFalse();
+    }
+
+    @Test
+    void shouldLeaveAGapInTheBidsWhileTheManagerDoesNotAnswer() {
+        second(true, bids(1));
+        second(true, bids(1).withTrouble("no manager"));
+        assertThat(charts.bids().isLive()).isFalse();
+        assertThat(charts.resends().isLive()).isTrue();
+        second(true, bids(40));
+        assertThat(values(charts.bids())).as("the other bids are not drawn at the wrong time").containsExactly(0.0, 0.0);
     }
 
     @Test

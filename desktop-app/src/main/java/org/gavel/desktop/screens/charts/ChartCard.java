@@ -1,0 +1,61 @@
+package org.gavel.desktop.screens.charts;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.glossary.Glossary;
+import org.gavel.desktop.ui.glossary.GlossaryTerm;
+
+/** One chart with its title and its present value. A value that is not live is never shown as the present one. */
+final class ChartCard extends VBox {
+    private final String title;
+    private final String unit;
+    private final TimeSeries series;
+    private final Label value = Labels.untruncated("", "headline", "now");
+    private final Label empty = Labels.wrapping("", "subtle", "small", "no-points");
+    private final Plot plot;
+
+    /** @param whyEmpty shown in place of the line while there is no point */
+    ChartCard(
+            String title, String meaning, String unit, String whyEmpty, TimeSeries series, Consumer<Election> replay) {
+        this.title = title;
+        this.unit = unit;
+        this.series = series;
+        plot = new Plot(new MarkerLayer(replay));
+        empty.setText(whyEmpty);
+        empty.setMouseTransparent(true);
+        Label name = Labels.of(title, "title");
+        GlossaryTerm.attach(name, Glossary.usedIn(title).stream().findFirst().orElse(""));
+        Region space = new Region();
+        HBox.setHgrow(space, Priority.ALWAYS);
+        HBox head = new HBox(name, space, value);
+        head.getStyleClass().add("chart-head");
+        StackPane body = new StackPane(plot, empty);
+        body.setMinSize(0, 0);
+        VBox.setVgrow(body, Priority.ALWAYS);
+        getChildren().addAll(head, Labels.wrapping(meaning, "caption"), body);
+        getStyleClass().addAll("card", "chart-card");
+        setMinSize(0, 0);
+        setPrefSize(0, 0);
+    }
+
+    void show(List<Marker> markers, long fromMs, long toMs) {
+        List<TimeSeries.Point> points = series.since(fromMs);
+        plot.show(points, markers, fromMs, toMs);
+        empty.setVisible(points.isEmpty());
+        String present = series.last()
+                .filter(point -> series.isLive())
+                .map(point -> String.format(Locale.ROOT, "%.1f", point.value()) + unit)
+                .orElse("");
+        value.setText(present.isEmpty() ? "–" : present);
+        plot.setAccessibleText(title + ": " + (present.isEmpty() ? "no present value" : present));
+    }
+}

@@ -1,0 +1,64 @@
+package org.gavel.desktop.screens.charts;
+
+import java.util.Locale;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
+import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.text.PlainText;
+
+/**
+ * An election as the Charts screen describes it.
+ *
+ * @param change who replaced whom
+ * @param role what the winner became
+ * @param marker its mark on the charts
+ */
+record Failover(Election election, String change, String role, Marker marker) {
+    /** A shorter time is given in milliseconds, as in the election's own summary. */
+    private static final long TENTHS_FROM_MS = 500;
+
+    static Failover of(Election election, ClusterView view) {
+        ElectionAccount account = election.account();
+        String leader = view.nameOf(account.leader());
+        boolean replaced = !account.former().isNobody() && !account.former().equals(account.leader());
+        String change = replaced ? view.nameOf(account.former()) + " → " + leader : leader;
+        String role = account.isOfRing() ? "Manager" : "Auctioneer" + auction(account.group(), view);
+        String name = leader + (replaced ? " took over" : " elected");
+        long fromMs = isTimed(account) ? account.sinceMs() : account.atMs();
+        return new Failover(election, change, role, new Marker(fromMs, account.atMs(), name, election));
+    }
+
+    private static String auction(long group, ClusterView view) {
+        return view.market().status() == null
+                ? ""
+                : view.market().status().auctions().stream()
+                        .filter(info -> info.group() == group)
+                        .map(info -> " of " + PlainText.line(info.title()))
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /** Returns whether an event shows when the previous leader was first suspected. */
+    private static boolean isTimed(ElectionAccount account) {
+        return account.cause() != Cause.FIRST && account.cause() != Cause.UNKNOWN;
+    }
+
+    /** Returns false for a group's first election, which replaces nobody. */
+    boolean hadLeader() {
+        return election.account().cause() != Cause.FIRST;
+    }
+
+    /** Returns the time from the first suspicion until the new leader served; 0 if it is unknown. */
+    long durationMs() {
+        return Math.max(0, marker.toMs() - marker.fromMs());
+    }
+
+    String duration() {
+        if (!isTimed(election.account())) {
+            return "not timed";
+        }
+        long ms = durationMs();
+        return ms < TENTHS_FROM_MS ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
+    }
+}
