@@ -1,10 +1,7 @@
 package org.gavel.desktop.screens.charts;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import javafx.fxml.FXML;
-import javafx.fxml.FXMLLoader;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
@@ -17,6 +14,7 @@ import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.FileSaver;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
@@ -67,14 +65,7 @@ public final class ChartsScreen implements Screen {
     @Override
     public Parent build(Desk window) {
         desk = window;
-        FXMLLoader loader = new FXMLLoader(ChartsScreen.class.getResource("charts.fxml"));
-        loader.setController(this);
-        Parent root;
-        try {
-            root = loader.load();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the built-in charts.fxml", e);
-        }
+        Parent root = Fxml.load(this, "charts.fxml");
         addCards();
         selects(minute, MINUTE_MS);
         selects(fiveMinutes, FIVE_MINUTES_MS);

@@ -1,5 +1,9 @@
 package org.gavel.desktop.screens.charts;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.function.Consumer;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -10,11 +14,13 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
-import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.desktop.ui.Visibility;
 
 /** One failover in the list, with a bar that compares its duration with the longest. */
 final class FailoverCell extends ListCell<Failover> {
+    private static final DateTimeFormatter TIME_OF_DAY =
+            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
+
     private final Label change = Labels.of("", "strong");
     private final Label duration = Labels.untruncated("", "strong");
     private final Label role = Labels.of("", "caption");
@@ -54,7 +60,7 @@ final class FailoverCell extends ListCell<Failover> {
         change.setText(ReadingOrder.leftToRight(failover.change()));
         duration.setText(failover.duration());
         role.setText(ReadingOrder.leftToRight(failover.role()));
-        time.setText(TimeOfDay.of(failover.election().atMs()));
+        time.setText(TIME_OF_DAY.format(Instant.ofEpochMilli(failover.election().atMs())));
         bar.setProgress((double) failover.durationMs() / Math.max(1, longestMs));
         Visibility.show(failover.durationMs() > 0, bar);
         setAccessibleText(failover.election().sentence());

@@ -1,11 +1,8 @@
 package org.gavel.desktop.screens.power;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import javafx.fxml.FXML;
-import javafx.fxml.FXMLLoader;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -13,6 +10,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.feather.Feather;
@@ -96,13 +94,7 @@ final class PowerCard extends StackPane {
     }
 
     private void load() {
-        FXMLLoader loader = new FXMLLoader(PowerCard.class.getResource("power-card.fxml"));
-        loader.setController(this);
-        try {
-            root = loader.load();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the built-in power-card.fxml", e);
-        }
+        root = Fxml.load(this, "power-card.fxml");
         close.setOnAction(event -> onClose.run());
         getChildren().add(root);
     }
