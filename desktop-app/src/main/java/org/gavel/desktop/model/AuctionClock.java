@@ -17,10 +17,12 @@ public final class AuctionClock {
     /** An auctioneer's clock stops when its heartbeat is this late. */
     private static final long LATE_MS = 500;
     /**
-     * The most that the nodes' clock can be set back, in heartbeats: the stored time is up to two heartbeats old, and a
-     * silent auctioneer is noticed one heartbeat and a little later.
+     * The most that the nodes' clock can be set back: the stored time is up to two heartbeats old, and a silent
+     * auctioneer is noticed one heartbeat and a little later.
      */
-    private static final int SETBACK_MAX_BEATS = 4;
+    private static final long SETBACK_MAX_MS = 4 * ClusterModel.HEARTBEAT_MS;
+    /** Reports are fetched once a second, so their ages differ by this much. A larger gain extends the auction. */
+    private static final long JITTER_MS = 1_200;
 
     private long shownMs = UNKNOWN;
     private long reportedLeftMs = UNKNOWN;
@@ -54,12 +56,11 @@ public final class AuctionClock {
         }
         long nodesLeftMs = Math.max(0, reportedLeftMs - Math.max(0, view.nowMs() - reportedAtMs));
         long setbackMs = nodesLeftMs - shownMs;
-        catchingUp = (stopped || catchingUp)
-                && shownMs != UNKNOWN
-                && setbackMs > 0
-                && setbackMs <= SETBACK_MAX_BEATS * ClusterModel.HEARTBEAT_MS;
+        long toleranceMs = stopped || catchingUp ? SETBACK_MAX_MS : JITTER_MS;
+        boolean hold = shownMs != UNKNOWN && setbackMs > 0 && setbackMs <= toleranceMs;
+        catchingUp = hold && (stopped || catchingUp);
         stopped = false;
-        shownMs = catchingUp ? shownMs : nodesLeftMs;
+        shownMs = hold ? shownMs : nodesLeftMs;
         return shownMs;
     }
 
