@@ -10,22 +10,20 @@ import java.util.concurrent.CompletableFuture;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.MenuButton;
 import javafx.scene.control.Spinner;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
-import javafx.scene.layout.Region;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +59,10 @@ class ClusterScreenTest {
 
     private void focus(int i) {
         Node figure = figure(i);
-        TestWindow.run(figure::requestFocus);
+        TestWindow.run(() -> {
+            figure.requestFocus();
+            window.window().scene().getRoot().applyCss();
+        });
     }
 
     private Uid selected() {
@@ -91,7 +92,21 @@ class ClusterScreenTest {
         Label name = window.find(Ids.Cluster.INSPECTOR_NAME, Label.class);
         assertThat(TestWindow.call(name::getText)).isEqualTo(Statuses.name(RING - 1));
         robot.push(KeyCode.ENTER);
-        assertThat(TestWindow.call(() -> window.window().scene().getFocusOwner().getId())).startsWith("inspector-tab-");
+        assertThat(TestWindow.call(() -> window.window().scene().getFocusOwner().getId())).isEqualTo(ClusterIds.section("election"));
+    }
+
+    @Test
+    void shouldStartWithTheInspectorClosedAndCloseItByItsButtonOrEscape() {
+        open();
+        assertThat(selected()).isEqualTo(Uid.NOBODY);
+        window.find(ClusterIds.ACTIVITY, Node.class);
+        focus(2);
+        press(ClusterIds.CLOSE_INSPECTOR);
+        window.find(ClusterIds.ACTIVITY, Node.class);
+        focus(2);
+        window.find(Ids.Cluster.INSPECTOR, Node.class);
+        robot.push(KeyCode.ESCAPE);
+        TestWindow.await("Activity is back", () -> window.find(ClusterIds.ACTIVITY, Node.class).isVisible());
     }
 
     @Test
@@ -107,6 +122,8 @@ class ClusterScreenTest {
         open();
         focus(0);
         TestWindow.await("the inspector shows it", () -> !rows().isEmpty());
+        ToggleButton election = window.find(ClusterIds.section("election"), ToggleButton.class);
+        TestWindow.run(election::fire);
         assertThat(TestWindow.call(() -> rows().stream().map(row -> ((Label) row.lookup(".meaning"))).filter(Label::isVisible).map(Label::getText).toList()))
             .contains("Tokens with a higher ID are forwarded; those with a lower ID are discarded.").doesNotHaveDuplicates();
         assertThat(TestWindow.call(() -> rows().stream().map(Node::getAccessibleText).toList())).contains("forwarded / discarded: 0 / 0. Tokens with a higher ID are forwarded; those with a lower ID are discarded.");
@@ -114,21 +131,6 @@ class ClusterScreenTest {
 
     private java.util.Set<Node> rows() {
         return window.find(Ids.Cluster.INSPECTOR_ROWS, Node.class).lookupAll(".inspector-row");
-    }
-
-    @Test
-    void shouldShowOneLineOfCommitsForEachAuctionHoweverManyBidsThereAre() {
-        open();
-        feed.happen(new TraceEvent(1, Statuses.uid(1), "election", "elected", 2, Uid.NOBODY, "was elected"));
-        for (int i = 1; i <= 20; i++) {
-            feed.happen(new TraceEvent(1 + i, Statuses.uid(1), "replication", "committed", 2 + i % 2, Uid.NOBODY, "committed entry " + i));
-        }
-        TestWindow.await("each auction's newest commit, and the election still",
-            () -> eventLines().equals(List.of("committed entry 20", "committed entry 19", "was elected")));
-    }
-
-    private List<String> eventLines() {
-        return window.find(Ids.Cluster.EVENTS, Node.class).lookupAll(".event-sentence").stream().map(line -> ((Label) line).getText()).toList();
     }
 
     @Test
@@ -175,23 +177,6 @@ class ClusterScreenTest {
         kill(3, CompletableFuture.failedFuture(new NoAnswerException("delta did not answer")));
         TestWindow.await("the one that lives on", () -> robot.lookup("Kill delta failed").tryQuery().isPresent());
         assertThat(robot.lookup("Kill amber failed").tryQuery()).isEmpty();
-    }
-
-    @Test
-    void shouldCutThePowerOfAllAfterTheQuestionAndSwitchThemOnAgain() {
-        feed.whyNoRestart("");
-        open();
-        MenuButton power = window.find(Ids.Cluster.ALL_NODES, MenuButton.class);
-        TestWindow.run(power.getItems().get(0)::fire);
-        TestWindow.await("the question", () -> robot.lookup("#" + Ids.Cluster.POWER_QUESTION).tryQuery().isPresent());
-        assertThat(feed.asked).isEmpty();
-        Button yes = robot.lookup("#" + Ids.yes(Ids.Cluster.POWER_QUESTION)).queryButton();
-        TestWindow.run(yes::fire);
-        TestWindow.await("the command", () -> feed.asked.equals(List.of("cut the power")));
-        feed.lose(Statuses.member(2, RING), "its port is gone");
-        TestWindow.await("one is off", () -> !power.getItems().get(1).isDisable());
-        TestWindow.run(power.getItems().get(1)::fire);
-        TestWindow.await("it is started", () -> feed.asked.equals(List.of("cut the power", "restart cdde")));
     }
 
     @Tag("full")
@@ -272,30 +257,25 @@ class ClusterScreenTest {
         starting.nodesOfItsOwn(7);
         open(starting, TestWindow.preferences(), false, 0);
         assertThat(robot.lookup("Starting 7 nodes on this computer").tryQuery()).isPresent();
-        assertThat(window.find(Ids.Cluster.START_DEMO, Button.class).getParent().isVisible()).as("nothing else is offered meanwhile").isFalse();
+        assertThat(Visibility.isVisible(window.find(Ids.Cluster.START_DEMO, Button.class))).as("nothing else is offered meanwhile").isFalse();
         TestWindow.await("it may begin", starting::hasBegun);
         starting.nodesOfItsOwn(0);
         TestWindow.await("all have ended", () -> robot.lookup("No cluster found on port 45454").tryQuery().isPresent());
     }
 
     @Test
-    void shouldOpenAuctionsOrEventsFromAStripInALowWindow() throws IOException {
+    void shouldFitTheRingAndTheInspectorsActionsIntoTheSmallestWindow() throws IOException {
         window = TestWindow.open(feed, TestWindow.preferences(), 1_000, 700);
         TestWindow.await("a ring", () -> window.window().view().get().nodes().size() == RING);
-        Node events = window.find(Ids.Cluster.EVENTS, Node.class);
-        ToggleButton open = window.find(Ids.Cluster.SHOW_EVENTS, ToggleButton.class);
-        assertThat(TestWindow.call(() -> open.isVisible() && open.getParent().isVisible() && !events.isVisible())).isTrue();
-        double before = ringHeight();
-        TestWindow.run(open::fire);
-        TestWindow.await("the events, and the ring above them", () -> events.isVisible() && ringHeight() < before);
-        TestWindow.run(() -> figuresInside());
-        picture("cluster-low-events");
-        TestWindow.run(open::fire);
-        TestWindow.await("the ring has its room again", () -> !events.isVisible() && ringHeight() == before);
-    }
-
-    private double ringHeight() {
-        return TestWindow.call(() -> ((Region) window.window().scene().lookup("#" + Ids.Cluster.RING)).getHeight());
+        focus(1);
+        picture("cluster-low");
+        TestWindow.run(() -> {
+            figuresInside();
+            Node card = window.find(Ids.Cluster.INSPECTOR, Node.class);
+            Node kill = window.find(Ids.Cluster.KILL, Node.class);
+            assertThat(card.localToScene(card.getLayoutBounds()).contains(kill.localToScene(kill.getLayoutBounds()))).isTrue();
+            assertThat(card.localToScene(card.getLayoutBounds()).getMaxY()).isLessThan(700);
+        });
     }
 
     private void figuresInside() {
@@ -323,12 +303,16 @@ class ClusterScreenTest {
     @Test
     void shouldOfferNothingThatChangesAnythingInAReadOnlyWindow() {
         open(feed, TestWindow.preferences(), true, RING);
+        focus(1);
         for (String id : List.of(Ids.Cluster.KILL, Ids.Cluster.PAUSE, Ids.Cluster.ISOLATE, Ids.Cluster.RESTART, Ids.Cluster.FORGET)) {
             Button button = window.find(id, Button.class);
             assertThat(TestWindow.call(() -> button.isDisabled() && !button.getParent().getParent().isVisible())).as(id).isTrue();
         }
-        assertThat(robot.lookup((Label label) -> label.getText().contains("K: kill")).tryQuery()).isEmpty();
-        assertThat(TestWindow.<Node>call(() -> window.window().scene().lookup("#" + Ids.START_NODE))).isNull();
+        assertThat(robot.lookup((Label label) -> label.getText().contains("press K")).tryQuery()).isEmpty();
+        assertThat(robot.lookup("#" + ClusterIds.GUIDE).tryQuery()).isEmpty();
+        for (String id : List.of(Ids.START_NODE, ClusterIds.SHOW_GUIDE)) {
+            assertThat(TestWindow.call(() -> Visibility.isVisible(window.find(id, Node.class)))).as(id).isFalse();
+        }
         window.find(Ids.READ_ONLY_CHIP, Label.class);
     }
 

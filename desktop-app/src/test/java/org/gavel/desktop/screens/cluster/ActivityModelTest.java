@@ -1,0 +1,98 @@
+package org.gavel.desktop.screens.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.model.ClusterModel;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.SampleElection;
+import org.gavel.desktop.testing.Statuses;
+import org.gavel.desktop.ui.BidPanel;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the sentences of the Activity list, without a window. */
+class ActivityModelTest {
+    private static final int RING = 6;
+
+    private final FakeFeed feed = FakeFeed.ringOf(RING);
+    private final ClusterModel cluster = new ClusterModel();
+    private final ActivityModel activity = new ActivityModel();
+    private List<BidPanel.Bid> bids = List.of();
+
+    private List<String> lines() {
+        FeedFrame frame = feed.take();
+        ClusterView view = cluster.absorb(frame);
+        activity.absorb(new Tick(view, frame.events(), List.of(), frame.reset()));
+        return activity.entries(view, List.of(), bids).stream()
+                .map(entry -> entry.headline() + " / " + entry.detail())
+                .toList();
+    }
+
+    @BeforeEach
+    void seeTheRing() {
+        assertThat(lines()).isEmpty();
+    }
+
+    private void electAnotherManager() {
+        feed.lose(Statuses.member(0, RING), "its port is gone");
+        feed.happen(SampleElection.afterTheFirst(feed.nowMs(), RING, 2));
+        lines();
+        feed.pass(3_000);
+    }
+
+    @Test
+    void shouldListTheNewLeaderAboveTheCrash() {
+        electAnotherManager();
+        assertThat(lines())
+                .containsExactly(
+                        "cedar became the manager / Highest ID of 5 candidates", "birch crashed / It was the manager");
+    }
+
+    @Test
+    void shouldKeepElectionsOnTheListHoweverManyBidsThereAre() {
+        electAnotherManager();
+        bids = LongStream.iterate(100, seq -> seq - 1)
+                .limit(100)
+                .mapToObj(seq -> new BidPanel.Bid(seq, feed.nowMs() + seq, "tove", seq == 100, "€" + seq))
+                .toList();
+        List<String> lines = lines();
+        assertThat(lines).hasSize(ActivityModel.BIDS_MAX + 2);
+        assertThat(lines.get(0)).startsWith("You bid €100");
+        assertThat(lines.get(1)).startsWith("tove bid €99");
+        assertThat(lines.get(ActivityModel.BIDS_MAX)).startsWith("cedar became the manager");
+    }
+
+    @Test
+    void shouldNotCallSilenceACrash() {
+        feed.lose(Statuses.member(2, RING), "it is silent");
+        assertThat(lines()).containsExactly("amber stopped responding / It was idle");
+        feed.pass(100);
+        feed.say(Statuses.member(2, RING));
+        assertThat(lines()).first().isEqualTo("amber came back / Its ID is cdde");
+    }
+
+    @Test
+    void shouldGiveNodesThatFailTogetherOneEntry() {
+        for (int i = 1; i <= 3; i++) {
+            feed.lose(Statuses.member(i, RING), "it is silent");
+        }
+        assertThat(lines()).singleElement().asString().startsWith("3 nodes stopped responding");
+    }
+
+    @Test
+    void shouldListAnAuctionsStartOnceAndForgetItForAnotherCluster() {
+        for (int i = 1; i <= 4; i++) {
+            feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(i), "auction", "assigned", 7, Uid.NOBODY, "assigned"));
+        }
+        assertThat(lines()).singleElement().asString().startsWith("Auction started");
+        feed.reset();
+        assertThat(lines()).isEmpty();
+    }
+}

@@ -1,0 +1,99 @@
+package org.gavel.desktop.screens.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import javafx.scene.Node;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.text.Text;
+import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.Statuses;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests which auction the Cluster screen shows in and beside the ring. */
+class AuctionChooserTest {
+    private static final int RING = 9;
+    private static final AuctionInfo LAMP = auction("lamp-1", 2, "Desk lamp", 12_500, 41, 128_000);
+    private static final AuctionInfo VASE = auction("vase-2", 3, "Tall vase", 31_000, 7, 61_000);
+
+    private final FakeFeed feed = FakeFeed.ringOf(RING);
+    private TestWindow window;
+
+    private static AuctionInfo auction(String id, long group, String title, long cents, long bids, long leftMs) {
+        String auctioneer = Statuses.uid(group == 2 ? 1 : 5).toString();
+        String leader = bids == 0 ? null : "tove";
+        return new AuctionInfo(
+                id, group, id.substring(0, 4), title, "running", auctioneer, List.of(), cents, leader, bids, leftMs, null);
+    }
+
+    @BeforeEach
+    void open() {
+        for (int i = 1; i <= 4; i++) {
+            feed.say(Statuses.of(i, RING, i == 1 ? "active" : "follower", "lamp-1", null));
+        }
+        window = TestWindow.open(feed);
+    }
+
+    @AfterEach
+    void close() {
+        window.close();
+    }
+
+    private void list(AuctionInfo... auctions) {
+        feed.market(new Market(new AuctionList(List.of(), List.of(auctions), null), null, feed.nowMs(), ""));
+    }
+
+    private String words(String id) {
+        Node part = window.find(id, Node.class);
+        return part.lookupAll("*").stream()
+                .filter(Visibility::isVisible)
+                .map(node -> node instanceof Labeled label ? label.getText() : node instanceof Text text ? text.getText() : "")
+                .collect(Collectors.joining("|"));
+    }
+
+    @Test
+    void shouldOfferAChoiceOnlyOfSeveralAuctionsAndShowTheChosenOneInAndBesideTheRing() {
+        MenuButton chooser = window.find(ClusterIds.AUCTION_CHOOSER, MenuButton.class);
+        list(LAMP);
+        TestWindow.await("the only auction is on show", () -> words(ClusterIds.SIDE).contains("125.00"));
+        assertThat(TestWindow.call(chooser::isVisible)).isFalse();
+
+        for (int i = 5; i <= 8; i++) {
+            feed.say(Statuses.of(i, RING, i == 5 ? "active" : "follower", "vase-2", null));
+        }
+        list(LAMP, VASE);
+        TestWindow.await("there is a choice", chooser::isVisible);
+        assertThat(TestWindow.call(() -> chooser.getItems().stream().map(MenuItem::getText).toList()))
+                .containsExactly("Desk lamp (lamp-1)", "Tall vase (vase-2)");
+
+        TestWindow.run(() -> chooser.getItems().get(1).fire());
+        TestWindow.await(
+                "the vase is on show",
+                () -> words(ClusterIds.SIDE).contains("310.00")
+                        && words(Ids.Cluster.RING).contains("310.00")
+                        && chooser.getText().equals("Auction 2 of 2"));
+        assertThat(TestWindow.call(() -> window.window().selectedNode().get().isNobody()))
+                .as("the inspector stays closed")
+                .isTrue();
+    }
+
+    @Test
+    void shouldShowNoPriceThatNobodyHasReported() {
+        list(LAMP);
+        TestWindow.await("the price is in the ring", () -> words(Ids.Cluster.RING).contains("125.00"));
+        list(auction("lamp-1", 2, "Desk lamp", 0, 0, 0));
+        TestWindow.await("a new manager has no price yet", () -> !words(Ids.Cluster.RING).contains("125.00"));
+        assertThat(TestWindow.call(() -> words(Ids.Cluster.RING))).doesNotContain("0.00");
+    }
+}

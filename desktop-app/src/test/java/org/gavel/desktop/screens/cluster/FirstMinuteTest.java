@@ -1,0 +1,166 @@
+package org.gavel.desktop.screens.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import javafx.css.PseudoClass;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import org.gavel.desktop.feed.RivalBidder;
+import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
+import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.testfx.api.FxRobot;
+
+/** Tests the guide and bidding beside the ring as a new user meets them, on simulated nodes. */
+class FirstMinuteTest {
+    private static final double SPEED = 4;
+
+    private final FxRobot robot = new FxRobot();
+    private SimulatedFeed feed;
+    private TestWindow window;
+
+    @AfterEach
+    void close() {
+        window.close();
+    }
+
+    private void simulate() {
+        feed = SimulatedFeed.open(7, 7, new Uid(7), "mika");
+        feed.speed(SPEED);
+        window = TestWindow.open(feed);
+        awaitStep(ClusterIds.GUIDE_START, "offered");
+    }
+
+    private void awaitStep(String id, String state) {
+        TestWindow.await(id + " is " + state, () -> window.find(id, Button.class)
+                .getPseudoClassStates()
+                .contains(PseudoClass.getPseudoClass(state)));
+    }
+
+    private void awaitFocus(String id) {
+        TestWindow.await("the focus is on " + id, () -> window.find(id, Node.class).isFocused());
+    }
+
+    private void press(String id) {
+        Button button = window.find(id, Button.class);
+        TestWindow.run(button::fire);
+    }
+
+    private boolean shows(String id) {
+        return TestWindow.call(() -> window.window().scene().lookup("#" + id) != null);
+    }
+
+    private Bounds ringBounds() {
+        return TestWindow.call(() -> {
+            window.window().scene().getRoot().applyCss();
+            window.window().scene().getRoot().layout();
+            Node ring = window.find(Ids.Cluster.RING, Node.class);
+            return ring.localToScene(ring.getLayoutBounds());
+        });
+    }
+
+    private void awaitActivity(String start) {
+        TestWindow.await("Activity says: " + start, () -> window.find(ClusterIds.ACTIVITY, Node.class)
+                .lookupAll(".activity-row")
+                .stream()
+                .anyMatch(row -> row.getAccessibleText().startsWith(start)));
+    }
+
+    private AuctionInfo auction() {
+        List<AuctionInfo> auctions = window.window().view().get().market().list().auctions();
+        assertThat(auctions).hasSize(1);
+        return auctions.get(0);
+    }
+
+    @Tag("full")
+    @Test
+    void shouldLeadFromStartToEndByKeyboardWithoutMovingTheRing() {
+        simulate();
+        Bounds ring = ringBounds();
+        robot.push(KeyCode.G);
+        awaitFocus(ClusterIds.GUIDE_START);
+        robot.push(KeyCode.ENTER);
+
+        awaitStep(ClusterIds.GUIDE_BID, "offered");
+        awaitFocus(ClusterIds.GUIDE_BID);
+        robot.push(KeyCode.ENTER);
+
+        awaitFocus(ClusterIds.GUIDE_KILL);
+        NodeView auctioneer = TestWindow.call(() -> window.window().view().get().nodes().stream()
+                .filter(node -> node.role() == Role.ACTIVE)
+                .findFirst()
+                .orElseThrow());
+        robot.push(KeyCode.ENTER);
+        awaitFocus(Ids.no(Ids.Cluster.QUESTION));
+        robot.push(KeyCode.ESCAPE);
+        awaitFocus(ClusterIds.GUIDE_KILL);
+        Label progress = window.find(ClusterIds.GUIDE_PROGRESS, Label.class);
+        assertThat(TestWindow.call(progress::getText)).as("a cancelled kill").isEqualTo("2 of 3 steps done");
+
+        robot.push(KeyCode.ENTER);
+        awaitFocus(Ids.no(Ids.Cluster.QUESTION));
+        robot.push(KeyCode.TAB).push(KeyCode.ENTER);
+        TestWindow.await("the election replaces the guide", () -> !shows(ClusterIds.GUIDE));
+        assertThat(ringBounds()).isEqualTo(ring);
+
+        TestWindow.await("the guide is done", () -> progress.getText().equals("3 of 3 steps done"));
+        awaitActivity(auctioneer.name() + " crashed");
+        TestWindow.await("the bid has survived", () -> !auction().active().equals(auctioneer.uid().toString())
+                && "mika".equals(auction().leader()));
+        assertThat(ringBounds()).isEqualTo(ring);
+        robot.push(KeyCode.G);
+        awaitStep(ClusterIds.GUIDE_KILL, "done");
+    }
+
+    @Tag("full")
+    @Test
+    void shouldBidBesideTheRingAndBeAnsweredByTheRival() {
+        simulate();
+        feed.stage(RivalBidder::join);
+        robot.clickOn(window.find(ClusterIds.GUIDE_START, Button.class));
+        awaitStep(ClusterIds.GUIDE_BID, "offered");
+
+        Node side = window.find(ClusterIds.SIDE, Node.class);
+        Button bid = robot.from(side)
+                .lookup((Node node) -> node instanceof Button button && button.getText().startsWith("Bid "))
+                .queryButton();
+        String amount = TestWindow.call(bid::getText).substring("Bid ".length());
+        robot.clickOn(bid);
+
+        awaitActivity("You bid " + amount);
+        awaitStep(ClusterIds.GUIDE_BID, "done");
+        awaitActivity("Robin (automatic) bid ");
+        TestWindow.await("the cluster has both bids", () -> auction().bids() == 2);
+        TestWindow.await("the card says so", () -> robot.from(side).lookup("Outbid").tryQuery().isPresent());
+        assertThat(TestWindow.call(() -> window.window().front().id())).isEqualTo(ScreenId.CLUSTER);
+    }
+
+    @Test
+    void shouldHideTheGuideRememberThatAndBringItBack() {
+        window = TestWindow.open(FakeFeed.ringOf(6));
+        awaitStep(ClusterIds.GUIDE_START, "offered");
+        Bounds ring = ringBounds();
+
+        press(ClusterIds.HIDE_GUIDE);
+        TestWindow.await("the guide is gone", () -> !shows(ClusterIds.GUIDE));
+        assertThat(TestWindow.call(() -> window.window().preferences().get().guideHidden())).isTrue();
+        assertThat(ringBounds()).isEqualTo(ring);
+
+        press(ClusterIds.SHOW_GUIDE);
+        assertThat(shows(ClusterIds.GUIDE)).isTrue();
+        assertThat(TestWindow.call(() -> window.window().preferences().get().guideHidden())).isFalse();
+    }
+}
