@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.learn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
-import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.learn.lesson.Choice;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
 import org.gavel.desktop.screens.learn.lesson.LessonView;
@@ -18,6 +18,9 @@ final class LearnModel implements AutoCloseable {
     private final List<LessonView> visited = new ArrayList<>();
     private Lesson lesson;
     private LessonRun run;
+    private DiagramPlayback playback = new DiagramPlayback();
+    /** The current page, as far as the pictures have got. */
+    private LessonView current = LessonView.PREPARING;
     /** How many pages the student has gone back from the current one. */
     private int back;
 
@@ -52,26 +55,44 @@ final class LearnModel implements AutoCloseable {
         run = null;
         visited.clear();
         back = 0;
+        playback = new DiagramPlayback();
+        current = LessonView.PREPARING;
+    }
+
+    /** Returns what has happened on the ring since the last call. */
+    Tick tick() {
+        return run.tick();
+    }
+
+    /**
+     * Advances the diagram, and withholds the page's results until the pictures have shown them.
+     *
+     * @param electionPlaying whether the ring is still showing an election step by step
+     */
+    void update(long nowMs, boolean electionPlaying) {
+        LessonView latest = run.view();
+        playback.update(latest.diagrams(), nowMs, electionPlaying);
+        // An election's steps are complete only if the simulation runs on, so its diagram frames are played afterwards.
+        run.allowFrames(electionPlaying ? Integer.MAX_VALUE : playback.seen());
+        current = electionPlaying || playback.isBehind() ? latest.withheld(current) : latest;
+        if (current.page() < visited.size()) {
+            visited.set(current.page(), current);
+        } else {
+            visited.add(current);
+        }
     }
 
     /** Returns the page to show. */
     LessonView view() {
-        LessonView now = run.view();
-        if (now.state() != State.PREPARING) {
-            if (now.page() == visited.size()) {
-                visited.add(now);
-            } else {
-                visited.set(now.page(), now);
-            }
-        }
-        return back == 0 ? now : visited.get(visited.size() - 1 - back);
+        return back == 0 ? current : visited.get(visited.size() - 1 - back);
     }
 
-    ClusterView cluster() {
-        return run.cluster();
+    DiagramPlayback playback() {
+        return playback;
     }
 
     void predict(Choice choice) {
+        playback.resume();
         run.predict(choice);
     }
 
@@ -85,20 +106,21 @@ final class LearnModel implements AutoCloseable {
 
     /** Returns whether the student can advance, which is always possible from an earlier page. */
     boolean canAdvance() {
-        return back > 0 || run.view().state() == State.READING && !run.view().isOver();
+        return back > 0 || current.state() == State.READING && !current.isOver();
     }
 
     void next() {
         if (back > 0) {
             back--;
         } else if (canAdvance()) {
+            playback.resume();
             run.next();
         }
     }
 
     /** Returns whether the lesson has been played to its end. */
     boolean isOver() {
-        return run != null && run.view().isOver();
+        return current.isOver();
     }
 
     void setHidden(boolean hidden) {

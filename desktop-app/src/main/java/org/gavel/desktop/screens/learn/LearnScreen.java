@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -32,12 +33,13 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     private final HBox lists = new HBox();
     private final RingCard ring = new RingCard();
     private final PageCard page = new PageCard(model, this);
-    private final BorderPane playing = new BorderPane(ring, null, null, null, page);
+    private final BorderPane playing = new BorderPane();
     private final RulePage rule = new RulePage(this);
     private final StackPane root = new StackPane(lists, playing, rule);
     private List<String> names = List.of();
     private List<Lesson> lessons = List.of();
     private LessonsCard list;
+    private LessonStage stage;
     private Desk desk;
     private boolean visible;
     /** The index of the running lesson. For a lesson from a file, it is the number of built-in lessons. */
@@ -54,8 +56,9 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     public Parent build(Desk host) {
         desk = host;
         root.getStyleClass().add("learn-screen");
-        lists.getStyleClass().add("learn-lists");
-        playing.getStyleClass().add("learn-playing");
+        lists.getStyleClass().add("page");
+        playing.getStyleClass().addAll("page", "learn-playing");
+        playing.setLeft(page.root());
         playing.setVisible(false);
         root.widthProperty().addListener((property, before, now) -> fit());
         desk.letters().addListener((property, before, now) -> fit());
@@ -65,7 +68,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     }
 
     private void fit() {
-        PageCard.fit(page, root.getWidth(), desk.letters().get());
+        PageCard.fit(page.root(), root.getWidth(), desk.letters().get());
         PageCard.fit(rule.card(), root.getWidth(), desk.letters().get());
     }
 
@@ -73,8 +76,10 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     private void loadLists() {
         names = LessonLibrary.names();
         lessons = names.stream().map(LessonLibrary::builtIn).toList();
-        list = new LessonsCard(lessons, this::begin, this::chooseFile);
-        add(list);
+        list = new LessonsCard(LessonLibrary.topics(), lessons, this::begin, this::chooseFile);
+        stage = new LessonStage(desk, ring);
+        playing.setCenter(stage);
+        add(list.root());
         add(new RulesCard(this::breakRule));
         applyPreferences(desk.preferences().get());
     }
@@ -213,8 +218,12 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     }
 
     private void show() {
-        ring.show(model.cluster());
-        if (page.show() && root.getScene() != null && !(root.getScene().getFocusOwner() instanceof Button)) {
+        stage.showRing(model.tick());
+        model.update(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), stage.isPresentingElection());
+        stage.showCards(model.playback());
+        if (page.show(ring.money()::reformat)
+                && root.getScene() != null
+                && !(root.getScene().getFocusOwner() instanceof Button)) {
             page.focusPage();
         }
     }
@@ -269,7 +278,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
                 page.next();
             }
             default -> {
-                return false;
+                return stage.onKey(event);
             }
         }
         return true;

@@ -7,39 +7,48 @@ import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.learn.lesson.Choice;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
 import org.gavel.desktop.screens.learn.lesson.LessonPlayer;
 import org.gavel.desktop.screens.learn.lesson.LessonView;
+import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 
 /** A running lesson with its own simulated cluster. One thread calls this class, and the cluster runs on another. */
 final class LessonRun implements AutoCloseable {
     private static final String WATCHER = "student";
 
-    private final SimulatedFeed feed;
-    private final ClusterModel model = new ClusterModel();
-    /** This field is set on the cluster's thread. */
-    private volatile LessonPlayer player;
+    private final long seed;
+    private final LessonPlayer player;
+    /** A page with a ring of its own replaces the feed, from the old feed's thread. */
+    private volatile SimulatedFeed feed;
 
     private volatile boolean hidden;
-    private ClusterView cluster = ClusterView.EMPTY;
-    private boolean begun;
+    /** The simulation pauses when it has recorded more diagram frames than this. */
+    private volatile int framesAllowed;
+
+    private boolean closed;
+    private ClusterModel model;
+    private SimulatedFeed modelled;
 
     LessonRun(Lesson lesson, long seed) {
-        feed = SimulatedFeed.open(seed, 0, new Uid(1), WATCHER);
-        feed.stage(world -> {
-            LessonPlayer lessonPlayer = new LessonPlayer(lesson, seed, world, new FeedClock());
-            player = lessonPlayer;
-            lessonPlayer.begin();
-        });
+        this.seed = seed;
+        player = new LessonPlayer(lesson, seed, new FeedSimulator());
+        player.begin();
     }
 
-    /** Lets the lesson control the feed's clock. */
-    private final class FeedClock implements LessonPlayer.Clock {
+    /** Lets the lesson control the feed. */
+    private final class FeedSimulator implements LessonPlayer.Simulator {
+        @Override
+        public void restart(Consumer<World> start) {
+            replaceFeed(start);
+        }
+
         @Override
         public void setPaused(boolean paused) {
-            unlessClosed(() -> feed.paused(paused || hidden));
+            boolean ahead = player.view().diagrams().size() > framesAllowed;
+            unlessClosed(() -> feed.paused(paused || hidden || ahead));
         }
 
         @Override
@@ -48,42 +57,54 @@ final class LessonRun implements AutoCloseable {
         }
     }
 
-    /**
-     * Runs the call unless the feed is closed. A lesson that was left may still make calls; they run on its cluster's
-     * thread, which is then told to stop.
-     */
+    private synchronized void replaceFeed(Consumer<World> start) {
+        if (closed) {
+            return;
+        }
+        if (feed != null) {
+            feed.close();
+        }
+        feed = SimulatedFeed.open(seed, 0, new Uid(1), WATCHER);
+        feed.stage(start);
+    }
+
+    /** Runs the call unless the feed has been closed, because the lesson was left or has moved to a new ring. */
     private static void unlessClosed(Runnable call) {
         try {
             call.run();
         } catch (RejectedExecutionException e) {
-            Thread.currentThread().interrupt();
+            // Nobody watches that feed any more.
         }
     }
 
     LessonView view() {
-        LessonPlayer now = player;
-        return now == null ? LessonView.PREPARING : now.view();
+        return player.view();
     }
 
     /** Returns the current state of the ring, which is empty until the ring has formed. */
-    ClusterView cluster() {
-        if (view().state() != LessonView.State.PREPARING) {
-            FeedFrame frame = feed.take();
-            // The formation of the ring is not part of the lesson.
-            cluster = model.absorb(begun ? frame : past(frame));
-            begun = true;
+    Tick tick() {
+        SimulatedFeed current = feed;
+        if (view().state() == LessonView.State.PREPARING) {
+            return new Tick(ClusterView.EMPTY, List.of(), List.of(), true);
         }
-        return cluster;
+        FeedFrame frame = current.take();
+        if (current == modelled) {
+            return new Tick(model.absorb(frame), frame.events(), List.of(), false);
+        }
+        modelled = current;
+        model = new ClusterModel();
+        return new Tick(model.absorb(withoutEvents(frame)), List.of(), List.of(), true);
     }
 
-    private static FeedFrame past(FeedFrame frame) {
+    /** Drops the events of the ring's formation, which is not part of the lesson. */
+    private static FeedFrame withoutEvents(FeedFrame frame) {
         return new FeedFrame(
                 frame.nowMs(),
                 frame.reset(),
                 frame.nodes(),
-                frame.events(),
                 List.of(),
-                frame.events().size(),
+                List.of(),
+                0,
                 frame.eventsTotal(),
                 frame.eventsDropped(),
                 frame.market(),
@@ -91,25 +112,34 @@ final class LessonRun implements AutoCloseable {
     }
 
     void predict(Choice choice) {
-        onPlayer(lessonPlayer -> lessonPlayer.predict(choice));
+        onSimulationThread(() -> player.predict(choice));
     }
 
     void next() {
-        onPlayer(LessonPlayer::next);
+        onSimulationThread(player::next);
     }
 
     /** Pauses the lesson while its screen is hidden. */
     void setHidden(boolean isHidden) {
         hidden = isHidden;
-        onPlayer(lessonPlayer -> feed.paused(isHidden || lessonPlayer.view().state() != LessonView.State.PLAYING));
+        onSimulationThread(player::applyPause);
     }
 
-    private void onPlayer(Consumer<LessonPlayer> action) {
-        feed.stage(world -> action.accept(player));
+    /** Lets the simulation run until it has recorded more than this many diagram frames. */
+    void allowFrames(int frames) {
+        if (frames != framesAllowed) {
+            framesAllowed = frames;
+            onSimulationThread(player::applyPause);
+        }
+    }
+
+    private void onSimulationThread(Runnable action) {
+        unlessClosed(() -> feed.stage(world -> action.run()));
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         feed.close();
     }
 }

@@ -1,16 +1,17 @@
 package org.gavel.desktop.screens.learn;
 
-import atlantafx.base.controls.Spacer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import javafx.geometry.Pos;
-import javafx.scene.AccessibleRole;
+import javafx.fxml.FXML;
+import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -21,34 +22,63 @@ import org.gavel.desktop.screens.learn.lesson.LessonView;
 import org.gavel.desktop.screens.learn.lesson.LessonView.Kind;
 import org.gavel.desktop.screens.learn.lesson.LessonView.Line;
 import org.gavel.desktop.screens.learn.lesson.LessonView.State;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.glossary.Glossary;
 import org.gavel.desktop.ui.glossary.GlossaryTerm;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /** A lesson's current page and its navigation buttons. */
-final class PageCard extends VBox {
+final class PageCard {
     /** The card's share of the width. The ring gets the rest. */
-    private static final double SHARE = 0.42;
+    private static final double SHARE = 0.35;
+
+    /** The gap between two cards. */
+    static final double GAP_EM = 1.143;
 
     private static final double MIN_EM = 20;
-    private static final double MAX_EM = 30;
+    private static final double MAX_EM = 27;
 
     private final LearnModel model;
     private final Actions actions;
-    private final Label title = Labels.wrapping("", "title");
-    private final Label pageNumber = Labels.of("", "subtle");
-    private final VBox lines = new VBox();
-    private final ScrollPane page = new ScrollPane(lines);
-    /** The glossary terms that occur on the page. */
-    private final FlowPane words = new FlowPane();
-
-    private final FlowPane choices = new FlowPane();
-    private final Button back = new Button("Back");
-    private final Button next = new Button("Next");
-    private final Button again = new Button("Restart");
+    private final VBox root;
     private LessonView shown;
+
+    @FXML
+    private Button leave;
+
+    @FXML
+    private Button again;
+
+    @FXML
+    private Label title;
+
+    @FXML
+    private HBox progress;
+
+    @FXML
+    private ScrollPane page;
+
+    @FXML
+    private VBox lines;
+
+    @FXML
+    private FlowPane choices;
+
+    @FXML
+    private FlowPane words;
+
+    @FXML
+    private Button back;
+
+    @FXML
+    private Label pageNumber;
+
+    @FXML
+    private Button next;
 
     /** The actions that end the current run. */
     interface Actions {
@@ -67,31 +97,16 @@ final class PageCard extends VBox {
     PageCard(LearnModel model, Actions actions) {
         this.model = model;
         this.actions = actions;
-        getStyleClass().addAll("card", "lesson-card");
-        lines.getStyleClass().add("lesson-lines");
-        page.setId(Ids.Learn.PAGE);
-        page.setFitToWidth(true);
-        page.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        page.setFocusTraversable(true);
-        page.setAccessibleRole(AccessibleRole.TEXT);
-        page.getStyleClass().add("learn-scroll");
-        VBox.setVgrow(page, Priority.ALWAYS);
-        choices.setId(Ids.Learn.CHOICES);
-        choices.getStyleClass().add("lesson-choices");
-        Button away = new Button("Leave");
-        button(away, Ids.Learn.LEAVE, "Back to all lessons", actions::leave);
-        button(again, Ids.Learn.AGAIN, "Restart the lesson on a new cluster with different node IDs", actions::restart);
-        button(back, Ids.Learn.BACK, "Previous page", model::back);
-        button(next, Ids.Learn.NEXT, "Next page", this::next);
-        next.getStyleClass().add("accent");
-        // The buttons that end the run come before the text, so that Tab does not reach them first.
-        HBox head = new HBox(pageNumber, new Spacer(), again, away);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("lesson-buttons");
-        HBox foot = new HBox(back, new Spacer(), next);
-        foot.getStyleClass().add("lesson-buttons");
-        words.getStyleClass().add("lesson-words");
-        getChildren().addAll(title, head, page, words, choices, foot);
+        root = Fxml.load(this, "page-card.fxml");
+        leave.setGraphic(new FontIcon(Feather.ARROW_LEFT));
+        leave.setOnAction(event -> actions.leave());
+        again.setOnAction(event -> actions.restart());
+        back.setOnAction(event -> model.back());
+        next.setOnAction(event -> next());
+    }
+
+    Region root() {
+        return root;
     }
 
     /**
@@ -126,41 +141,42 @@ final class PageCard extends VBox {
         }
     }
 
-    /** Updates the card and returns whether its content changed. */
-    boolean show() {
+    /**
+     * Updates the card and returns whether its content changed.
+     *
+     * @param amounts rewrites the amounts in a text in the auction's currency
+     */
+    boolean show(UnaryOperator<String> amounts) {
         LessonView now = model.view();
         boolean last = model.isOver() && !model.canAdvance() && actions.hasNextLesson();
         back.setDisable(!model.canGoBack());
         next.setDisable(!model.canAdvance() && !last);
         next.setText(last ? "Next lesson" : "Next");
         next.setAccessibleText(last ? "Next lesson" : "Next page");
-        if (now.equals(shown)) {
+        if (now.hasSameText(shown)) {
             return false;
         }
         int before = shown == null || shown.page() != now.page() ? 0 : commonPrefixLength(shown.lines(), now.lines());
         shown = now;
         title.setText(model.lesson().title());
         pageNumber.setText(now.state() == State.PREPARING ? "" : "Page " + (now.page() + 1) + " of " + now.pages());
+        showProgress(now);
         List<Node> texts = new ArrayList<>();
         if (!now.title().isEmpty()) {
             texts.add(label(now.title(), "lesson-heading"));
         }
-        now.lines()
-                .forEach(line -> texts.add(
-                        label(words(line), "lesson-" + line.kind().name().toLowerCase(Locale.ROOT))));
+        now.lines().forEach(line -> texts.add(paragraph(line.kind(), amounts.apply(line.text()))));
         if (now.state() == State.PLAYING || now.state() == State.PREPARING) {
             texts.add(label(
-                    now.state() == State.PLAYING ? "Watch the ring." : "The nodes are discovering each other…",
+                    now.state() == State.PLAYING ? "Watch what happens…" : "The nodes are discovering each other…",
                     "subtle"));
         }
         lines.getChildren().setAll(texts);
         page.setAccessibleText(now.lines().stream().skip(before).map(Line::text).collect(Collectors.joining("\n")));
         words.getChildren().setAll(glossaryLabels(now));
         choices.getChildren().setAll(buttons(now.choices()));
-        scrollTo(
-                before > 0 && before < now.lines().size()
-                        ? texts.get(before + (now.title().isEmpty() ? 0 : 1))
-                        : null);
+        int firstNew = Math.min(texts.size() - 1, before + (now.title().isEmpty() ? 0 : 1));
+        scrollTo(before > 0 ? texts.get(firstNew) : null);
         return true;
     }
 
@@ -187,12 +203,45 @@ final class PageCard extends VBox {
                 .toList();
     }
 
-    private static String words(Line line) {
-        return switch (line.kind()) {
-            case STEP -> "▸ " + line.text();
-            case RIGHT -> "✓ " + line.text();
-            default -> line.text();
-        };
+    private void showProgress(LessonView now) {
+        progress.getChildren().clear();
+        for (int i = 0; i < now.pages(); i++) {
+            Region segment = new Region();
+            segment.getStyleClass().add(i == now.page() ? "current" : i < now.page() ? "passed" : "ahead");
+            HBox.setHgrow(segment, Priority.ALWAYS);
+            progress.getChildren().add(segment);
+        }
+    }
+
+    private static Node paragraph(Kind kind, String text) {
+        Label label = label(text, "lesson-" + kind.name().toLowerCase(Locale.ROOT));
+        label.setMaxWidth(Double.MAX_VALUE);
+        switch (kind) {
+            case STEP -> label.setGraphic(new FontIcon(Feather.CHEVRON_RIGHT));
+            case RIGHT -> callout(label, "good", Feather.CHECK);
+            case WRONG, TROUBLE -> callout(label, "warning", Feather.ALERT_CIRCLE);
+            case TERM -> {
+                return term(text);
+            }
+            default -> label.setGraphic(null);
+        }
+        return label;
+    }
+
+    private static void callout(Label label, String tone, Feather icon) {
+        label.getStyleClass().addAll("callout", tone);
+        label.setGraphic(new FontIcon(icon));
+    }
+
+    /** The text's first sentence is the term, and the rest explains it. */
+    private static Node term(String text) {
+        String[] parts = text.split("\\.\\s+", 2);
+        VBox box = new VBox(Labels.of("Textbook term", "caption"), label(parts[0], "title"));
+        if (parts.length > 1) {
+            box.getChildren().add(label(parts[1], "lesson-text"));
+        }
+        box.getStyleClass().add("lesson-term");
+        return box;
     }
 
     private static Label label(String words, String styleClass) {
@@ -215,8 +264,8 @@ final class PageCard extends VBox {
 
     /** Scrolls the first new line to the top if the page does not fit. */
     private void scrollTo(Node first) {
-        applyCss();
-        layout();
+        root.applyCss();
+        root.layout();
         double overflow = lines.getHeight() - page.getViewportBounds().getHeight();
         page.setVvalue(
                 first == null || overflow <= 0
@@ -235,6 +284,7 @@ final class PageCard extends VBox {
         double width = Math.min(MAX_EM * em, Math.max(MIN_EM * em, SHARE * availableWidth));
         card.setMinWidth(width);
         card.setMaxWidth(width);
+        BorderPane.setMargin(card, new Insets(0, GAP_EM * em, 0, 0));
     }
 
     /** Focuses the page, from where Enter advances and Tab moves to the predictions. */

@@ -1,35 +1,53 @@
 package org.gavel.desktop.screens.learn;
 
+import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
+import org.gavel.desktop.screens.ring.RingLegend;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
-/** Shows the ring of a lesson's cluster, and one line about the selected node. */
+/** Shows the ring of a simulated cluster, its legend, and one line about the selected node. */
 final class RingCard extends VBox {
     private final RingPane ring = new RingPane(this::select);
-    private final Label chosen = Labels.of("", "subtle");
+    private final RingLegend legend = new RingLegend(ring);
+    private final Label chosen = Labels.wrapping("", "caption", "card-footer");
     private Uid selected = Uid.NOBODY;
     private ClusterView view = ClusterView.EMPTY;
 
     RingCard() {
-        getStyleClass().addAll("card", "ring-card");
+        getStyleClass().addAll("card", "flush", "lesson-ring");
         setMinSize(0, 0);
-        chosen.setWrapText(true);
-        VBox.setVgrow(ring, Priority.ALWAYS);
-        getChildren().addAll(ring, chosen);
+        Label simulated = Labels.untruncated("Simulated", "chip");
+        StackPane picture = new StackPane(ring, simulated);
+        picture.getStyleClass().add("lesson-picture");
+        picture.setMinSize(0, 0);
+        picture.setPrefSize(0, 0);
+        StackPane.setAlignment(simulated, Pos.TOP_LEFT);
+        ring.keepClear(simulated);
+        VBox.setVgrow(picture, Priority.ALWAYS);
+        getChildren().addAll(picture, chosen, legend);
     }
 
     void applyPreferences(Preferences preferences) {
         ring.dress(preferences.fontPx(), preferences.reducedMotion());
+    }
+
+    /** Shows the presented view, and lets the tick's bids travel. */
+    void show(Tick tick, ClusterView presented) {
+        ring.absorb(tick);
+        show(presented);
     }
 
     void show(ClusterView now) {
@@ -40,16 +58,28 @@ final class RingCard extends VBox {
                 "",
                 now.groups().stream()
                         .filter(group -> group.priceCents() >= 0)
-                        .map(RingCard::line)
+                        .map(this::line)
                         .toList());
-        chosen.setVisible(ring.isVisible());
-        chosen.setText(now.node(selected)
-                .map(RingCard::sentence)
-                .orElse("Each arrow points to a node's successor. Select a node to see its role."));
+        chosen.setText(now.node(selected).map(RingCard::sentence).orElse(""));
+        Visibility.show(!chosen.getText().isEmpty(), chosen);
     }
 
-    private static BoardLine line(GroupView group) {
-        return BoardLine.of(group.auctionId(), group.auctionId(), group.priceCents(), group.bids(), MoneyFormat.PLAIN);
+    /** Hides the legend to leave more room for the ring. */
+    void setCompact(boolean compact) {
+        Visibility.show(!compact, legend);
+    }
+
+    /** Returns the format of the amounts in the cluster's auction. */
+    MoneyFormat money() {
+        return view.groups().stream()
+                .filter(group -> group.priceCents() >= 0)
+                .findFirst()
+                .map(group -> MoneyFormat.of(view, group.auctionId()))
+                .orElse(MoneyFormat.PLAIN);
+    }
+
+    private BoardLine line(GroupView group) {
+        return BoardLine.of(group.auctionId(), group.auctionId(), group.priceCents(), group.bids(), money());
     }
 
     private static String sentence(NodeView node) {

@@ -24,7 +24,7 @@ import org.gavel.node.verification.mutation.BrokenRule;
  */
 final class RulePage extends BorderPane {
     private final RingCard ring = new RingCard();
-    private final Label title = Labels.of("", "title");
+    private final Label title = Labels.of("", "headline");
     private final VBox card = new VBox();
     private final VBox lines = new VBox();
     private final ScrollPane page = new ScrollPane(lines);
@@ -47,7 +47,7 @@ final class RulePage extends BorderPane {
     }
 
     RulePage(Actions actions) {
-        getStyleClass().add("learn-playing");
+        getStyleClass().addAll("page", "learn-playing");
         title.setWrapText(true);
         lines.getStyleClass().add("lesson-lines");
         page.setId(Ids.Learn.RULE_PAGE);
@@ -161,7 +161,7 @@ final class RulePage extends BorderPane {
         }
         if (run.isOver()) {
             if (run.violation().isEmpty()) {
-                all.add(new StyledLine(run.end(), "lesson-right"));
+                all.add(new StyledLine(run.end(), "rule-kept"));
             } else {
                 all.add(new StyledLine(run.rule().why(), "rule-why"));
                 all.add(new StyledLine(run.control(), "subtle"));

@@ -20,10 +20,11 @@ final class RulesCard extends VBox {
     RulesCard(Consumer<BrokenRule> begin) {
         setId(Ids.Learn.RULES);
         getStyleClass().addAll("card", "learn-list");
-        Label title = Labels.of("Rules to break", "title");
+        Label title = Labels.of("Rules to break", "title", "rules-title");
         Label note = Labels.wrapping(
                 "Remove one rule of the protocol in a simulation and see why it is needed. Real nodes always follow every rule.",
-                "subtle");
+                "subtle",
+                "small");
         VBox list = new VBox();
         BrokenRule.all().forEach(rule -> list.getChildren().add(row(rule, begin)));
         ScrollPane scroll = new ScrollPane(list);
@@ -41,7 +42,7 @@ final class RulesCard extends VBox {
         title.setWrapText(true);
         title.setAccessibleText("Break a rule: " + title(rule) + ". " + rule.instead());
         title.setOnAction(event -> begin.accept(rule));
-        Label instead = Labels.of(rule.instead(), "subtle", "rule-instead");
+        Label instead = Labels.of(rule.instead(), "subtle", "small", "lesson-idea");
         instead.setWrapText(true);
         VBox row = new VBox(title, instead);
         row.getStyleClass().add("lesson-row");

@@ -16,6 +16,7 @@ final class Medium {
     private final SplittableRandom random;
     private final Routes routes = new Routes();
     private final List<SendHook> hooks = new ArrayList<>();
+    private Predicate<Sent> dropped = sent -> false;
     private Faults faults = Faults.NONE;
     private boolean broadcastBlocked;
     private long arrived;
@@ -55,6 +56,10 @@ final class Medium {
         hooks.add(new SendHook(when, action));
     }
 
+    void dropWhen(Predicate<Sent> when) {
+        dropped = dropped.or(when);
+    }
+
     void transmit(Sent sent) {
         for (int i = 0; i < hooks.size(); i++) {
             if (hooks.get(i).when().test(sent)) {
@@ -67,6 +72,10 @@ final class Medium {
         }
         if (from.isIsolated()) {
             cut++;
+            return;
+        }
+        if (dropped.test(sent)) {
+            lost++;
             return;
         }
         byte[] bytes = Arrays.copyOf(sent.datagram(), sent.length());

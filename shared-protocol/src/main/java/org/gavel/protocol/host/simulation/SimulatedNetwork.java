@@ -183,6 +183,11 @@ public final class SimulatedNetwork {
         note("all routes healed");
     }
 
+    /** Loses every datagram that {@code when} picks as it leaves its sender. */
+    public void dropWhen(Predicate<Sent> when) {
+        medium.dropWhen(when);
+    }
+
     /** The host ends when it sends its {@code n}-th datagram from now, before that datagram leaves. */
     public void crashAtSend(SimulatedHost host, long n) {
         long fatal = host.datagramsSent() + n;

@@ -19,15 +19,21 @@ public record Lesson(String title, String idea, int minutes, int nodes, List<Uid
         pages = List.copyOf(pages);
     }
 
-    /** One page, whose title may be empty. */
-    public record Page(String title, List<Part> parts) {
+    /**
+     * One page.
+     *
+     * @param title the page's title; may be empty
+     * @param ring the node IDs, in ring order, of a new cluster for this page; empty if the cluster stays
+     */
+    public record Page(String title, List<Uid> ring, List<Part> parts) {
         public Page {
+            ring = List.copyOf(ring);
             parts = List.copyOf(parts);
         }
     }
 
     /** One element of a page. */
-    public sealed interface Part permits Text, Question, Step, Quote {}
+    public sealed interface Part permits Text, Term, Question, Step, Quote {}
 
     /** The condition under which a text is shown. */
     public enum When {
@@ -38,6 +44,9 @@ public record Lesson(String title, String idea, int minutes, int nodes, List<Uid
 
     /** A paragraph. Its placeholders are filled in from the run when it is shown. */
     public record Text(String text, When when) implements Part {}
+
+    /** Names the textbook term for what the lesson has shown. */
+    public record Term(String text) implements Part {}
 
     /** Asks for a prediction. The steps that follow show what happens. */
     public record Question(String text, Measure measure, List<Choice> choices) implements Part {

@@ -19,6 +19,16 @@ interface LessonAction {
         return "";
     }
 
+    /** Returns whether the page lists the step. Steps that only change the picture are not listed. */
+    default boolean isListed() {
+        return true;
+    }
+
+    /** Returns whether the simulation runs on until the ring shows the result, if this is the last of several steps. */
+    default boolean settles() {
+        return true;
+    }
+
     /** Returns whether the simulation may fast-forward because there is nothing to see. */
     default boolean canFastForward() {
         return false;

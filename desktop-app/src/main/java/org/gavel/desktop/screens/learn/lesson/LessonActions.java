@@ -52,12 +52,13 @@ final class LessonActions {
             form(
                     "pause WHO for 10 s",
                     "pause (.+) for (\\d{1,3}) s",
-                    found -> toEach(found.group(1), node -> node.pause(Long.parseLong(found.group(2)) * MS))),
+                    found -> pause(found.group(1), Long.parseLong(found.group(2)) * MS)),
             form(
                     "cut off WHO",
                     "cut off (.+?)(?: with (\\p{Lu}\\p{L}*))?",
                     found -> cutOff(found.group(1), found.group(2))),
-            form("heal", "heal", found -> fault(cluster -> cluster.world().heal())),
+            form("heal", "heal", found -> fault(LessonActions::heal)),
+            form("add node 7000", "add node (?!0000)([0-9a-f]{4})", found -> addNode(found.group(1))),
             form(
                     "add 3 nodes",
                     "add (\\d{1,2}) nodes?",
@@ -70,12 +71,26 @@ final class LessonActions {
                     "lose 20 % of messages",
                     "lose (\\d{1,2}) ?% of messages",
                     found -> faults(faults -> faults.withLoss(Integer.parseInt(found.group(1))))),
+            form(
+                    "lose the next bid sent to Ben",
+                    "lose the next bid sent to (\\p{Lu}\\p{L}*)",
+                    found -> loseNextBid(found.group(1))),
+            form("let all candidates start together", "let all candidates start together", found -> together()),
+            form("watch as Ben", "watch as (\\p{Lu}\\p{L}*)", found -> watch(found.group(1))),
+            form("show the logs", "show the logs", found -> show(LogsDiagram::new)),
+            form("show the views", "show the views", found -> show(cluster -> new ViewsDiagram(cluster.world()))),
+            form("show the next join", "show the next join", found -> show(cluster -> new JoinDiagram(cluster.world()))),
+            form("show the deliveries", "show the deliveries", found -> show(DeliveryDiagram::new)),
+            form("show the token count as NAME", "show the token count as (.+)", found -> tokenCount(found.group(1))),
+            form("hide the diagram", "hide the diagram", found -> show(cluster -> () -> Diagram.NONE)),
+            form("stop the clock", "stop the clock", found -> stopTheClock()),
             form("start an auction", "start an auction", found -> auction()),
             form(
                     "bid 120 as Ada",
                     "bid ([\\d.,]+)(?: as (\\p{Lu}\\p{L}*))?",
                     found -> bid(found.group(1), found.group(2))),
             form("wait 5 s", "wait (\\d{1,3}) s", found -> forMs(false, Long.parseLong(found.group(1)) * MS)),
+            form("wait 50 ms", "wait (\\d{1,3}) ms", found -> forMs(false, Long.parseLong(found.group(1)))),
             form("skip 20 s", "skip (\\d{1,3}) s", found -> forMs(true, Long.parseLong(found.group(1)) * MS)),
             form(
                     "wait for a new manager",
@@ -91,6 +106,21 @@ final class LessonActions {
                     "wait for one ring",
                     "wait for one ring",
                     found -> until(false, (cluster, begunMs) -> cluster.world().isSettled())),
+            form(
+                    "wait for the deliveries",
+                    "wait for the deliveries",
+                    found -> until(
+                            false,
+                            (cluster, begunMs) -> cluster.deliveries()
+                                    .haveReached(cluster.bids().size()))),
+            form(
+                    "wait until it resumes",
+                    "wait until it resumes",
+                    found -> until(false, (cluster, begunMs) -> !cluster.hasPausedNodes())),
+            form(
+                    "wait for two sides",
+                    "wait for two sides",
+                    found -> until(true, (cluster, begunMs) -> cluster.hasTwoSides())),
             form("wait for the answer", "wait for the answer", found -> answer()),
             form(
                     "wait until 2 followers have the bid",
@@ -227,6 +257,7 @@ final class LessonActions {
      */
     private static LessonAction cutOff(String text, String bidder) {
         return toNodes(selector(text)::in, (cluster, side) -> {
+            cluster.cutOff(side);
             List<SimulatedHost> here =
                     new ArrayList<>(side.stream().map(SimulatedNode::host).toList());
             if (bidder != null) {
@@ -240,6 +271,82 @@ final class LessonActions {
                                     .map(SimulatedNode::host)
                                     .toList());
         });
+    }
+
+    private static void heal(LessonCluster cluster) {
+        cluster.cutOff(List.of());
+        cluster.world().heal();
+    }
+
+    private static LessonAction pause(String text, long ms) {
+        NodeSelector selector = selector(text);
+        return toNodes(
+                cluster -> selector.in(cluster).stream()
+                        .filter(SimulatedNode::isAlive)
+                        .toList(),
+                (cluster, nodes) -> nodes.forEach(node -> cluster.pause(node, ms)));
+    }
+
+    private static LessonAction addNode(String digits) {
+        return toNodes(cluster -> List.of(cluster.world().startNode(LessonReader.uid(digits))), (cluster, nodes) -> {});
+    }
+
+    private static LessonAction loseNextBid(String client) {
+        return once(cluster -> cluster.loseNextBidTo(client));
+    }
+
+    /** The candidates are an auction's followers if the lesson has an auction, and otherwise the idle nodes. */
+    private static LessonAction together() {
+        return once(cluster -> cluster.startTogether(selector(cluster.auctionId().isEmpty() ? "all idle nodes" : "all followers")
+                .in(cluster)
+                .size()));
+    }
+
+    private static LessonAction watch(String name) {
+        return new LessonAction() {
+            @Override
+            public String begin(LessonCluster cluster) {
+                cluster.deliveries().watch(name);
+                cluster.bidder(name).join(cluster.auctionId());
+                return "";
+            }
+
+            @Override
+            public boolean isDone(LessonCluster cluster, long begunMs) {
+                return cluster.bidder(name).unanswered() == 0;
+            }
+        };
+    }
+
+    private static LessonAction show(Function<LessonCluster, DiagramSource> source) {
+        return new LessonAction() {
+            @Override
+            public String begin(LessonCluster cluster) {
+                cluster.diagrams().show(source.apply(cluster));
+                return "";
+            }
+
+            @Override
+            public boolean isListed() {
+                return false;
+            }
+        };
+    }
+
+    private static LessonAction tokenCount(String name) {
+        return show(cluster -> {
+            Diagram counts = cluster.diagrams().tokenCounts().add(name, cluster.eventsSinceAsked());
+            return () -> counts;
+        });
+    }
+
+    private static LessonAction stopTheClock() {
+        return new Wait() {
+            @Override
+            public boolean settles() {
+                return false;
+            }
+        };
     }
 
     private static LessonAction delay(long ms) {

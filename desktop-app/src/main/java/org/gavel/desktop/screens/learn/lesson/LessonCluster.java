@@ -21,6 +21,7 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.Message;
 
 /**
  * A lesson's simulated cluster. Outcomes are read from the nodes' state and trace events. Only the simulation's thread
@@ -29,13 +30,8 @@ import org.gavel.protocol.monitor.TraceEvent;
 final class LessonCluster implements ElectionAccount.Names {
     private static final int EVENTS_MAX = 4_000;
     private static final long ACCOUNTS_EVERY_MS = 20;
-    /**
-     * The time that the app needs to animate tokens. It shows them one hop at a time, slower than they travelled, and
-     * speeds up towards the end.
-     */
-    private static final long TOKENS_MS = 5_000;
-
-    private static final long TOKENS_PER_NODE_MS = 150;
+    /** An election that has sent no token for this long is over, because a stalled one restarts sooner. */
+    private static final long QUIET_MS = 2_500;
     /** Users see the first four digits of a node ID, so these digits are unique and never start with 0. */
     private static final int SHOWN_FIRST = 0x1000;
 
@@ -70,7 +66,14 @@ final class LessonCluster implements ElectionAccount.Names {
     private final Deque<TraceEvent> events = new ArrayDeque<>();
     private final Map<String, SimulatedClient> bidders = new HashMap<>();
     private final List<Bid> bids = new ArrayList<>();
+    private final Deliveries deliveries = new Deliveries();
+    private final DiagramRecorder diagrams;
+    private final Wiretap wiretap;
     private CompletableFuture<StartResult> start;
+    private List<SimulatedNode> cutOff = List.of();
+    private String askedToAdmit = "";
+    private boolean losesDatagrams;
+    private long resumeMs;
     private List<Uid> chosen = List.of();
     private long entriesBefore;
     private long tokenMs;
@@ -78,8 +81,11 @@ final class LessonCluster implements ElectionAccount.Names {
     private long askedMs;
     private long faultMs;
 
-    LessonCluster(World world, long seed) {
+    LessonCluster(World world, long seed, DiagramRecorder diagrams) {
         this.world = world;
+        this.diagrams = diagrams;
+        wiretap = new Wiretap(world, this::onDatagram);
+        world.observe(deliveries);
         random = new Random(seed);
         world.traces(event -> onEvent(event.at(world.nowMs())));
         world.traceMessages();
@@ -95,6 +101,13 @@ final class LessonCluster implements ElectionAccount.Names {
         tokenMs = event.kind().equals("token-sent") ? event.atMs() : tokenMs;
     }
 
+    private void onDatagram(Wiretap.Datagram datagram) {
+        if (datagram.first(Message.JoinRequest.class).isPresent()) {
+            askedToAdmit = datagram.to();
+        }
+        diagrams.onDatagram(datagram);
+    }
+
     private void collectElections() {
         if (world.nowMs() >= accountsMs + ACCOUNTS_EVERY_MS) {
             accountsMs = world.nowMs();
@@ -106,7 +119,67 @@ final class LessonCluster implements ElectionAccount.Names {
         return world;
     }
 
+    DiagramRecorder diagrams() {
+        return diagrams;
+    }
+
+    Deliveries deliveries() {
+        return deliveries;
+    }
+
+    // ---------------------------------------------------------------- the network
+
+    /** Makes this many candidates start the next election together. */
+    void startTogether(int candidates) {
+        wiretap.delayTokensUntil(candidates);
+    }
+
+    /** Loses the next datagram that multicasts a bid to this client. */
+    void loseNextBidTo(String client) {
+        losesDatagrams = true;
+        wiretap.loseNext(datagram ->
+                datagram.to().equals(client) && !DeliveryDiagram.bidsIn(datagram).isEmpty());
+    }
+
+    /** Returns whether the lesson has made the network lose datagrams. */
+    boolean losesDatagrams() {
+        return losesDatagrams || world.faults().lossPercent() > 0;
+    }
+
+    /** Records which nodes are cut off from the rest. */
+    void cutOff(List<SimulatedNode> side) {
+        cutOff = side;
+    }
+
+    /** Returns whether the manager has removed the other side from its view, and no node there acts as manager. */
+    boolean hasTwoSides() {
+        SimulatedNode manager = world.manager();
+        return manager != null
+                && world.livingNodes().stream()
+                        .filter(node -> isCutOff(node) != isCutOff(manager))
+                        .allMatch(node -> !manager.inside().view().contains(node.uid())
+                                && (!node.inside().isManager() || node.inside().isRingPaused()));
+    }
+
+    boolean isCutOff(SimulatedNode node) {
+        return cutOff.contains(node);
+    }
+
     // ---------------------------------------------------------------- nodes
+
+    /** Returns the node that received the last request to join. */
+    Optional<SimulatedNode> askedToAdmit() {
+        return Optional.ofNullable(world.node(askedToAdmit));
+    }
+
+    void pause(SimulatedNode node, long ms) {
+        node.pause(ms);
+        resumeMs = Math.max(resumeMs, world.nowMs() + ms);
+    }
+
+    boolean hasPausedNodes() {
+        return world.nowMs() < resumeMs;
+    }
 
     /** Starts nodes with random IDs. */
     void startNodes(int count) {
@@ -153,6 +226,14 @@ final class LessonCluster implements ElectionAccount.Names {
     /** Returns the bidder with this name, who is created on first use. */
     SimulatedClient bidder(String name) {
         return bidders.computeIfAbsent(name, world::newClient);
+    }
+
+    String bidderName(Uid uid) {
+        return bidders.values().stream()
+                .filter(bidder -> bidder.uid().equals(uid))
+                .map(SimulatedClient::name)
+                .findFirst()
+                .orElse(uid.shortForm());
     }
 
     void start(CompletableFuture<StartResult> answer) {
@@ -240,17 +321,20 @@ final class LessonCluster implements ElectionAccount.Names {
                 : ring;
     }
 
-    /** Returns whether no token is in flight and the app has finished animating them. */
+    /** Returns whether no election is running. */
     boolean isQuiet() {
-        return world.nowMs()
-                >= tokenMs
-                        + TOKENS_MS
-                        + TOKENS_PER_NODE_MS * world.livingNodes().size();
+        return world.nowMs() >= tokenMs + QUIET_MS;
     }
 
     /** Returns the events since the last question, oldest first. */
     List<TraceEvent> eventsSinceAsked() {
         return events.stream().filter(event -> event.atMs() >= askedMs).toList();
+    }
+
+    long countSinceAsked(String kind) {
+        return eventsSinceAsked().stream()
+                .filter(event -> event.kind().equals(kind))
+                .count();
     }
 
     boolean hasTracedSinceFault(String kind) {

@@ -7,18 +7,31 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.text.SavedText;
 
 /** Loads the built-in lessons and lesson files that users have written. */
 public final class LessonLibrary {
-    /** This resource lists the built-in lessons in order, one per line. */
+    /** This resource lists the built-in lessons in order, one per line, under '# Topic' headings. */
     private static final String INDEX = "lessons.txt";
 
     private LessonLibrary() {}
 
     /** Returns the file names of the built-in lessons. */
     public static List<String> names() {
-        return text(INDEX).lines().filter(line -> !line.isBlank()).toList();
+        return topics().stream().flatMap(topic -> topic.names().stream()).toList();
+    }
+
+    /** A course topic and the file names of its lessons. */
+    public record Topic(String title, List<String> names) {}
+
+    /** Returns the course topics in order. */
+    public static List<Topic> topics() {
+        return Stream.of(text(INDEX).split("# "))
+                .map(section -> section.lines().filter(line -> !line.isBlank()).toList())
+                .filter(lines -> !lines.isEmpty())
+                .map(lines -> new Topic(lines.get(0), lines.subList(1, lines.size())))
+                .toList();
     }
 
     /**

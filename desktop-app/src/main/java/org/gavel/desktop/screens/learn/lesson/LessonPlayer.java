@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.screens.learn.lesson.Lesson.Page;
 import org.gavel.desktop.screens.learn.lesson.Lesson.Part;
@@ -36,8 +37,11 @@ public final class LessonPlayer {
     private static final int EVENTS_SHOWN_MAX = 12;
     private static final double MS_PER_S = 1_000;
 
-    /** Controls simulated time. A change takes effect from the next step of the simulation. */
-    public interface Clock {
+    /** Runs the simulation. A change of pace takes effect from its next step. */
+    public interface Simulator {
+        /** Replaces the simulation with one that has no nodes, and passes that to {@code start} on its own thread. */
+        void restart(Consumer<World> start);
+
         void setPaused(boolean paused);
 
         /** Turns fast-forward on or off. It is used while there is nothing to see. */
@@ -45,10 +49,12 @@ public final class LessonPlayer {
     }
 
     private final Lesson lesson;
-    private final LessonCluster cluster;
-    private final Clock clock;
+    private final long seed;
+    private final Simulator simulator;
+    private final DiagramRecorder diagrams = new DiagramRecorder();
     private final List<Line> lines = new ArrayList<>();
     private volatile LessonView view = LessonView.PREPARING;
+    private LessonCluster cluster;
     private State state = State.PREPARING;
     private int page;
     private int part;
@@ -62,26 +68,32 @@ public final class LessonPlayer {
     private Choice prediction;
     private Boolean right;
 
-    /**
-     * Creates a player.
-     *
-     * @param world a simulation that has no nodes yet
-     */
-    public LessonPlayer(Lesson lesson, long seed, World world, Clock clock) {
+    public LessonPlayer(Lesson lesson, long seed, Simulator simulator) {
         this.lesson = lesson;
-        this.clock = clock;
-        cluster = new LessonCluster(world, seed);
-        world.network().afterStep(this::afterStep);
+        this.seed = seed;
+        this.simulator = simulator;
     }
 
     /** Forms the ring, which takes some simulated seconds, and starts the first page. */
     public void begin() {
-        if (lesson.uids().isEmpty()) {
+        simulator.restart(this::formRing);
+    }
+
+    private void formRing(World world) {
+        cluster = new LessonCluster(world, seed, diagrams);
+        world.network().afterStep(this::afterStep);
+        List<Uid> ring = lesson.pages().get(page).ring();
+        if (!ring.isEmpty()) {
+            // Nodes take their places in the order in which they join.
+            for (Uid uid : ring) {
+                world.startNode(uid);
+                world.runUntil(world::isSettled, STEP_MS_MAX);
+            }
+        } else if (lesson.uids().isEmpty()) {
             cluster.startNodes(lesson.nodes());
         } else {
-            lesson.uids().forEach(cluster.world()::startNode);
+            lesson.uids().forEach(world::startNode);
         }
-        World world = cluster.world();
         world.runUntil(world::isSettled, STEP_MS_MAX);
         world.run(SETTLE_MS);
         cluster.asked();
@@ -111,7 +123,14 @@ public final class LessonPlayer {
             part = 0;
             lines.clear();
             right = null;
-            advance();
+            if (lesson.pages().get(page).ring().isEmpty()) {
+                advance();
+            } else {
+                state = State.PREPARING;
+                diagrams.hide();
+                publish();
+                begin();
+            }
         }
     }
 
@@ -122,9 +141,10 @@ public final class LessonPlayer {
             return;
         }
         long before = doneMs;
+        boolean drawn = diagrams.record();
         if (isStepOver()) {
             advance();
-        } else if (doneMs != before) {
+        } else if (drawn || doneMs != before) {
             publish();
         }
     }
@@ -142,7 +162,9 @@ public final class LessonPlayer {
                 lines.add(new Line(Kind.TROUBLE, "That did not happen within a minute. The lesson continues."));
             }
         }
-        return isFollowedByStep() || now >= doneMs + SETTLE_MS && (cluster.isQuiet() || now >= doneMs + SETTLE_MS_MAX);
+        return isFollowedByStep()
+                || !step.action().settles()
+                || now >= doneMs + SETTLE_MS && (cluster.isQuiet() || now >= doneMs + SETTLE_MS_MAX);
     }
 
     /**
@@ -168,9 +190,8 @@ public final class LessonPlayer {
         if (state == State.READING) {
             checkPrediction();
         }
+        simulator.setFastForward(state == State.PLAYING && step.action().canFastForward());
         publish();
-        clock.setFastForward(state == State.PLAYING && step.action().canFastForward());
-        clock.setPaused(state != State.PLAYING);
     }
 
     private void show(Part next) {
@@ -178,6 +199,8 @@ public final class LessonPlayer {
             if (text.when() == When.ALWAYS || right != null && right == (text.when() == When.RIGHT)) {
                 lines.add(new Line(Kind.TEXT, Placeholder.fill(text.text(), cluster)));
             }
+        } else if (next instanceof Lesson.Term term) {
+            lines.add(new Line(Kind.TERM, Placeholder.fill(term.text(), cluster)));
         } else if (next instanceof Question asked) {
             question = asked;
             choices = asked.measure().kind() == Measure.Kind.NODE
@@ -189,7 +212,10 @@ public final class LessonPlayer {
             step = begun;
             stepMs = cluster.world().nowMs();
             String targets = begun.action().begin(cluster);
-            lines.add(new Line(Kind.STEP, begun.text() + (targets.isEmpty() ? "" : ": " + targets)));
+            if (begun.action().isListed()) {
+                lines.add(new Line(Kind.STEP, begun.text() + (targets.isEmpty() ? "" : ": " + targets)));
+            }
+            diagrams.record();
             doneMs = -1;
             state = isStepOver() ? State.READING : State.PLAYING;
         } else if (next instanceof Quote quote) {
@@ -200,7 +226,7 @@ public final class LessonPlayer {
     private void end(Step done) {
         String outcome = done.action().outcome(cluster);
         if (!outcome.isEmpty()) {
-            lines.set(lines.size() - 1, new Line(Kind.STEP, done.text() + ": " + outcome));
+            lines.add(new Line(Kind.OUTCOME, outcome + "."));
         }
     }
 
@@ -242,6 +268,12 @@ public final class LessonPlayer {
 
     private void publish() {
         view = new LessonView(
-                page, lesson.pages().size(), lesson.pages().get(page).title(), lines, choices, state);
+                page, lesson.pages().size(), lesson.pages().get(page).title(), lines, choices, state, diagrams.frames());
+        applyPause();
+    }
+
+    /** Tells the simulator whether the lesson needs simulated time to pass. */
+    public void applyPause() {
+        simulator.setPaused(state != State.PLAYING);
     }
 }

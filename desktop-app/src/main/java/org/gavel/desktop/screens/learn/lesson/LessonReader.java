@@ -33,8 +33,12 @@ public final class LessonReader {
     private static final int MINUTES_MAX = 60;
     private static final List<String> KEYWORDS =
             List.of("Idea", "Minutes", "Nodes", "Ask", "Answer", "Do", "Right", "Wrong", "Events");
+    /** A line that only resembles one of these keywords is an ordinary paragraph. */
+    private static final String TERM = "Term";
+
+    private static final String RING = "Ring";
     /** Blocks of these kinds may continue over several lines. */
-    private static final Set<String> MULTILINE = Set.of("", "-", "Idea", "Ask", "Right", "Wrong");
+    private static final Set<String> MULTILINE = Set.of("", "-", "Idea", "Ask", "Right", "Wrong", TERM);
 
     private static final Pattern KEYWORD_LINE = Pattern.compile("(\\p{L}+):(?:\\s+(.*))?");
     private static final Pattern UIDS = Pattern.compile("(?i)[0-9a-f]{4}(?:[,\\s]+[0-9a-f]{4})+");
@@ -66,6 +70,7 @@ public final class LessonReader {
     private int nodes = NODES;
     private List<Uid> uids = List.of();
     private String pageTitle = "";
+    private List<Uid> ring = List.of();
     private List<Part> parts = new ArrayList<>();
     /** The question that is being read, whose answer and choices may still follow. */
     private Block currentQuestion;
@@ -90,7 +95,7 @@ public final class LessonReader {
         reader.endPage();
         if (reader.title.isEmpty()) {
             throw new LessonFormatException(
-                    0, "the lesson has no title; begin it with a line such as '# The highest ID wins'");
+                    0, "the lesson has no title; begin it with a line such as '# Who leads next?'");
         }
         if (reader.pages.isEmpty()) {
             throw new LessonFormatException(0, "the lesson is empty; write its text below the title");
@@ -145,6 +150,11 @@ public final class LessonReader {
         if (!word.matches()) {
             return null;
         }
+        String text = word.group(2) == null ? "" : word.group(2);
+        if (word.group(1).equals(TERM)
+                || word.group(1).equals(RING) && UIDS.matcher(text).matches()) {
+            return new Block(number, word.group(1), text);
+        }
         String known = KEYWORDS.stream()
                 .filter(word.group(1)::equalsIgnoreCase)
                 .findFirst()
@@ -157,7 +167,7 @@ public final class LessonReader {
             }
             return null;
         }
-        return new Block(number, known, word.group(2) == null ? "" : word.group(2));
+        return new Block(number, known, text);
     }
 
     // ---------------------------------------------------------------- blocks
@@ -182,6 +192,8 @@ public final class LessonReader {
             case "Idea" -> idea = block.text();
             case "Minutes" -> minutes = number(block, 1, MINUTES_MAX);
             case "Nodes" -> nodes(block);
+            case RING -> ring = uids(block);
+            case TERM -> parts.add(new Lesson.Term(filled(block, block.text())));
             case "Ask" -> currentQuestion = block;
             case "Answer" -> answer(block);
             case "Do" -> parts.add(new Step(block.text(), parse(block, LessonActions::parse)));
@@ -212,18 +224,30 @@ public final class LessonReader {
 
     /** Reads either a number of nodes or the first four digits of each node's ID. */
     private void nodes(Block block) throws LessonFormatException {
-        Stream<String> shown =
-                UIDS.matcher(block.text()).matches() ? Stream.of(block.text().split("\\W+")) : Stream.empty();
-        uids = shown.distinct()
-                .map(digits -> new Uid(Long.parseLong(digits, HEX) << SHOWN_SHIFT))
-                .toList();
-        if (uids.isEmpty()) {
+        if (UIDS.matcher(block.text()).matches()) {
+            uids = uids(block);
+        } else {
+            uids = List.of();
             nodes = number(block, NODES_MIN, NODES_MAX);
-        } else if (uids.size() < NODES_MIN || uids.size() > NODES_MAX || uids.contains(Uid.NOBODY)) {
+        }
+    }
+
+    private static List<Uid> uids(Block block) throws LessonFormatException {
+        List<Uid> uids = Stream.of(block.text().split("\\W+"))
+                .distinct()
+                .map(LessonReader::uid)
+                .toList();
+        if (uids.size() < NODES_MIN || uids.size() > NODES_MAX || uids.contains(Uid.NOBODY)) {
             throw new LessonFormatException(
                     block.line,
                     "there must be " + NODES_MIN + " to " + NODES_MAX + " different node IDs, none of them 0000");
         }
+        return uids;
+    }
+
+    /** Returns the node ID that begins with these four hexadecimal digits. */
+    static Uid uid(String digits) {
+        return new Uid(Long.parseLong(digits, HEX) << SHOWN_SHIFT);
     }
 
     private interface Parser<T> {
@@ -351,7 +375,8 @@ public final class LessonReader {
                     "a question must be followed by an action that answers it; add a line such as 'Do: kill the manager'");
         }
         if (!parts.isEmpty()) {
-            pages.add(new Page(pageTitle, parts));
+            pages.add(new Page(pageTitle, ring, parts));
+            ring = List.of();
         }
         parts = new ArrayList<>();
     }

@@ -11,8 +11,10 @@ import java.util.List;
  * @param lines the page's content so far
  * @param choices the predictions on offer; empty unless a question is open
  * @param state what the lesson is waiting for
+ * @param diagrams the frames of the lesson's diagrams so far
  */
-public record LessonView(int page, int pages, String title, List<Line> lines, List<Choice> choices, State state) {
+public record LessonView(
+        int page, int pages, String title, List<Line> lines, List<Choice> choices, State state, List<Diagram> diagrams) {
     /** What the lesson is waiting for. */
     public enum State {
         /** The ring is forming. */
@@ -30,6 +32,8 @@ public record LessonView(int page, int pages, String title, List<Line> lines, Li
         TEXT,
         QUESTION,
         STEP,
+        OUTCOME,
+        TERM,
         RIGHT,
         WRONG,
         EVENT,
@@ -39,11 +43,43 @@ public record LessonView(int page, int pages, String title, List<Line> lines, Li
     /** One paragraph. */
     public record Line(Kind kind, String text) {}
 
-    public static final LessonView PREPARING = new LessonView(0, 1, "", List.of(), List.of(), State.PREPARING);
+    public static final LessonView PREPARING =
+            new LessonView(0, 1, "", List.of(), List.of(), State.PREPARING, List.of());
 
     public LessonView {
         lines = List.copyOf(lines);
         choices = List.copyOf(choices);
+    }
+
+    /**
+     * Returns this page as it may be shown while a picture is still playing: the lines that were already on show, and
+     * the steps that follow them.
+     */
+    public LessonView withheld(LessonView shown) {
+        int count = shown.page == page ? Math.min(shown.lines.size(), lines.size()) : 0;
+        while (count < lines.size() && isHarmless(count)) {
+            count++;
+        }
+        boolean complete = count == lines.size() && (shown.page != page || shown.state == state);
+        return complete
+                ? this
+                : new LessonView(page, pages, title, lines.subList(0, count), List.of(), State.PLAYING, diagrams);
+    }
+
+    /** Steps, and whatever precedes the page's first step, cannot give a result away. */
+    private boolean isHarmless(int line) {
+        return lines.get(line).kind() == Kind.STEP
+                || lines.subList(0, line).stream().noneMatch(earlier -> earlier.kind() == Kind.STEP);
+    }
+
+    /** Returns whether the other view, which may be null, differs in nothing but its diagrams. */
+    public boolean hasSameText(LessonView other) {
+        return other != null
+                && page == other.page
+                && state == other.state
+                && title.equals(other.title)
+                && lines.equals(other.lines)
+                && choices.equals(other.choices);
     }
 
     /** Returns whether the last page is complete. */

@@ -25,13 +25,27 @@ public final class Measure {
 
     private static final double MS_PER_S = 1_000;
 
-    /** The measures whose answer is not a node. */
+    /** The measures that are not a selection of nodes. */
     private enum Known {
         MESSAGES(
                 "messages",
                 Kind.NUMBER,
                 cluster ->
                         number(cluster.election().map(ElectionAccount::messages).orElse(0), "message")),
+        TOKENS("token messages", Kind.NUMBER, cluster -> number(cluster.countSinceAsked("token-sent"), "token message")),
+        DISCARDED("discarded tokens", Kind.NUMBER, cluster -> number(cluster.countSinceAsked("token-swallowed"), "token")),
+        ADMITTING(
+                "the node asked to admit it",
+                Kind.NODE,
+                cluster -> node(cluster.askedToAdmit().stream().toList())),
+        IN_ORDER(
+                "the bids are delivered as sent",
+                Kind.TRUTH,
+                cluster -> truth(cluster.deliveries().follow(cluster.bids()))),
+        AGREED(
+                "the clients agree",
+                Kind.TRUTH,
+                cluster -> truth(cluster.deliveries().agree())),
         SECONDS("seconds", Kind.NUMBER, Measure::seconds),
         BIDS(
                 "accepted bids",

@@ -1,13 +1,16 @@
 package org.gavel.desktop.screens.learn.lesson;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -19,7 +22,6 @@ final class GroundTruth implements OperationObserver {
     static final class Leader {
         private final List<TraceEvent> sent = new ArrayList<>();
         private Uid uid = Uid.NOBODY;
-        private boolean isOther;
         private long epoch;
         private long formerEpoch;
         private long firstEpoch;
@@ -29,9 +31,11 @@ final class GroundTruth implements OperationObserver {
             return uid;
         }
 
-        /** Returns whether a different node led before this one. */
-        boolean isOther() {
-            return isOther;
+        /** Counts the tokens that were sent in its election. */
+        long tokens() {
+            return sent.stream()
+                    .filter(event -> event.epoch() > formerEpoch && event.kind().equals("token-sent"))
+                    .count();
         }
 
         /** Counts the tokens and announcements that were sent up to the millisecond in which it began to serve. */
@@ -55,7 +59,6 @@ final class GroundTruth implements OperationObserver {
                 return;
             }
             if (!node.equals(uid)) {
-                isOther = !uid.isNobody();
                 uid = node;
                 formerEpoch = epoch;
                 firstEpoch = itsEpoch;
@@ -68,6 +71,7 @@ final class GroundTruth implements OperationObserver {
     private final World world;
     private final Leader ring = new Leader();
     private final Leader auction = new Leader();
+    private final Map<String, List<Long>> delivered = new HashMap<>();
     private long highestCents;
     private long accepted;
 
@@ -97,6 +101,26 @@ final class GroundTruth implements OperationObserver {
             highestCents = Math.max(highestCents, operation.amountCents());
             accepted++;
         }
+    }
+
+    @Override
+    public void onEvent(String client, AuctionEvent event) {
+        if (event.type().equals("bid")) {
+            delivered.computeIfAbsent(client, name -> new ArrayList<>()).add(event.seq());
+        }
+    }
+
+    /** Returns whether several clients delivered the same bids, in the order of their places in the log. */
+    boolean clientsFollowTheLog() {
+        return delivered.size() > 1
+                && delivered.values().stream().distinct().count() == 1
+                && delivered.values().stream()
+                        .allMatch(numbers -> numbers.equals(numbers.stream().sorted().toList()));
+    }
+
+    /** Returns the number of bids that were reported as accepted. */
+    long accepted() {
+        return accepted;
     }
 
     Leader ring() {

@@ -1,0 +1,81 @@
+package org.gavel.desktop.screens.learn;
+
+import javafx.geometry.Insets;
+import javafx.scene.Node;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
+import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.screens.election.ElectionPanel;
+import org.gavel.desktop.screens.learn.lesson.Diagram;
+import org.gavel.desktop.ui.Desk;
+
+/** Arranges the pictures of a lesson: the ring, the steps of an election above it, and a diagram beside or below it. */
+final class LessonStage extends BorderPane {
+    /** From this width, a card fits beside the ring. */
+    private static final double WIDE_EM = 62;
+
+    private static final double TOKENS_EM = 22;
+    private static final double DIAGRAM_SHARE = 0.48;
+
+    private final Desk desk;
+    private final RingCard ring;
+    private final ElectionPanel election;
+    private final DiagramCard diagram = new DiagramCard();
+
+    LessonStage(Desk desk, RingCard ring) {
+        this.desk = desk;
+        this.ring = ring;
+        election = ElectionPanel.forLesson(desk);
+        setCenter(ring);
+        setMinSize(0, 0);
+        diagram.setFontSize(desk.letters().get());
+        desk.letters().addListener(change -> diagram.setFontSize(desk.letters().get()));
+    }
+
+    /** Shows the ring as the election panel presents it. */
+    void showRing(Tick tick) {
+        if (tick.reset()) {
+            election.reset();
+        }
+        ring.show(tick, election.present(tick.view()));
+    }
+
+    boolean isPresentingElection() {
+        return election.isPresenting();
+    }
+
+    /** Shows the cards around the ring. An election that is playing covers the diagram. */
+    void showCards(DiagramPlayback playback) {
+        double em = desk.letters().get();
+        double gap = PageCard.GAP_EM * em;
+        boolean wide = getWidth() >= WIDE_EM * em;
+        boolean drawn = !election.isPresenting() && !playback.current().equals(Diagram.NONE);
+        diagram.show(playback, ring.money()::reformat);
+        Region beside = drawn ? diagram.root() : election.wantsSide() ? election.side() : null;
+        Region below = drawn && !wide ? diagram.root() : null;
+        if (getBottom() != below) {
+            setBottom(null);
+        }
+        if (wide && beside != null) {
+            double width = drawn ? DIAGRAM_SHARE * getWidth() : TOKENS_EM * em;
+            beside.setPrefWidth(width);
+        }
+        setRight(spaced(wide ? beside : null, new Insets(0, 0, 0, gap)));
+        setBottom(spaced(below, new Insets(gap, 0, 0, 0)));
+        setTop(spaced(election.wantsSlot() && !drawn ? election.slot() : null, new Insets(0, 0, gap, 0)));
+        ring.setCompact(below != null);
+    }
+
+    private static Node spaced(Region card, Insets margin) {
+        if (card != null && !margin.equals(getMargin(card))) {
+            setMargin(card, margin);
+        }
+        return card;
+    }
+
+    /** Passes a key to the diagram or to the election's step bar, and returns whether it was used. */
+    boolean onKey(KeyEvent event) {
+        return diagram.onKey(event) || election.onKey(event);
+    }
+}

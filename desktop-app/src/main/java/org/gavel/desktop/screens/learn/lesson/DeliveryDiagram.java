@@ -1,0 +1,186 @@
+package org.gavel.desktop.screens.learn.lesson;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.gavel.desktop.screens.learn.lesson.Deliveries.Ordered;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Lane;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Table;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
+import org.gavel.desktop.screens.learn.lesson.Wiretap.Datagram;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.multicast.OrderedReceiver;
+import org.gavel.protocol.wire.DatagramHeader;
+import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
+
+/**
+ * Draws the multicast of bids to the watching clients. A client's hold-back queue is read from its own
+ * acknowledgements, which list the datagrams that it keeps beyond a gap.
+ */
+final class DeliveryDiagram implements DiagramSource {
+    private final LessonCluster cluster;
+    private final Arrows arrows = new Arrows();
+    private final Map<String, Receiver> receivers = new HashMap<>();
+    private String sequencer;
+    private String caption = "The clients are connected to the auctioneer and wait for bids.";
+
+    /** What is known about one client. */
+    private static final class Receiver {
+        /** The bids in each datagram to this client, by the datagram's sequence number. */
+        private final Map<Long, List<Ordered>> sent = new HashMap<>();
+
+        private List<Ordered> heldBack = List.of();
+        private int delivered;
+    }
+
+    DeliveryDiagram(LessonCluster cluster) {
+        this.cluster = cluster;
+        sequencer = cluster.auctioneer().map(SimulatedNode::name).orElse("");
+    }
+
+    /** Returns the bids that a datagram multicasts. */
+    static List<Ordered> bidsIn(Datagram datagram) {
+        List<Ordered> bids = new ArrayList<>();
+        OrderedReceiver reader = new OrderedReceiver(new OrderedReceiver.Sink() {
+            @Override
+            public void onEntry(LogEntry entry, byte[] json) {
+                Outcome outcome = Outcome.of(json);
+                if (outcome.isBid()) {
+                    bids.add(Ordered.of(entry.index(), outcome));
+                }
+            }
+
+            @Override
+            public void needFrom(long index) {
+                // The reader starts at each message's first entry, so it sees no gap.
+            }
+        });
+        for (Message message : datagram.messages()) {
+            if (message instanceof Message.Delivered delivered) {
+                reader.start(delivered.firstIndex());
+                try {
+                    reader.onDelivered(delivered);
+                } catch (MalformedException e) {
+                    throw new IllegalStateException(datagram.from() + " multicast malformed entries", e);
+                }
+            }
+        }
+        return bids;
+    }
+
+    @Override
+    public void onDatagram(Datagram datagram) {
+        List<String> clients = cluster.deliveries().clients();
+        if (clients.contains(datagram.to())) {
+            onMulticast(datagram);
+        } else if (clients.contains(datagram.from()) && datagram.to().equals(sequencer)) {
+            datagram.first(Message.Submit.class).ifPresent(submit -> onSubmit(datagram, submit));
+            onAcknowledgement(datagram);
+        }
+    }
+
+    private Receiver receiver(String client) {
+        return receivers.computeIfAbsent(client, name -> new Receiver());
+    }
+
+    private void onSubmit(Datagram datagram, Message.Submit submit) {
+        try {
+            AuctionCommand command = AuctionCommand.parse(submit.bytes());
+            if (command.type().equals("bid")) {
+                String amount = Money.format(command.amountCents());
+                arrows.add(datagram.from(), sequencer, datagram.from() + " bids " + amount, datagram.lost());
+                caption = "A bid goes to the auctioneer only. Not even its sender delivers it yet.";
+            }
+        } catch (MalformedException e) {
+            throw new IllegalStateException(datagram.from() + " submitted a malformed command", e);
+        }
+    }
+
+    private void onMulticast(Datagram datagram) {
+        List<Ordered> bids = bidsIn(datagram);
+        if (bids.isEmpty()) {
+            return;
+        }
+        sequencer = datagram.from();
+        boolean again = receiver(datagram.to()).sent.put(datagram.header().sequence(), bids) != null;
+        String label = bids.size() == 1 ? bids.get(0).label() : numbers(bids);
+        arrows.add(sequencer, datagram.to(), again ? numbers(bids) + " again" : label, datagram.lost());
+        List<String> lostFor = arrows.all().get(arrows.all().size() - 1).lostFor();
+        caption = again
+                ? sequencer + " has no acknowledgement for " + numbers(bids) + ", and sends it to " + datagram.to()
+                        + " again."
+                : sequencer + " multicasts " + numbers(bids) + "."
+                        + (lostFor.isEmpty() ? "" : " The datagram to " + String.join(" and ", lostFor) + " is lost.");
+    }
+
+    private void onAcknowledgement(Datagram datagram) {
+        DatagramHeader header = datagram.header();
+        if (!header.has(DatagramHeader.ACK)) {
+            return;
+        }
+        Receiver receiver = receiver(datagram.from());
+        List<Ordered> held = new ArrayList<>();
+        for (int bit = 0; bit < Long.SIZE; bit++) {
+            if ((header.ackBitmap() >>> bit & 1) != 0) {
+                held.addAll(receiver.sent.getOrDefault(header.acked() + 1 + bit, List.of()));
+            }
+        }
+        if (held.size() > receiver.heldBack.size()) {
+            List<Ordered> gap = receiver.sent.getOrDefault(header.acked() + 1, List.of());
+            String missing = gap.isEmpty() ? "an earlier datagram" : numbers(gap);
+            arrows.add(datagram.from(), sequencer, "Ack: has " + numbers(held), datagram.lost());
+            caption = datagram.from() + " holds back " + numbers(held) + ", because " + missing + " is missing.";
+        }
+        receiver.heldBack = held;
+    }
+
+    private static String numbers(List<Ordered> bids) {
+        return bids.stream().map(bid -> "#" + bid.number()).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public Diagram draw() {
+        List<Lane> lanes = new ArrayList<>();
+        List<Row> queues = new ArrayList<>();
+        List<Row> orders = new ArrayList<>();
+        for (String client : cluster.deliveries().clients()) {
+            Receiver receiver = receiver(client);
+            List<Ordered> delivered = cluster.deliveries().of(client);
+            if (delivered.size() > receiver.delivered) {
+                caption = client + " delivers " + numbers(delivered.subList(receiver.delivered, delivered.size()))
+                        + " to the application.";
+                receiver.delivered = delivered.size();
+            }
+            lanes.add(new Lane(client, "client"));
+            queues.add(new Row(
+                    client,
+                    "",
+                    receiver.heldBack.stream()
+                            .filter(bid -> !delivered.contains(bid))
+                            .map(bid -> new Cell(bid.label(), Tone.WAITING))
+                            .toList()));
+            orders.add(new Row(
+                    client,
+                    "",
+                    delivered.stream()
+                            .map(bid -> new Cell(bid.label(), bid.accepted() ? Tone.DONE : Tone.REJECTED))
+                            .toList()));
+        }
+        lanes.add(Math.min(1, lanes.size()), new Lane(sequencer, "auctioneer"));
+        List<Table> tables = new ArrayList<>();
+        if (cluster.losesDatagrams()) {
+            tables.add(new Table("Hold-back queue", queues));
+        }
+        tables.add(new Table("Delivered, in this order", orders));
+        return new Diagram("Multicast", caption, lanes, arrows.all(), tables);
+    }
+}

@@ -1,0 +1,159 @@
+package org.gavel.desktop.screens.learn.lesson;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Table;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.MalformedException;
+
+/** Draws the bids in the log of each node that serves the auction when the diagram is opened. */
+final class LogsDiagram implements DiagramSource {
+    /** A node's part in the auction, and the sentence that reports a change to it. */
+    private enum Role {
+        AUCTIONEER("auctioneer", " takes over as auctioneer."),
+        NOMINATED("nominated", " is nominated and collects promises."),
+        ACCEPTOR("acceptor", " is an acceptor again."),
+        FOLLOWER("follower", " is not an acceptor."),
+        CUT_OFF("cut off", " is cut off."),
+        CRASHED("crashed", " crashes.");
+
+        private final String word;
+        private final String sentence;
+
+        Role(String word, String sentence) {
+            this.word = word;
+            this.sentence = sentence;
+        }
+    }
+
+    /** A bid in a log. Its checksum identifies it across replicas. */
+    private record Logged(long checksum, String bidder, long cents) {
+        String label() {
+            return bidder + " " + Money.format(cents);
+        }
+
+        String phrase() {
+            return bidder + "'s bid";
+        }
+    }
+
+    private record Replica(Role role, List<Logged> bids) {}
+
+    private final LessonCluster cluster;
+    private final Map<String, Replica> replicas = new LinkedHashMap<>();
+    private final Set<Logged> committed = new LinkedHashSet<>();
+    private String caption = "Each row shows the bids in one node's log.";
+
+    LogsDiagram(LessonCluster cluster) {
+        this.cluster = cluster;
+        List<SimulatedNode> nodes = new ArrayList<>(cluster.auctioneer().stream().toList());
+        nodes.addAll(cluster.world().followers(cluster.auctionId()));
+        nodes.forEach(node -> replicas.put(node.name(), new Replica(role(node), read(node))));
+    }
+
+    @Override
+    public Diagram draw() {
+        Set<Logged> before = Set.copyOf(committed);
+        List<String> news = new ArrayList<>();
+        replicas.replaceAll((name, old) -> update(cluster.world().node(name), old, news));
+        committed.stream()
+                .filter(bid -> !before.contains(bid))
+                .forEach(bid -> news.add("A majority of the acceptors has " + bid.phrase() + ", so it is committed."));
+        if (!news.isEmpty()) {
+            caption = String.join(" ", news);
+        }
+        List<Row> rows = new ArrayList<>();
+        replicas.forEach((name, replica) -> rows.add(new Row(name, replica.role().word, cells(replica))));
+        return new Diagram("Logs", caption, List.of(), List.of(), List.of(new Table("Bids in each log", rows)));
+    }
+
+    private Replica update(SimulatedNode node, Replica old, List<String> news) {
+        Replica now = new Replica(role(node), node.isAlive() ? read(node) : old.bids());
+        if (now.role() != old.role()) {
+            boolean reconnected = old.role() == Role.CUT_OFF && now.role() != Role.CRASHED;
+            news.add(node.name() + (reconnected ? " is connected again." : now.role().sentence));
+            if (now.role() == Role.NOMINATED) {
+                committed.stream()
+                        .filter(bid -> !now.bids().contains(bid))
+                        .forEach(bid -> news.add("Its own log lacks " + bid.phrase() + "."));
+            }
+        }
+        for (Logged bid : now.bids()) {
+            if (!old.bids().contains(bid)) {
+                news.add(
+                        now.role() == Role.NOMINATED
+                                ? node.name() + " copies " + bid.phrase() + " from an acceptor that has promised."
+                                : node.name() + " adds " + bid.phrase() + " to its log.");
+            }
+        }
+        return now;
+    }
+
+    private List<Cell> cells(Replica replica) {
+        List<Cell> cells = new ArrayList<>();
+        for (Logged bid : replica.bids()) {
+            cells.add(new Cell(bid.label(), committed.contains(bid) ? Tone.DONE : Tone.WAITING));
+        }
+        committed.stream()
+                .filter(bid -> !replica.bids().contains(bid))
+                .forEach(bid -> cells.add(new Cell("missing", Tone.MISSING)));
+        return cells;
+    }
+
+    private Role role(SimulatedNode node) {
+        if (!node.isAlive()) {
+            return Role.CRASHED;
+        }
+        var group = node.inside().auctionGroup();
+        if (cluster.isCutOff(node)) {
+            return Role.CUT_OFF;
+        }
+        if (group == null || group.latestConfiguration() == null) {
+            return Role.FOLLOWER;
+        }
+        return switch (group.status().role()) {
+            case SERVING -> Role.AUCTIONEER;
+            case CANDIDATE, LEADER -> Role.NOMINATED;
+            default -> group.latestConfiguration().contains(node.uid()) ? Role.ACCEPTOR : Role.FOLLOWER;
+        };
+    }
+
+    /** Returns the bids in the node's log, and notes those that it knows to be committed. */
+    private List<Logged> read(SimulatedNode node) {
+        var group = node.inside().auctionGroup();
+        List<Logged> bids = new ArrayList<>();
+        if (group == null) {
+            return bids;
+        }
+        for (long index = Math.max(1, group.firstIndex()); index <= group.lastIndex(); index++) {
+            LogEntry entry = group.entry(index);
+            AuctionCommand command = entry.kind() == LogEntry.Kind.COMMAND ? parse(entry) : null;
+            if (command != null && command.type().equals("bid")) {
+                Logged bid = new Logged(entry.checksum(), cluster.bidderName(entry.client()), command.amountCents());
+                bids.add(bid);
+                if (index <= group.committedIndex()) {
+                    committed.add(bid);
+                }
+            }
+        }
+        return bids;
+    }
+
+    private static AuctionCommand parse(LogEntry entry) {
+        try {
+            return AuctionCommand.parse(entry.body());
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the auction's log holds a malformed command: " + entry, e);
+        }
+    }
+}
