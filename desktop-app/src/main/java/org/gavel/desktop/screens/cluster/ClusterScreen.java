@@ -83,7 +83,7 @@ public final class ClusterScreen implements Screen {
         ringCard = new RingCard(desk, actions, power.buttons(), desk.selectedNode()::set);
         ring = ringCard.ring();
         side = new SidePanel(desk, bids, election, actions, root);
-        empty = new EmptyState(desk);
+        empty = new EmptyState(desk, actions);
         main.getChildren().add(ringCard.node());
         content.getChildren().add(side);
         root.getChildren().add(empty.node());
@@ -230,6 +230,7 @@ public final class ClusterScreen implements Screen {
             case SPACE -> when(onFigure, () -> onSelectedNode(NodeAction.PAUSE));
             case ENTER -> when(onFigure, this::enterInspector);
             case ESCAPE -> when(!selected.isNobody(), side::closeInspector);
+            case B -> when(takesBids(), bids::focusAmount);
             case G -> when(guide.isPossible(), this::openGuide);
             default -> false;
         };
@@ -240,6 +241,12 @@ public final class ClusterScreen implements Screen {
             action.run();
         }
         return applies;
+    }
+
+    private boolean takesBids() {
+        return actions.anything()
+                && desk.board().get().stream()
+                        .anyMatch(line -> line.auctionId().equals(bids.auctionId()) && !line.next().isEmpty());
     }
 
     private void enterInspector() {

@@ -39,11 +39,15 @@ final class EmptyState {
     private Button lan;
 
     @FXML
+    private Button startNode;
+
+    @FXML
     private Label command;
 
-    EmptyState(Desk desk) {
+    EmptyState(Desk desk, NodeActions actions) {
         this.desk = desk;
         root = Fxml.load(this, "empty.fxml");
+        startNode.setOnAction(event -> actions.addNode());
     }
 
     Node node() {
@@ -62,6 +66,7 @@ final class EmptyState {
         command.setText(model.command());
         Visibility.show(model.isSearching(), ways);
         Visibility.show(model.isLoopback(), lan);
+        Visibility.show(!desk.readOnly() && desk.feed().nodes().whyNoStart().isEmpty(), startNode);
         demo.setDisable(desk.readOnly());
     }
 

@@ -125,7 +125,7 @@ final class GuideModel {
         if (progress.starting()) {
             return new Step(Task.START, State.WAITING, "The manager is assigning nodes…");
         }
-        if (living(view, Role.INM) == 0) {
+        if (living(view, Role.INM) == 0 || view.market().list() == null) {
             return new Step(Task.START, State.WAITING, "Waiting for a manager…");
         }
         long idle = living(view, Role.IDLE);
@@ -147,7 +147,7 @@ final class GuideModel {
             return new Step(Task.BID, State.DONE, "A majority stored your bid");
         }
         return running == null || running.next().isEmpty() || running.paused()
-                ? new Step(Task.BID, State.WAITING, "Watch the nodes store it")
+                ? new Step(Task.BID, State.WAITING, "The nodes will store it")
                 : new Step(Task.BID, State.OFFERED, "Bid " + running.next() + " and watch nodes store it");
     }
 

@@ -10,6 +10,7 @@ import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
+import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.model.ClusterView;
@@ -59,6 +60,13 @@ final class NodeActions {
             case RESTART -> report(action, node, commands.restart(uid));
             case DISMISS -> desk.feed().dismiss(uid.toString());
         }
+    }
+
+    /** Starts one more node, and reports the result. */
+    void addNode() {
+        desk.feed().nodes().startNode().whenCompleteAsync((uid, failure) -> desk.notify(failure == null
+            ? Notice.of("Node started", uid.shortForm() + " is joining the ring")
+            : Notice.warning("No node was started", Failures.message(failure))), desk.ui());
     }
 
     private void report(NodeAction action, NodeView node, CompletableFuture<Void> done) {

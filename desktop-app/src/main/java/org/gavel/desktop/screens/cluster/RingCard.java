@@ -12,7 +12,6 @@ import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.ring.RingLegend;
@@ -20,7 +19,6 @@ import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.NotesMenu;
-import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
@@ -66,7 +64,7 @@ final class RingCard {
         root.getChildren().add(new RingLegend(ring));
         NotesMenu.addTo(export, desk);
         logs.selectedProperty().addListener((property, before, wanted) -> ring.showLogs(wanted));
-        add.setOnAction(event -> addNode());
+        add.setOnAction(event -> actions.addNode());
         // A disabled button shows no tooltip, so the tooltip belongs to the box around it.
         Tooltip.install(addArea, addTip);
         right.getChildren().add(powerButtons);
@@ -100,18 +98,6 @@ final class RingCard {
                 .node(uid)
                 .filter(node -> actions.whyNot(NodeAction.RESTART, node).isEmpty())
                 .isPresent();
-    }
-
-    private void addNode() {
-        desk.feed()
-                .nodes()
-                .startNode()
-                .whenCompleteAsync(
-                        (uid, failure) -> desk.notify(
-                                failure == null
-                                        ? Notice.of("Node started", uid.shortForm() + " is joining the ring")
-                                        : Notice.warning("No node was started", Failures.message(failure))),
-                        desk.ui());
     }
 
     private void onMenu(ContextMenuEvent event) {

@@ -151,7 +151,7 @@ class FirstMinuteTest {
     @Test
     void shouldHideTheGuideRememberThatAndBringItBack() {
         window = TestWindow.open(FakeFeed.ringOf(6));
-        awaitStep(ClusterIds.GUIDE_START, "offered");
+        awaitStep(ClusterIds.GUIDE_START, "current");
         Bounds ring = ringBounds();
 
         press(ClusterIds.HIDE_GUIDE);

@@ -7,6 +7,7 @@ import static org.gavel.desktop.screens.cluster.GuideModel.State.WAITING;
 
 import java.util.List;
 import org.gavel.desktop.feed.FeedMode;
+import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.testing.FakeFeed;
@@ -14,6 +15,7 @@ import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.client.AuctionList;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the guide offers and ticks, without a window. */
@@ -29,6 +31,7 @@ class GuideModelTest {
     private final GuideModel guide = new GuideModel(node -> NodeAction.KILL.whyNot(node, feed, mode, readOnly));
 
     private List<GuideModel.State> states(BoardLine line, boolean hasBid) {
+        feed.market(new Market(new AuctionList(List.of(), List.of(), null), null, feed.nowMs(), ""));
         guide.update(cluster.absorb(feed.take()), line, BidPanel.Progress.NONE, hasBid);
         return guide.steps().stream().map(GuideModel.Step::state).toList();
     }
