@@ -1,0 +1,49 @@
+package org.gavel.desktop.model.election;
+
+import java.util.List;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/**
+ * What is known of one election, which may still be running.
+ *
+ * @param group the ring's group or an auction's
+ * @param former the previous leader, or NOBODY
+ * @param leader the new leader, or NOBODY while nobody is known to serve
+ * @param events the election's events and the verdicts on the previous leader, each node's in its own order
+ */
+public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEvent> events) {
+    boolean isOfRing() {
+        return group == Links.RING_GROUP;
+    }
+
+    /** Returns the name of the office that is filled. */
+    String office() {
+        return isOfRing() ? "manager" : "auctioneer";
+    }
+
+    /** Returns the suspicions and failure notices about the previous leader. */
+    List<TraceEvent> verdicts() {
+        return events.stream()
+                .filter(event -> event.protocol().equals("heartbeat")
+                        && event.subject().equals(former)
+                        && !event.kind().equals("cleared"))
+                .toList();
+    }
+
+    Cause cause() {
+        List<TraceEvent> verdicts = verdicts();
+        if (former.isNobody()) {
+            return Cause.FIRST;
+        } else if (verdicts.stream().anyMatch(TraceEvent::isProofOfEnd)) {
+            return Cause.ENDED;
+        } else if (events.stream().anyMatch(event -> event.kind().equals("draining"))) {
+            return Cause.YIELDED;
+        } else if (!verdicts.isEmpty()) {
+            return Cause.SILENT;
+        }
+        return former.equals(leader) ? Cause.ITSELF : Cause.UNKNOWN;
+    }
+}

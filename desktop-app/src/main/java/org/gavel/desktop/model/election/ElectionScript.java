@@ -1,0 +1,46 @@
+package org.gavel.desktop.model.election;
+
+import java.util.List;
+import java.util.Set;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+
+/**
+ * The steps of an election as far as they are known. A newer script with the same ID replaces this one.
+ *
+ * @param id identifies the election for as long as the feed is open
+ * @param group the ring's group or an auction's
+ * @param auctionId the auction whose auctioneer is elected; empty for a manager, or if the auction is unknown
+ * @param cause what happened to the previous leader
+ * @param former the previous leader, or NOBODY
+ * @param leader the new leader; NOBODY until the election has finished
+ * @param nominees the nodes that may already be leading, and must not be shown so before the last step
+ * @param candidates the candidates as the winner counted them; empty until one is nominated
+ * @param endedMs when the new leader began to serve, on the feed's clock
+ * @param steps at least one step; those of a finished election end with {@link Stage#LEADER}
+ */
+public record ElectionScript(
+        long id,
+        long group,
+        String auctionId,
+        Cause cause,
+        Uid former,
+        Uid leader,
+        Set<Uid> nominees,
+        Set<Uid> candidates,
+        long endedMs,
+        List<Step> steps) {
+    public boolean isFinished() {
+        return !leader.isNobody();
+    }
+
+    public boolean isOfRing() {
+        return group == Links.RING_GROUP;
+    }
+
+    /** Returns "manager" or "auctioneer". */
+    public String office() {
+        return isOfRing() ? "manager" : "auctioneer";
+    }
+}

@@ -1,0 +1,180 @@
+package org.gavel.desktop.model.election;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.gavel.protocol.explain.ElectionAccount.Names;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/**
+ * Follows the elections that happen while the app watches, and keeps a script of each. Statuses and events travel
+ * separately, so either may be the first sign of an election. A script exists from that first sign on, which lets the
+ * presentation hide a new leader in the very frame that reports it.
+ */
+public final class ElectionTracker {
+    /** The wait for the events of a node whose status says that it leads, and for an election's next sign of life. */
+    public static final long PATIENCE_MS = 3_000;
+    /** More elections than this cannot be presented in time; the oldest are dropped. */
+    private static final int ELECTIONS_MAX = 32;
+    /** Holds the verdicts of 100 nodes on several failures. */
+    private static final int VERDICTS_MAX = 1_000;
+    /** An older suspicion is not the cause of an election. */
+    private static final long VERDICT_AGE_MAX_MS = 20_000;
+
+    private static final Set<String> OPENING = Set.of("started", "token-sent", "nominated");
+    private static final Set<String> TAKE_OVER = Set.of("candidate", "promised", "take-over-failed");
+    private static final Set<String> VERDICTS = Set.of("suspected", "dead");
+
+    private final List<TrackedElection> elections = new ArrayList<>();
+    private final Deque<TraceEvent> verdicts = new ArrayDeque<>();
+    private final Map<Long, Uid> leaders = new HashMap<>();
+    private Map<Long, Office> offices = Map.of();
+    private long lastId;
+
+    /** Takes in an event that has just happened. */
+    public void add(TraceEvent event, long nowMs) {
+        boolean replication = event.protocol().equals("replication") && event.facts() != null;
+        if (event.protocol().equals("heartbeat") || event.kind().equals("draining")) {
+            addVerdict(event, nowMs);
+        } else if (replication && event.kind().equals("serving")) {
+            addServing(event, nowMs);
+        } else if (replication && TAKE_OVER.contains(event.kind())
+                || event.protocol().equals("election") && event.facts() != null) {
+            electionOf(event, OPENING.contains(event.kind()), nowMs).ifPresent(found -> found.add(event, nowMs));
+        }
+    }
+
+    private void addVerdict(TraceEvent event, long nowMs) {
+        if (event.kind().equals("cleared")) {
+            verdicts.removeIf(old -> old.node().equals(event.node()) && old.subject().equals(event.subject()));
+        } else if (VERDICTS.contains(event.kind()) || event.kind().equals("draining")) {
+            if (verdicts.size() >= VERDICTS_MAX) {
+                verdicts.poll();
+            }
+            verdicts.add(event);
+            elections.stream()
+                    .filter(election -> isAboutFormer(event, election))
+                    .filter(election -> !election.isFinished() || election.covers(event))
+                    .forEach(election -> election.add(event, nowMs));
+        }
+    }
+
+    private static boolean isAboutFormer(TraceEvent event, TrackedElection election) {
+        return event.kind().equals("draining")
+                ? event.group() == election.group() && event.node().equals(election.former())
+                : event.subject().equals(election.former());
+    }
+
+    private void addServing(TraceEvent event, long nowMs) {
+        Uid before = leaders.getOrDefault(event.group(), event.node());
+        electionOf(event, !before.equals(event.node()), nowMs).ifPresent(election -> {
+            election.add(event, nowMs);
+            if (!election.isFinished()) {
+                election.finish(event);
+            }
+        });
+        leaders.put(event.group(), event.node());
+    }
+
+    private Optional<TrackedElection> electionOf(TraceEvent event, boolean opens, long nowMs) {
+        // Nodes that find no ring elect its first manager before the ring's group exists.
+        boolean bootstrap = event.group() == Links.NODE_GROUP;
+        long group = bootstrap ? Links.RING_GROUP : event.group();
+        Optional<TrackedElection> over = last(group, true).filter(election -> election.covers(event));
+        if (over.isPresent() || bootstrap && leaders.containsKey(group)) {
+            return over;
+        }
+        return opens ? Optional.of(running(group, nowMs)) : last(group, false);
+    }
+
+    private Optional<TrackedElection> last(long group, boolean finished) {
+        return elections.stream()
+                .filter(election -> election.group() == group && election.isFinished() == finished)
+                .reduce((first, second) -> second);
+    }
+
+    /** Returns the group's unfinished election, which is opened if there is none. */
+    private TrackedElection running(long group, long nowMs) {
+        return last(group, false).orElseGet(() -> {
+            TrackedElection opened =
+                    new TrackedElection(++lastId, group, leaders.getOrDefault(group, Uid.NOBODY), nowMs);
+            verdicts.stream()
+                    .filter(event -> isAboutFormer(event, opened) && nowMs - event.atMs() <= VERDICT_AGE_MAX_MS)
+                    .forEach(event -> opened.add(event, nowMs));
+            if (elections.size() >= ELECTIONS_MAX) {
+                elections.remove(0);
+            }
+            elections.add(opened);
+            return opened;
+        });
+    }
+
+    /**
+     * Takes in the statuses of a frame, after its events, and returns the scripts, oldest first.
+     *
+     * @param current the offices by group; one without a living member is left out
+     */
+    public List<ElectionScript> update(Map<Long, Office> current, long nowMs, Names names) {
+        for (long group : offices.keySet()) {
+            if (!current.containsKey(group)) {
+                // The auction is over or the power is off, so no later leader succeeds this one.
+                leaders.remove(group);
+                last(group, false).ifPresent(elections::remove);
+            }
+        }
+        current.forEach((group, office) -> compare(group, offices.getOrDefault(group, Office.UNKNOWN), office, nowMs));
+        offices = current;
+        List.copyOf(elections).forEach(election -> settle(election, nowMs));
+        return elections.stream().map(election -> election.script(names)).toList();
+    }
+
+    private void compare(long group, Office before, Office office, long nowMs) {
+        Uid known = leaders.getOrDefault(group, Uid.NOBODY);
+        if (before.isHeldBy(known) && !office.living().contains(known) && office.members().contains(known)) {
+            running(group, nowMs);
+        }
+        for (Uid node : office.claimants()) {
+            boolean risen = before.members().contains(node) && !before.claimants().contains(node);
+            if (risen && !node.equals(known) && (!known.isNobody() || last(group, false).isPresent())) {
+                running(group, nowMs).claim(node, nowMs);
+            }
+        }
+        boolean quiet = last(group, true).filter(over -> nowMs - over.activeMs() < PATIENCE_MS).isEmpty();
+        if (quiet && last(group, false).isEmpty() && !office.isHeldBy(known) && !office.holder().isNobody()) {
+            leaders.put(group, office.holder());
+        }
+    }
+
+    /** Finishes an election whose last events are missing, and drops one that turned out to be needless. */
+    private void settle(TrackedElection election, long nowMs) {
+        Office office = offices.getOrDefault(election.group(), Office.UNKNOWN);
+        election.nameAuction(office.auctionId());
+        if (election.isFinished()) {
+            return;
+        }
+        if (office.isHeldBy(election.claimant())) {
+            if (nowMs - election.claimedMs() >= PATIENCE_MS) {
+                election.finish(election.claimant(), election.claimedMs());
+                leaders.put(election.group(), election.claimant());
+            }
+        } else if ((office.members().isEmpty() || !office.holder().isNobody())
+                && nowMs - election.activeMs() >= PATIENCE_MS) {
+            elections.remove(election);
+        }
+    }
+
+    /** Forgets everything, because the feed has jumped. IDs are not used again. */
+    public void clear() {
+        elections.clear();
+        verdicts.clear();
+        leaders.clear();
+        offices = Map.of();
+    }
+}

@@ -1,0 +1,215 @@
+package org.gavel.desktop.model.election;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.gavel.desktop.model.election.Flight.Fate;
+import org.gavel.desktop.model.election.Flight.Span;
+import org.gavel.desktop.model.election.Step.Caption;
+import org.gavel.desktop.model.election.Step.Cast;
+import org.gavel.desktop.model.election.Step.TokenState;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/**
+ * Writes the steps in which the tokens of one attempt travel. In a small election each arrival is a step, and the other
+ * tokens rest on their links meanwhile. In a large one each step covers several rounds. Both orders are causal.
+ */
+final class TokenSteps {
+    /** With more arrivals than this, one step for each would take too long. */
+    static final int SINGLE_ARRIVALS_MAX = 14;
+
+    private static final long SEND_MS = 2_400;
+    private static final long DISCARD_MS = 2_000;
+    private static final long PASS_MS = 1_200;
+    private static final long ROUNDS_MS = 1_800;
+    /** The first token on a link rests here, and each further one at this fraction of the one before. */
+    private static final double REST = 0.5;
+
+    private final Attempt attempt;
+    private final Captions captions;
+    private final Set<Uid> candidates;
+    private final List<Hop> hops;
+    private final Set<Hop> arrived = new HashSet<>();
+    private final Map<Hop, Double> positions = new HashMap<>();
+    private final Map<Uid, Uid> highestSent = new HashMap<>();
+    private final Map<Uid, TokenState> tokens = new TreeMap<>(Comparator.reverseOrder());
+    private final List<Step> steps = new ArrayList<>();
+
+    TokenSteps(Attempt attempt, Captions captions, Set<Uid> candidates) {
+        this.attempt = attempt;
+        this.captions = captions;
+        this.candidates = candidates;
+        hops = attempt.hops();
+        hops.sort(Comparator.comparingInt(Hop::round));
+    }
+
+    /** Returns the steps up to the moment before a token returns to its sender. */
+    List<Step> write() {
+        if (hops.isEmpty()) {
+            return steps;
+        }
+        send();
+        List<Hop> arrivals = hops.stream()
+                .filter(hop -> hop.hasEnded() && hop.fate() != Fate.RETURNED)
+                .toList();
+        if (arrivals.size() <= SINGLE_ARRIVALS_MAX) {
+            arrivals.forEach(this::arrive);
+        } else {
+            // A token that survives r rounds is rare (about 1 in r), so each step covers twice as many as the last.
+            int last = arrivals.get(arrivals.size() - 1).round();
+            for (int round = 1; round <= last; round *= 2) {
+                playRounds(arrivals, round, Math.min(last, 2 * round - 1));
+            }
+        }
+        return steps;
+    }
+
+    /** Returns the flight with which the nominee's token returns, if it was reported. */
+    List<Flight> returnTo(Uid nominee) {
+        List<Flight> flights = hops.stream()
+                .filter(hop -> hop.fate() == Fate.RETURNED && hop.to().equals(nominee))
+                .reduce((first, second) -> second)
+                .map(hop -> List.of(landing(hop, Span.WHOLE, nominee.shortForm() + " = " + nominee.shortForm())))
+                .orElse(List.of());
+        tokens.put(nominee, new TokenState(nominee, Fate.RETURNED, nominee));
+        return flights;
+    }
+
+    List<TokenState> tokens() {
+        return List.copyOf(tokens.values());
+    }
+
+    private void send() {
+        List<Hop> first = waiting();
+        List<Uid> senders = first.stream()
+                .filter(hop -> hop.candidate().equals(hop.from()))
+                .map(Hop::from)
+                .distinct()
+                .toList();
+        boolean relayed = hops.stream().anyMatch(hop -> !candidates.contains(hop.from()));
+        List<TraceEvent> events = new ArrayList<>(attempt.all("started"));
+        first.forEach(hop -> events.add(hop.firstEvent()));
+        add("send", captions.sending(senders, hops.get(0).from(), relayed), SEND_MS, events, rest(null));
+    }
+
+    private void arrive(Hop hop) {
+        List<Flight> flights = rest(hop);
+        Uid rival = rival(hop);
+        Caption caption = captions.arrival(hop, rival, candidates.contains(hop.to()));
+        flights.add(landing(hop, Span.WHOLE, comparison(hop, rival)));
+        String key = "hop/" + hop.from() + "/" + hop.firstEvent().message();
+        add(key, caption, hop.fate() == Fate.PASSED && !hop.isSkipped() ? PASS_MS : DISCARD_MS, hop.events(), flights);
+    }
+
+    private void playRounds(List<Hop> arrivals, int first, int last) {
+        List<Hop> due = arrivals.stream()
+                .filter(hop -> hop.round() >= first && hop.round() <= last)
+                .toList();
+        if (due.isEmpty()) {
+            return;
+        }
+        double count = last - first + 1;
+        List<Flight> flights = new ArrayList<>();
+        for (Hop hop : due) {
+            depart(hop);
+            int index = hop.round() - first;
+            flights.add(landing(hop, new Span(index / count, (index + 1) / count), ""));
+        }
+        List<Uid> discarded = due.stream()
+                .filter(hop -> hop.fate() == Fate.DISCARDED && !hop.candidate().isNobody())
+                .map(Hop::candidate)
+                .distinct()
+                .toList();
+        List<Uid> left = tokens.values().stream()
+                .filter(token -> token.fate() == Fate.PASSED)
+                .map(TokenState::candidate)
+                .toList();
+        List<TraceEvent> events =
+                due.stream().flatMap(hop -> hop.events().stream()).toList();
+        add("rounds/" + first, captions.rounds(discarded, left), ROUNDS_MS, events, flights);
+    }
+
+    /** Returns the hops that have been sent and have not arrived. */
+    private List<Hop> waiting() {
+        return hops.stream()
+                .filter(hop -> !arrived.contains(hop))
+                .filter(hop -> hop.cause() == null || arrived.contains(hop.cause()))
+                .toList();
+    }
+
+    /** Moves the waiting tokens, apart from the one that arrives, to their resting places. */
+    private List<Flight> rest(Hop arriving) {
+        Map<Uid, Double> nextPlace = new HashMap<>();
+        List<Flight> flights = new ArrayList<>();
+        for (Hop hop : waiting()) {
+            depart(hop);
+            if (hop != arriving) {
+                double from = positions.getOrDefault(hop, 0.0);
+                double to = Math.max(from, nextPlace.merge(hop.from(), REST, (ahead, same) -> ahead * REST));
+                positions.put(hop, to);
+                flights.add(flight(hop, new Span(from, to), Span.WHOLE, Fate.PASSED, ""));
+            }
+        }
+        return flights;
+    }
+
+    private void depart(Hop hop) {
+        highestSent.merge(hop.from(), hop.candidate(), (one, other) -> one.compareTo(other) >= 0 ? one : other);
+        note(hop, Fate.PASSED);
+    }
+
+    private Flight landing(Hop hop, Span time, String comparison) {
+        arrived.add(hop);
+        note(hop, hop.fate());
+        return flight(hop, new Span(positions.getOrDefault(hop, 0.0), 1), time, hop.fate(), comparison);
+    }
+
+    private void note(Hop hop, Fate fate) {
+        if (!hop.candidate().isNobody()) {
+            tokens.put(hop.candidate(), new TokenState(hop.candidate(), fate, hop.to()));
+        }
+    }
+
+    private static Flight flight(Hop hop, Span way, Span time, Fate fate, String comparison) {
+        return new Flight(
+                hop.id(), Flight.Kind.TOKEN, hop.candidate(), hop.from(), hop.to(), way, time, fate, comparison);
+    }
+
+    /** Returns the ID that the receiver compares a token with: its own, or a higher one that it has passed on. */
+    private Uid rival(Hop hop) {
+        Uid own = candidates.contains(hop.to()) ? hop.to() : Uid.NOBODY;
+        Uid sent = highestSent.getOrDefault(hop.to(), Uid.NOBODY);
+        boolean ownDecides = hop.fate() == Fate.PASSED || own.compareTo(hop.candidate()) > 0;
+        return ownDecides ? own : sent;
+    }
+
+    private static String comparison(Hop hop, Uid rival) {
+        int order = hop.candidate().compareTo(rival);
+        boolean decides = hop.fate() == Fate.PASSED ? order > 0 : order < 0;
+        if (!decides || hop.isSkipped() || rival.isNobody() || hop.candidate().isNobody()) {
+            return "";
+        }
+        return hop.candidate().shortForm() + (order < 0 ? " < " : " > ") + rival.shortForm();
+    }
+
+    private void add(String key, Caption caption, long durationMs, List<TraceEvent> events, List<Flight> flights) {
+        long atMs = events.stream().collect(Collectors.summarizingLong(TraceEvent::atMs)).getMax();
+        Cast cast = new Cast(candidates, Map.of(), tokens());
+        steps.add(new Step(
+                attempt.epoch() + "/" + key,
+                Stage.TOKENS,
+                caption,
+                durationMs,
+                atMs,
+                List.copyOf(events),
+                List.copyOf(flights),
+                cast));
+    }
+}
