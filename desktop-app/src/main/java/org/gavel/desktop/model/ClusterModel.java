@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
+import org.gavel.desktop.model.election.ElectionTracker;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
@@ -31,20 +33,17 @@ public final class ClusterModel {
     public static final long GHOST_MS = 120_000;
     /** Two nodes' words within so long of each other tell of the same moment. */
     static final long TOLD_MS = 300;
-    /** Between two frames no more time passes, unless somebody jumps in it: a replay at its highest speed takes a second at once. */
-    static final long JUMP_MS = 3_000;
     /** Beyond the beat itself: the network and the pump take their time. */
     private static final long GRACE_MS = 400;
 
-    private final RingOrder ringOrder = new RingOrder();
+    private final RingOrder ringOrder;
     private final EventRate rate = new EventRate();
-    private final TokenTheatre tokens = new TokenTheatre();
-    private final Elections elections = new Elections();
+    private final ElectionTracker tracker = new ElectionTracker();
+    private final NodeNameIndex nodeNames = new NodeNameIndex();
     private final Sides sides = new Sides();
     private final Verdicts verdicts = new Verdicts();
-    private final ElectionAnnouncer news;
+    private final ElectionSource elections;
     private long heardMs = -1;
-    private long frameMs = Long.MAX_VALUE - JUMP_MS;
     private TraceEvent lastEvent;
 
     public ClusterModel() {
@@ -53,7 +52,13 @@ public final class ClusterModel {
 
     /** @param elections who knows them */
     public ClusterModel(ElectionSource elections) {
-        news = new ElectionAnnouncer(elections);
+        this(elections, List.of());
+    }
+
+    /** @param seats the nodes' uids in the order of their seats, as far as a recording knows them in advance */
+    public ClusterModel(ElectionSource elections, List<String> seats) {
+        this.elections = elections;
+        ringOrder = new RingOrder(seats);
     }
 
     /** Takes in a frame, and gives the picture of its moment. */
@@ -67,21 +72,20 @@ public final class ClusterModel {
         frame.nodes().forEach(report -> heardMs = Math.max(heardMs, report.heardMs()));
         rate.add(now, frame.events().size());
         Map<Uid, String> names = names(reports);
-        if (now > frameMs + JUMP_MS) {
-            // What was on its way then has long arrived.
-            elections.clear();
-            tokens.clear();
+        names.forEach(nodeNames::learn);
+        if (frame.past() > 0) {
+            // The feed has jumped, so the elections that were running are long over.
+            tracker.clear();
         }
-        frameMs = now;
-        news.onFrame(frame);
+        elections.learnNames(frame.nodes(), frame.market());
+        elections.addPastEvents(frame.remembered(), now);
         for (int i = 0; i < frame.events().size(); i++) {
             TraceEvent event = frame.events().get(i);
             lastEvent = Sentences.isNews(event) ? event : lastEvent;
             verdicts.absorb(event, now);
-            news.absorb(event);
+            elections.add(event);
             if (i >= frame.past()) {
-                elections.absorb(event, now);
-                tokens.absorb(event, now);
+                tracker.add(event, now);
             }
         }
         verdicts.forget(reports);
@@ -94,8 +98,9 @@ public final class ClusterModel {
         List<GroupView> groups = groups(nodes, frame);
         PowerView power = PowerView.from(reports.values());
         List<Banner> banners = sides.banners(nodes, groups, names, power, frame);
+        ElectionsView known = new ElectionsView(elections.until(now), tracker.update(Offices.of(nodes), now, nodeNames), ElectionScene.NONE);
         return new ClusterView(now, connection(nodes), nodes, groups, LeaderView.of(living, names), newest.id(), alive,
-            sides.lasting(), banners, tokens.at(now), news.at(now, tokens), lastEvent, Sentences.of(lastEvent, names),
+            sides.lasting(), banners, List.of(), known, lastEvent, Sentences.of(lastEvent, names),
             heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market(), power);
     }
 
@@ -109,13 +114,11 @@ public final class ClusterModel {
     private void clear() {
         ringOrder.clear();
         rate.clear();
-        tokens.clear();
+        tracker.clear();
         elections.clear();
         sides.clear();
         verdicts.clear();
-        news.clear();
         heardMs = -1;
-        frameMs = Long.MAX_VALUE - JUMP_MS;
         lastEvent = null;
     }
 
@@ -204,7 +207,7 @@ public final class ClusterModel {
         long age = Math.max(0, now - report.heardMs());
         Uid uid = Uid.parseHex(status.uid());
         List<LogCell> cells = status.auction() == null || status.auctionId().isEmpty() ? List.of() : logs.get(Served.by(status)).of(status.auction(), old);
-        boolean electing = health.isLiving() && (elections.isElecting(status, now) || tokens.concerns(uid));
+        boolean electing = health.isLiving() && status.election() != null && !status.election().isEmpty() && !status.election().equals("IDLE");
         double beat = health.isLiving() ? Math.max(0, 1 - age / (double) heartbeatMs(status)) : 0;
         long downSinceMs = Math.min(report.isLost() ? report.lostMs() : now, verdict == null || health.isLiving() ? now : verdict.sinceMs());
         return new NodeView(uid, PlainText.line(status.name()), role, status.auctionId(), health, electing, beat, age, Math.max(0, now - downSinceMs),

@@ -18,8 +18,8 @@ import org.gavel.protocol.monitor.TraceEvent;
  * @param alive          living nodes
  * @param sides          the parties of a lasting partition, each with its members in ring order; empty while there is one ring
  * @param banners        what a person must know: read-only, two sides, trouble with the feed
- * @param tokens         LCR tokens on their way
- * @param elections      that are over
+ * @param tokens         the messages of the election step on show; empty unless the view is a presented one
+ * @param elections      finished and running ones
  * @param lastEvent      the newest that is no heartbeat, or null
  * @param lastSentence   the same in words with its node's name, or empty
  * @param feedAgeMs      since anything was heard; -1 before the first

@@ -1,6 +1,9 @@
 package org.gavel.desktop.model;
 
+import java.util.List;
 import java.util.stream.Stream;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.election.Step;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 
@@ -9,10 +12,26 @@ import org.gavel.protocol.identity.Uid;
  *
  * @param account the facts, with times on the feed's clock
  * @param sentence the summary, ending with a full stop
+ * @param steps what happened, in causal order, with the times and the trace events
  */
-public record Election(ElectionAccount account, String sentence) {
+public record Election(ElectionAccount account, String sentence, List<Step> steps) {
     /** A replay starts this long before the first sign of the failure, to show the healthy state. */
     private static final long BEFORE_MS = 1_500;
+
+    /** A script that ended by a status alone is dated by the status, which follows the events within this time. */
+    private static final long STATUS_LAG_MS = 2_000;
+
+    /** Creates an election whose steps are unknown. */
+    public Election(ElectionAccount account, String sentence) {
+        this(account, sentence, List.of());
+    }
+
+    /** Returns whether the script describes this election. */
+    public boolean isOf(ElectionScript script) {
+        return account.group() == script.group()
+                && account.leader().equals(script.leader())
+                && Math.abs(atMs() - script.endedMs()) <= STATUS_LAG_MS;
+    }
 
     /** Returns when the new leader began to serve. */
     public long atMs() {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.feed.NodeReport;
+import org.gavel.desktop.model.election.ElectionEvidence;
+import org.gavel.desktop.model.election.ScriptWriter;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
@@ -90,7 +92,10 @@ public final class ElectionHistory implements ElectionSource {
     }
 
     private Election summarise(ElectionAccount account) {
-        return new Election(account, PlainText.line(account.sentence(names)));
+        ElectionEvidence evidence =
+                new ElectionEvidence(account.group(), account.former(), account.leader(), accounts.events(account));
+        return new Election(
+                account, PlainText.line(account.sentence(names)), new ScriptWriter(evidence, names).steps());
     }
 
     private void readRecalled() {

@@ -9,9 +9,15 @@ import org.gavel.protocol.identity.Uid;
  * @param headline a few words for the middle of the ring, such as "Electing a manager"; empty if no step is on show
  * @param auctionId the auction whose auctioneer is elected; empty for a manager's election
  * @param notes a few words to put after a node's role, such as "not in this auction" or "nominated"
+ * @param suspect the previous leader in the step in which it is suspected; otherwise NOBODY
  */
-public record ElectionScene(String headline, String auctionId, Map<Uid, String> notes) {
+public record ElectionScene(String headline, String auctionId, Map<Uid, String> notes, Uid suspect) {
     public static final ElectionScene NONE = new ElectionScene("", "", Map.of());
+
+    /** Creates a scene in which nobody is suspected. */
+    public ElectionScene(String headline, String auctionId, Map<Uid, String> notes) {
+        this(headline, auctionId, notes, Uid.NOBODY);
+    }
 
     public boolean isShown() {
         return !headline.isEmpty();

@@ -3,19 +3,27 @@ package org.gavel.desktop.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * The finished elections.
+ * The elections that the app knows of.
  *
- * @param all the elections, oldest first
- * @param onRing the election whose summary is shown beside the ring, after its animation; null before the first
+ * @param all the finished elections, oldest first
+ * @param scripts the steps of the latest elections that the app has watched, running ones included, oldest first
+ * @param scene what the ring says about the step that is on show
  */
-public record ElectionsView(List<Election> all, Election onRing, ElectionScene scene) {
-    public static final ElectionsView NONE = new ElectionsView(List.of(), null, ElectionScene.NONE);
+public record ElectionsView(List<Election> all, List<ElectionScript> scripts, ElectionScene scene) {
+    public static final ElectionsView NONE = new ElectionsView(List.of(), List.of(), ElectionScene.NONE);
 
     public ElectionsView {
         all = List.copyOf(all);
+        scripts = List.copyOf(scripts);
+    }
+
+    /** Returns the election that finished last. */
+    public Optional<Election> latest() {
+        return last(election -> true);
     }
 
     /**
@@ -25,6 +33,11 @@ public record ElectionsView(List<Election> all, Election onRing, ElectionScene s
     public Optional<Election> lastOf(Uid node) {
         return last(election -> election.concerns(node))
                 .or(() -> last(election -> election.account().isOfRing()));
+    }
+
+    /** Returns the summary of this script's election, which follows a moment after its last event. */
+    public Optional<Election> of(ElectionScript script) {
+        return last(election -> election.isOf(script));
     }
 
     private Optional<Election> last(Predicate<Election> wanted) {

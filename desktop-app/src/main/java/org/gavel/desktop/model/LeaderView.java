@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -34,6 +35,18 @@ public record LeaderView(List<Claim> claims) {
         votes.forEach((inm, by) -> claims.add(new Claim(inm, inm.isNobody() ? "none" : names.getOrDefault(inm, inm.shortForm()), by)));
         claims.sort((a, b) -> a.by() != b.by() ? Integer.compare(b.by(), a.by()) : a.inm().compareTo(b.inm()));
         return new LeaderView(claims);
+    }
+
+    /** Returns the claims as they would be if each node that names one of these managers named the other instead. */
+    public LeaderView replacing(Set<Uid> managers, Uid other, String otherName) {
+        int moved = claims.stream().filter(claim -> managers.contains(claim.inm()) || claim.inm().equals(other)).mapToInt(Claim::by).sum();
+        List<Claim> replaced = new ArrayList<>(claims);
+        replaced.removeIf(claim -> managers.contains(claim.inm()) || claim.inm().equals(other));
+        if (moved > 0) {
+            replaced.add(new Claim(other, other.isNobody() ? "none" : otherName, moved));
+        }
+        replaced.sort((a, b) -> Integer.compare(b.by(), a.by()));
+        return new LeaderView(replaced);
     }
 
     /** All living nodes name the same INM. */

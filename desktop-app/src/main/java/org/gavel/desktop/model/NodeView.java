@@ -12,7 +12,7 @@ import org.gavel.protocol.monitor.NodeStatus;
  * @param role       its last known duty
  * @param auctionId  the auction it serves, or empty
  * @param health     how sure the window is that it lives
- * @param electing   it takes part in a running election
+ * @param electing   it takes part in a running election; in a presented view, it is a candidate in the step on show
  * @param beat       what is left of the present heartbeat period: 1 just heard, 0 due
  * @param seenMsAgo  age of its last word, in ms
  * @param downMs     for how long it is known dead, in ms; 0 while it lives
@@ -25,6 +25,12 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, Health
                        long downMs, String why, List<LogCell> cells, boolean readOnly, NodeStatus status) {
     public NodeView {
         cells = List.copyOf(cells);
+    }
+
+    /** Returns this node with another part in an election. */
+    public NodeView with(Role newRole, String newAuctionId, Health newHealth, boolean isElecting) {
+        return new NodeView(uid, name, newRole, newAuctionId, newHealth, isElecting, beat, seenMsAgo, downMs, why,
+            newAuctionId.isEmpty() ? List.of() : cells, readOnly && newRole.leads(), status);
     }
 
     public String shortUid() {

@@ -13,7 +13,6 @@ import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.ElectionHistory;
 import org.gavel.desktop.model.ElectionSource;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.replay.ReplayControls;
@@ -90,7 +89,7 @@ public final class Pump implements Executor, AutoCloseable {
         boolean other = now != modelled;
         if (other) {
             modelled = now;
-            model = new ClusterModel(ReplayControls.of(now).map(replay -> ElectionSource.recorded(replay.elections())).orElseGet(ElectionHistory::new));
+            model = ReplayControls.of(now).map(replay -> new ClusterModel(ElectionSource.recorded(replay.elections()), replay.seats())).orElseGet(ClusterModel::new);
         }
         FeedFrame frame = now.take();
         ClusterView view = model.absorb(frame);

@@ -100,7 +100,6 @@ final class RewindScreens extends ScreenHost {
     }
 
     void to(Election election) {
-        selectedNode().set(election.account().leader());
         ReplayControls.of(feed).ifPresent(recording -> {
             recording.seek(election.fromMs());
             recording.play(true);

@@ -55,7 +55,7 @@ class RewindControllerTest {
             feed.happen(SampleElection.afterTheFirst(feed.nowMs() - 300, 5, 2));
             TestWindow.await(
                     "its playback is over",
-                    () -> window.window().view().get().elections().onRing() != null || pass(feed));
+                    () -> window.window().view().get().elections().latest().isPresent() || pass(feed));
             awaitSentence(window);
 
             TestWindow.run(() -> window.find(Ids.Cluster.ELECTION, Button.class).fire());
@@ -112,7 +112,7 @@ class RewindControllerTest {
             TestWindow.run(() -> window.find(Ids.Cluster.ELECTION, Button.class).fire());
             TestWindow.await("playback is paused", () -> feed.dials().paused());
             ClusterView then = window.window().view().get();
-            assertThat(then.elections().onRing().sentence()).contains("is the first manager");
+            assertThat(then.elections().latest().orElseThrow().sentence()).contains("is the first manager");
             TestWindow.run(() -> window.find(Ids.REPLAY_LEAVE, Button.class).fire());
             TestWindow.await("playback resumes", () -> !feed.dials().paused());
         }

@@ -39,7 +39,7 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
      * @param log     which log: an auction's group, or the random number of a ring's foundation, as two rings may be heard at once
      * @param epoch   of the election, or of the leadership
      * @param index   how far the log reaches that it speaks of, 0 for none: taken over (promised), known committed (all others)
-     * @param parties who could have been elected, by the word of the one who was (nominated); null for all others
+     * @param parties who could have been elected, by the word of the one who was (nominated), or whose promises it had (promised); null for all others
      */
     public record Facts(long log, long epoch, long index, List<Uid> parties) { }
 

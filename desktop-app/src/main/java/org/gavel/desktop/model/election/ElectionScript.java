@@ -17,6 +17,7 @@ import org.gavel.protocol.link.Links;
  * @param leader the new leader; NOBODY until the election has finished
  * @param nominees the nodes that may already be leading, and must not be shown so before the last step
  * @param candidates the candidates as the winner counted them; empty until one is nominated
+ * @param relays the nodes that passed tokens on without being candidates
  * @param endedMs when the new leader began to serve, on the feed's clock
  * @param steps at least one step; those of a finished election end with {@link Stage#LEADER}
  */
@@ -29,6 +30,7 @@ public record ElectionScript(
         Uid leader,
         Set<Uid> nominees,
         Set<Uid> candidates,
+        Set<Uid> relays,
         long endedMs,
         List<Step> steps) {
     public boolean isFinished() {

@@ -79,6 +79,10 @@ public final class ScriptWriter {
                 evidence.leader(),
                 Set.copyOf(hidden),
                 counted,
+                events.stream()
+                        .map(TraceEvent::node)
+                        .filter(node -> !counted.contains(node))
+                        .collect(Collectors.toUnmodifiableSet()),
                 endedMs,
                 steps());
     }

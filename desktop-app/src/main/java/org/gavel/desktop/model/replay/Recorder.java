@@ -16,6 +16,7 @@ import java.util.Set;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.RingOrder;
 import org.gavel.desktop.model.Tick;
 import org.gavel.node.tools.recording.Moment;
 import org.gavel.node.tools.recording.TraceFile;
@@ -33,8 +34,10 @@ public final class Recorder {
     private final Set<Uid> lost = new HashSet<>();
     /** What the nodes had said last when the oldest moment that is kept came: from there on a replay knows them all. */
     private final Map<String, NodeStatus> before = new LinkedHashMap<>();
+    private final RingOrder seats = new RingOrder();
 
     public void clear() {
+        seats.clear();
         moments.clear();
         newest.clear();
         lost.clear();
@@ -43,6 +46,7 @@ public final class Recorder {
 
     /** Takes in what a tick brings that is new. */
     public void record(Tick tick) {
+        seats.follow(tick.view());
         long now = tick.view().nowMs();
         for (NodeView node : tick.view().nodes()) {
             if (newest.put(node.uid(), node.status()) != node.status()) {
@@ -112,6 +116,6 @@ public final class Recorder {
      */
     public Optional<ReplayFeed> replay(String cluster, List<Election> elections) {
         return moments.isEmpty() ? Optional.empty()
-            : Optional.of(new ReplayFeed(new TraceFile.Recording(cluster, all()), "recorded by this app", elections, System::nanoTime));
+            : Optional.of(new ReplayFeed(new TraceFile.Recording(cluster, all()), "recorded by this app", elections, seats.seats(), System::nanoTime));
     }
 }

@@ -24,6 +24,9 @@ public interface ReplayControls {
     /** All that the recording tells of, the oldest first. */
     List<Election> elections();
 
+    /** Returns the uids of the recording's nodes in the order of their seats. */
+    List<String> seats();
+
     boolean playing();
 
     void play(boolean on);

@@ -14,6 +14,7 @@ import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.feed.ReadOnlyFeed;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.ElectionHistory;
+import org.gavel.desktop.model.RingOrder;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.tools.recording.Moment;
 import org.gavel.node.tools.recording.TraceFile;
@@ -30,6 +31,7 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
     private final TraceFile.Recording recording;
     private final String file;
     private final List<Election> elections;
+    private final List<String> seats;
     private final LongSupplier nanos;
     private int next;
     private double positionMs;
@@ -39,7 +41,7 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
 
     /** @param nanos a monotonic clock, ns */
     ReplayFeed(TraceFile.Recording recording, String file, LongSupplier nanos) {
-        this(recording, file, elections(recording.moments()), nanos);
+        this(recording, file, elections(recording.moments()), RingOrder.seatsOf(recording.moments()), nanos);
     }
 
     /** Read once from its beginning to its end, so that they are known before it is played, wherever somebody jumps. */
@@ -51,11 +53,12 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
     }
 
     /** @param elections that are in the recording, or were before it */
-    ReplayFeed(TraceFile.Recording recording, String file, List<Election> elections, LongSupplier nanos) {
+    ReplayFeed(TraceFile.Recording recording, String file, List<Election> elections, List<String> seats, LongSupplier nanos) {
         super("this is a replay, so nothing can be changed");
         this.recording = recording;
         this.file = file;
         this.elections = List.copyOf(elections);
+        this.seats = List.copyOf(seats);
         this.nanos = nanos;
         positionMs = beginMs();
         lastNs = nanos.getAsLong();
@@ -149,6 +152,11 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
     @Override
     public List<Election> elections() {
         return elections;
+    }
+
+    @Override
+    public List<String> seats() {
+        return seats;
     }
 
     @Override

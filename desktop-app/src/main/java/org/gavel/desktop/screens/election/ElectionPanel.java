@@ -1,35 +1,129 @@
 package org.gavel.desktop.screens.election;
 
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javafx.css.PseudoClass;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.replay.ReplayControls;
+import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 
 /** Presents the elections of one ring: the step bar, the Tokens card and the result card. */
 public final class ElectionPanel {
-    private final Region slot = new StackPane();
-    private final Region side = new StackPane();
+    private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("compact");
+    /** Below this width, in font sizes, buttons lose their labels and figures shrink. */
+    private static final double COMPACT_BELOW_EM = 64;
 
-    private ElectionPanel() {}
+    private final Desk desk;
+    private final boolean inLesson;
+    private final ElectionPlayer player = new ElectionPlayer(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    private final RecordingHold hold = new RecordingHold();
+    private final StackPane slot = new StackPane();
+    private final StackPane side = new StackPane();
+    /** The cards are built for the first election, so that the window opens sooner. */
+    private StepBar steps;
+
+    private ResultCard result;
+    private TokensCard tokens;
+
+    private ElectionPanel(Desk desk, boolean inLesson) {
+        this.desk = desk;
+        this.inLesson = inLesson;
+        slot.setMinSize(0, 0);
+        side.setMinSize(0, 0);
+    }
 
     /** Creates the panel of the Cluster screen, live or in a replay. */
     public static ElectionPanel forCluster(Desk desk) {
-        return new ElectionPanel();
+        return new ElectionPanel(desk, false);
     }
 
     /** Creates the panel of a lesson, which also plays first elections and replays them by itself. */
     public static ElectionPanel forLesson(Desk desk) {
-        return new ElectionPanel();
+        return new ElectionPanel(desk, true);
     }
 
     /** Returns the view as it is presented. Call this with every tick while the ring is on show. */
     public ClusterView present(ClusterView view) {
-        return view;
+        Optional<ReplayControls> recording = inLesson ? Optional.empty() : ReplayControls.of(desk.feed());
+        player.playFirstElections(inLesson || recording.isPresent());
+        player.reduceMotion(desk.preferences().get().reducedMotion());
+        ClusterView presented = player.present(view);
+        recording.ifPresent(controls -> hold.update(controls, player.current().map(Playback::script)));
+        if (wantsSlot()) {
+            draw(view);
+        }
+        return presented;
+    }
+
+    private void build() {
+        steps = new StepBar(player);
+        result = new ResultCard(this::replay, player::dismissOutcome);
+        tokens = new TokensCard();
+        if (!inLesson) {
+            tokens.offerLessons(() -> desk.open(ScreenId.LEARN));
+        }
+        String stylesheet = ElectionPanel.class.getResource("election.css").toExternalForm();
+        slot.getStylesheets().add(stylesheet);
+        side.getStylesheets().add(stylesheet);
+        slot.getChildren().addAll(steps.root(), result.root());
+        side.getChildren().add(tokens.root());
+        slot.widthProperty().addListener((property, before, now) -> fit());
+    }
+
+    private void fit() {
+        boolean compact = slot.getWidth() < COMPACT_BELOW_EM * desk.letters().get();
+        slot.getChildren().forEach(card -> card.pseudoClassStateChanged(COMPACT, compact));
+    }
+
+    private void draw(ClusterView view) {
+        if (steps == null) {
+            build();
+        }
+        fit();
+        Optional<Playback> current = player.current();
+        Visibility.show(current.isPresent(), steps.root());
+        Visibility.show(current.isEmpty(), result.root());
+        if (current.isPresent()) {
+            steps.show(StepModel.of(current.get(), view));
+            tokens.show(TokensModel.of(current.get(), view));
+        } else {
+            player.outcome().ifPresent(outcome -> {
+                ElectionScript script = outcome.script();
+                result.show(ResultModel.of(script, outcome.view(), view.elections().of(script), item(script)));
+            });
+        }
+    }
+
+    /** Returns the title of the auction's item, or else the auction's ID. */
+    private String item(ElectionScript script) {
+        return desk.board().get().stream()
+                .filter(line -> !inLesson && line.auctionId().equals(script.auctionId()))
+                .map(BoardLine::title)
+                .findFirst()
+                .orElse(script.auctionId());
+    }
+
+    /** Replays the recording where there is one, so that the Timeline and the charts go back in time too. */
+    private void replay() {
+        Optional<Election> recorded = player.outcome()
+                .filter(outcome -> !inLesson)
+                .flatMap(outcome -> player.latest().elections().of(outcome.script()));
+        recorded.ifPresentOrElse(election -> desk.past().show(election), player::repeat);
     }
 
     /** Forgets all elections, because the feed has changed or a lesson has begun. */
-    public void reset() {}
+    public void reset() {
+        player.reset();
+        hold.reset();
+    }
 
     /** Returns the card above the ring: the step bar, and then the result. */
     public Region slot() {
@@ -37,7 +131,7 @@ public final class ElectionPanel {
     }
 
     public boolean wantsSlot() {
-        return false;
+        return player.current().isPresent() || player.outcome().isPresent();
     }
 
     /** Returns the Tokens card. */
@@ -46,16 +140,40 @@ public final class ElectionPanel {
     }
 
     public boolean wantsSide() {
-        return false;
+        return player.current().isPresent();
     }
 
-    /** Returns whether steps are on show or are waiting for their turn. */
+    /** Returns whether steps are on show or are waiting for their turn. An election that has stalled has none. */
     public boolean isPresenting() {
-        return false;
+        return player.isPresenting();
+    }
+
+    /** Ends the steps of all known elections, so that the next view is the present one. */
+    public void skip() {
+        while (player.current().isPresent()) {
+            player.skip();
+        }
+    }
+
+    /** Closes the result card, as its own button does. */
+    public void dismissResult() {
+        player.dismissOutcome();
     }
 
     /** Handles the step bar's keys, and returns whether the key was one of them. */
     public boolean onKey(KeyEvent event) {
-        return false;
+        if (player.current().isEmpty()) {
+            return false;
+        }
+        switch (event.getCode()) {
+            case COMMA -> player.back();
+            case PERIOD -> player.forward();
+            case P -> player.play(!player.isPlaying());
+            case S -> player.skip();
+            default -> {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -56,11 +56,7 @@ public final class NotesPage extends VBox {
         this.board = board;
         getStyleClass().addAll("gavel", "notes-page");
         setPrefWidth(WIDTH);
-        Election election = view.elections().onRing() != null
-                ? view.elections().onRing()
-                : view.elections().all().stream()
-                        .reduce((first, second) -> second)
-                        .orElse(null);
+        Election election = view.elections().latest().orElse(null);
         getChildren()
                 .add(Labels.wrapping(
                         "Cluster " + cluster + " · "

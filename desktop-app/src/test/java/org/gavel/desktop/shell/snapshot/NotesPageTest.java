@@ -31,9 +31,9 @@ class NotesPageTest {
             MainWindow desk = window.window();
             TestWindow.await(
                     "an election's sentence",
-                    () -> desk.view().get().elections().onRing() != null);
+                    () -> desk.view().get().elections().latest().isPresent());
             TestWindow.run(() -> {
-                String sentence = desk.view().get().elections().onRing().sentence();
+                String sentence = desk.view().get().elections().latest().orElseThrow().sentence();
                 NotesPage page = new NotesPage(
                         NotesPart.PAGE,
                         "hall",

@@ -167,7 +167,8 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         role = GroupStatus.Role.LEADER;
         leadership = new Leadership(won.epoch(), self, replica, links, won.quorum(), listener, settings);
         reconfiguration = new Reconfiguration(self, replica, leadership, settings);
-        trace("promised", Uid.NOBODY, "has a quorum of promises for epoch " + won.epoch() + " and the most up-to-date log, up to entry " + replica.lastIndex(), won.epoch(), replica.lastIndex());
+        trace("promised", Uid.NOBODY, "has a quorum of promises for epoch " + won.epoch() + " and the most up-to-date log, up to entry " + replica.lastIndex(), won.epoch(), replica.lastIndex(),
+            won.promisers());
         leadership.start(parties);
         wake();
     }
@@ -390,8 +391,12 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     }
 
     private void trace(String kind, Uid subject, String sentence, long epoch, long index) {
+        trace(kind, subject, sentence, epoch, index, null);
+    }
+
+    private void trace(String kind, Uid subject, String sentence, long epoch, long index, List<Uid> nodes) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "replication", kind, group, subject, sentence).with(links.logNumber(), epoch, index, null));
+            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "replication", kind, group, subject, sentence).with(links.logNumber(), epoch, index, nodes));
         }
     }
 }

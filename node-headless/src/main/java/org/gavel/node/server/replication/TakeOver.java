@@ -93,6 +93,11 @@ final class TakeOver {
         return quorum;
     }
 
+    /** Returns the nodes whose promises have arrived, this one included. */
+    List<Uid> promisers() {
+        return List.copyOf(replies.keySet());
+    }
+
     // ---------------------------------------------------------------- asking
 
     void start() {

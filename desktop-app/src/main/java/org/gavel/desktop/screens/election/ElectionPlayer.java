@@ -1,0 +1,241 @@
+package org.gavel.desktop.screens.election;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.election.Stage;
+
+/**
+ * Plays the elections of one ring, one after the other, and returns the view as it is presented. It only decides what is
+ * shown: the cluster and the bidding continue at their own pace. It runs on its own clock, so that it continues while a
+ * simulation is paused. It knows no control.
+ */
+final class ElectionPlayer {
+    /** With more elections than this to be shown, the oldest that wait are skipped, so that the ring keeps up. */
+    static final int QUEUE_MAX = 3;
+    /** An election that ended this long before the ring came on show gets only its result card. */
+    static final long FRESH_MS = 10_000;
+    /** A longer pause between two frames means that the ring was not on show. */
+    private static final long FRAME_MAX_MS = 500;
+
+    private final LongSupplier clockMs;
+    private final List<Playback> queue = new ArrayList<>();
+    /** For each election that has been seen, whether it has been dealt with; otherwise its result is still due. */
+    private final Map<Long, Boolean> settled = new HashMap<>();
+
+    private Playback current;
+    private boolean playing = true;
+    private boolean still;
+    private boolean playsFirstElections;
+    private Pace pace = Pace.NORMAL;
+    private long lastMs;
+    private ClusterView latest = ClusterView.EMPTY;
+    private Outcome outcome;
+    /** The outcome that is being played again, or null. */
+    private Outcome repeated;
+
+    /**
+     * A finished election.
+     *
+     * @param view the cluster when the last step had been shown
+     */
+    record Outcome(ElectionScript script, ClusterView view) {}
+
+    ElectionPlayer(LongSupplier clockMs) {
+        this.clockMs = clockMs;
+        lastMs = clockMs.getAsLong();
+    }
+
+    /** Takes in the newest view, lets the time since the last call pass, and returns the view to show. */
+    ClusterView present(ClusterView view) {
+        long nowMs = clockMs.getAsLong();
+        long passedMs = Math.min(FRAME_MAX_MS, nowMs - lastMs);
+        lastMs = nowMs;
+        latest = view;
+        admit(view);
+        if (current != null) {
+            current.advance(passedMs * pace.factor(), playing);
+            if (current.isOver()) {
+                skip();
+            }
+        }
+        choose();
+        return presented();
+    }
+
+    private void admit(ClusterView view) {
+        Map<Long, ElectionScript> scripts = new HashMap<>();
+        view.elections().scripts().forEach(script -> scripts.put(script.id(), script));
+        settled.keySet().retainAll(scripts.keySet());
+        queue.removeIf(playback -> !scripts.containsKey(playback.script().id()));
+        queue.forEach(playback -> playback.update(scripts.get(playback.script().id())));
+        for (ElectionScript script : view.elections().scripts()) {
+            if (!settled.containsKey(script.id())) {
+                boolean wanted = playsFirstElections || !script.former().isNobody();
+                boolean old = script.isFinished() && view.nowMs() - script.endedMs() > FRESH_MS;
+                settled.put(script.id(), !wanted);
+                if (wanted && !old) {
+                    queue.add(new Playback(script));
+                }
+            }
+            if (script.isFinished() && !settled.get(script.id()) && !isQueued(script)) {
+                conclude(script);
+            }
+        }
+        while (queue.size() > QUEUE_MAX) {
+            queue.remove(queue.get(0) == current ? 1 : 0);
+        }
+    }
+
+    private boolean isQueued(ElectionScript script) {
+        return queue.stream().anyMatch(playback -> playback.script().id() == script.id());
+    }
+
+    private void conclude(ElectionScript script) {
+        settled.put(script.id(), true);
+        if (outcome == null || script.endedMs() >= outcome.script().endedMs()) {
+            outcome = new Outcome(script, latest);
+        }
+    }
+
+    /** Keeps the current election on show, unless it has stalled and another one has steps to show. */
+    private void choose() {
+        if (repeated != null) {
+            return;
+        }
+        if (!queue.contains(current)) {
+            current = queue.isEmpty() ? null : queue.get(0);
+            playing = true;
+        }
+        if (current != null && current.isStalled()) {
+            current = queue.stream().filter(other -> !other.isStalled()).findFirst().orElse(current);
+        }
+    }
+
+    /** Returns the latest view, held back to the current step. */
+    ClusterView presented() {
+        ClusterView view = repeated == null ? latest : repeated.view();
+        // The earliest election comes last, because its previous leader is the one to show.
+        for (int i = queue.size() - 1; i >= 0 && repeated == null; i--) {
+            if (queue.get(i) != current) {
+                view = Projection.before(view, queue.get(i).script());
+            }
+        }
+        return current == null ? view : Projection.at(view, current, still ? 1 : current.motion());
+    }
+
+    Optional<Playback> current() {
+        return Optional.ofNullable(current);
+    }
+
+    /** Returns the election whose result is due, until it is dismissed or replaced. */
+    Optional<Outcome> outcome() {
+        return Optional.ofNullable(outcome);
+    }
+
+    ClusterView latest() {
+        return latest;
+    }
+
+    /** Returns whether steps are still to be shown. An election that has stalled has none. */
+    boolean isPresenting() {
+        return current != null && !current.isStalled();
+    }
+
+    boolean isPlaying() {
+        return playing;
+    }
+
+    void play(boolean on) {
+        playing = on;
+    }
+
+    Pace pace() {
+        return pace;
+    }
+
+    void pace(Pace newPace) {
+        pace = newPace;
+    }
+
+    /** Sets whether to play the elections that replace nobody, as when a cluster or an auction starts. */
+    void playFirstElections(boolean on) {
+        playsFirstElections = on;
+    }
+
+    /** Shows each step's end at once, for users who prefer reduced motion. */
+    void reduceMotion(boolean reduced) {
+        still = reduced;
+    }
+
+    /** Shows the next step and pauses there. The step after the last is the result. */
+    void forward() {
+        if (current != null && current.hasNext()) {
+            playing = false;
+            current.goTo(current.index() + 1);
+        } else if (current != null && current.script().isFinished()) {
+            skip();
+        }
+    }
+
+    /** Shows the previous step and pauses there. */
+    void back() {
+        if (current != null) {
+            playing = false;
+            current.back();
+        }
+    }
+
+    /** Shows the first step of a stage, if the script has one, and pauses there. */
+    void goTo(Stage stage) {
+        for (int i = 0; current != null && i < current.script().steps().size(); i++) {
+            if (current.script().steps().get(i).stage() == stage) {
+                playing = false;
+                current.goTo(i);
+                return;
+            }
+        }
+    }
+
+    /** Ends the current election's steps. Its result follows once it has one. */
+    void skip() {
+        if (current == null) {
+            return;
+        }
+        queue.remove(current);
+        if (repeated == null && current.script().isFinished()) {
+            conclude(current.script());
+        }
+        current = null;
+        repeated = null;
+        choose();
+    }
+
+    /** Plays the election of the result card again, on the cluster as it was then. */
+    void repeat() {
+        if (outcome != null) {
+            repeated = outcome;
+            current = new Playback(outcome.script());
+            playing = true;
+        }
+    }
+
+    void dismissOutcome() {
+        outcome = null;
+    }
+
+    /** Forgets all elections. The pace stays. */
+    void reset() {
+        queue.clear();
+        settled.clear();
+        current = null;
+        outcome = null;
+        repeated = null;
+        latest = ClusterView.EMPTY;
+    }
+}

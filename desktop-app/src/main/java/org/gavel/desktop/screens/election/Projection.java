@@ -1,0 +1,258 @@
+package org.gavel.desktop.screens.election;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.gavel.desktop.model.Banner;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.ElectionScene;
+import org.gavel.desktop.model.ElectionsView;
+import org.gavel.desktop.model.GroupView;
+import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.LeaderView;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.TokenView;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.election.Flight;
+import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.model.election.Step.Cast;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * Takes the consequences of one election out of a view, so that nothing runs ahead of the step on show. Everything else
+ * stays live: heartbeats, prices, other auctions, and nodes that fail meanwhile.
+ */
+final class Projection {
+    private final ClusterView view;
+    private final ElectionScript script;
+    private final Stage stage;
+    private final Cast cast;
+    /** Whether the step is the best knowledge of the present, because the election has stalled. */
+    private final boolean caughtUp;
+
+    private Projection(ClusterView view, ElectionScript script, Stage stage, Cast cast, boolean caughtUp) {
+        this.view = view;
+        this.script = script;
+        this.stage = stage;
+        this.cast = cast;
+        this.caughtUp = caughtUp;
+    }
+
+    /** Returns the view as it is before an election that waits for its turn. */
+    static ClusterView before(ClusterView view, ElectionScript script) {
+        Projection projection = new Projection(view, script, Stage.CRASH, Cast.NONE, false);
+        return projection.project(projection.nodes(), view.tokens(), view.elections().scene());
+    }
+
+    /**
+     * Returns the view as it is in the playback's step.
+     *
+     * @param motion how much of the step's motion is done, from 0 to 1
+     */
+    static ClusterView at(ClusterView view, Playback playback, double motion) {
+        Projection projection = new Projection(
+                view, playback.script(), playback.step().stage(), playback.step().cast(), playback.isStalled());
+        List<TokenView> tokens = playback.step().flights().stream()
+                .filter(flight -> flight.isVisibleAt(motion) && !playback.isStalled())
+                .map(flight -> token(flight, flight.progressAt(motion)))
+                .toList();
+        List<NodeView> nodes = projection.nodes();
+        return projection.project(nodes, tokens, projection.scene(nodes));
+    }
+
+    private static TokenView token(Flight flight, double progress) {
+        boolean arrived = progress >= 1;
+        return new TokenView(
+                flight.id(),
+                flight.kind(),
+                flight.candidate(),
+                flight.from(),
+                flight.to(),
+                progress,
+                arrived ? flight.fate() : Flight.Fate.PASSED,
+                arrived ? flight.comparison() : "");
+    }
+
+    private ClusterView project(List<NodeView> nodes, List<TokenView> tokens, ElectionScene scene) {
+        ElectionsView elections = view.elections();
+        return new ClusterView(
+                view.nowMs(),
+                view.connection(),
+                nodes,
+                view.groups().stream().map(group -> group(group, nodes)).toList(),
+                leaders(nodes),
+                view.viewId(),
+                (int) nodes.stream().filter(node -> node.health().isLiving()).count(),
+                view.sides(),
+                view.banners().stream().filter(banner -> !namesWinner(banner)).toList(),
+                tokens,
+                new ElectionsView(
+                        elections.all().stream()
+                                .filter(election -> isDecided() || !election.isOf(script))
+                                .toList(),
+                        elections.scripts(),
+                        scene),
+                null,
+                "",
+                view.feedAgeMs(),
+                view.eventsPerS(),
+                view.eventsDropped(),
+                view.market(),
+                view.power());
+    }
+
+    private boolean isDecided() {
+        return stage == Stage.LEADER;
+    }
+
+    private boolean isBeforeTokens() {
+        return stage.compareTo(Stage.TOKENS) < 0;
+    }
+
+    // ---------------------------------------------------------------- nodes
+
+    private List<NodeView> nodes() {
+        return view.nodes().stream().map(this::node).toList();
+    }
+
+    private NodeView node(NodeView node) {
+        Uid uid = node.uid();
+        boolean candidate = cast.candidates().contains(uid) && node.health().isLiving();
+        boolean inGroup = script.isOfRing() || node.auctionId().equals(script.auctionId());
+        if (isDecided() && uid.equals(script.leader()) && inGroup) {
+            // Its status may lag behind its events.
+            return node.with(leaderRole(), node.auctionId(), node.health(), false);
+        } else if (uid.equals(script.former()) && isBeforeTokens()) {
+            return former(node);
+        } else if (script.nominees().contains(uid) && !isDecided() && node.role() == leaderRole()) {
+            return node.with(roleBefore(node), node.auctionId(), node.health(), candidate);
+        } else if (uid.equals(script.former()) && script.isFinished() && !cast.candidates().contains(uid)) {
+            return former(node);
+        } else if (isReplacement(node)) {
+            return node.with(Role.IDLE, "", node.health(), false);
+        }
+        return node.with(node.role(), node.auctionId(), node.health(), candidate);
+    }
+
+    /** Returns the previous leader, which may have restarted or rejoined since. */
+    private NodeView former(NodeView node) {
+        Health health = node.health();
+        if (script.cause() == Cause.ENDED && (isBeforeTokens() || !script.candidates().contains(node.uid()))) {
+            health = Health.DEAD;
+        } else if (script.cause() == Cause.SILENT && isBeforeTokens() && !caughtUp) {
+            health = stage == Stage.CRASH ? Health.LATE : Health.SUSPECTED;
+        }
+        if (health.isLiving() && !isBeforeTokens()) {
+            Role deposed = script.isOfRing() ? roleBefore(node) : Role.FORMER;
+            return node.with(node.role() == leaderRole() ? deposed : node.role(), node.auctionId(), health, false);
+        }
+        return node.with(leaderRole(), script.isOfRing() ? node.auctionId() : script.auctionId(), health, false);
+    }
+
+    private Role leaderRole() {
+        return script.isOfRing() ? Role.INM : Role.ACTIVE;
+    }
+
+    private static Role roleBefore(NodeView leader) {
+        return leader.auctionId().isEmpty() ? Role.IDLE : Role.FOLLOWER;
+    }
+
+    /** Returns whether the node has joined the auction since the election, in place of the previous auctioneer. */
+    private boolean isReplacement(NodeView node) {
+        return !script.isOfRing()
+                && script.isFinished()
+                && !script.candidates().isEmpty()
+                && !script.auctionId().isEmpty()
+                && node.auctionId().equals(script.auctionId())
+                && node.health().isLiving()
+                && !script.candidates().contains(node.uid())
+                && !script.relays().contains(node.uid())
+                && !node.uid().equals(script.former());
+    }
+
+    // ---------------------------------------------------------------- groups, header and banners
+
+    private GroupView group(GroupView group, List<NodeView> nodes) {
+        boolean concerned = !script.isOfRing()
+                && group.auctionId().equals(script.auctionId())
+                && (group.members().contains(script.former())
+                        || group.members().stream().anyMatch(script.nominees()::contains));
+        if (!concerned) {
+            return group;
+        }
+        List<NodeView> members = nodes.stream()
+                .filter(node -> node.auctionId().equals(group.auctionId()))
+                .filter(node -> group.members().contains(node.uid()) || node.uid().equals(script.former()))
+                .toList();
+        Uid active = members.stream()
+                .filter(node -> node.role() == Role.ACTIVE && node.health().isLiving())
+                .map(NodeView::uid)
+                .findFirst()
+                .orElse(Uid.NOBODY);
+        long followers = members.stream()
+                .filter(node -> node.role() == Role.FOLLOWER && node.health().isLiving())
+                .count();
+        return new GroupView(
+                group.auctionId(),
+                members.stream().map(NodeView::uid).toList(),
+                active,
+                active.isNobody() || script.isFinished() && !isDecided(),
+                (int) followers,
+                script.isFinished() ? "" : group.notice(),
+                group.priceCents(),
+                group.bids());
+    }
+
+    private LeaderView leaders(List<NodeView> nodes) {
+        if (!script.isOfRing()) {
+            return view.leaders();
+        }
+        Set<Uid> changing = new HashSet<>(script.nominees());
+        changing.add(script.former());
+        Uid shown = isDecided()
+                ? script.leader()
+                : nodes.stream()
+                        .filter(node -> node.uid().equals(script.former()))
+                        .filter(node -> node.role() == Role.INM && node.health().isLiving())
+                        .map(NodeView::uid)
+                        .findFirst()
+                        .orElse(Uid.NOBODY);
+        return view.leaders().replacing(changing, shown, view.nameOf(shown));
+    }
+
+    private boolean namesWinner(Banner banner) {
+        return script.isFinished()
+                && !isDecided()
+                && (banner.sentence() + banner.details()).contains(view.nameOf(script.leader()));
+    }
+
+    // ---------------------------------------------------------------- notes
+
+    private ElectionScene scene(List<NodeView> nodes) {
+        Map<Uid, String> notes = new HashMap<>();
+        if (stage == Stage.TOKENS && !cast.candidates().isEmpty()) {
+            nodes.stream()
+                    .filter(node -> node.health().isLiving() && !cast.candidates().contains(node.uid()))
+                    .forEach(node -> notes.put(node.uid(), whyNoCandidate(node)));
+            notes.values().removeIf(String::isEmpty);
+        }
+        notes.putAll(cast.notes());
+        String headline = isDecided()
+                ? "New " + script.office()
+                : script.isOfRing() ? "Electing a manager" : "Electing an auctioneer";
+        return new ElectionScene(
+                headline, script.auctionId(), notes, stage == Stage.SUSPECTED ? script.former() : Uid.NOBODY);
+    }
+
+    /** Returns the reason from the protocol's rule (protocol.md section 6), or nothing if it is not known. */
+    private String whyNoCandidate(NodeView node) {
+        if (script.isOfRing()) {
+            return node.auctionId().isEmpty() ? "" : "busy, not a candidate";
+        }
+        return node.auctionId().equals(script.auctionId()) ? "" : "not in this auction";
+    }
+}

@@ -1,0 +1,127 @@
+package org.gavel.desktop.screens.election;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * What the result card says. A figure that the events do not support is left out.
+ *
+ * @param headline who failed and who took over
+ * @param detail why this node won
+ * @param figures the time, the messages and the losses
+ */
+record ResultModel(String headline, String detail, List<Figure> figures) {
+    /** Below this, tenths of a second would be too coarse. */
+    private static final long TENTHS_FROM_MS = 500;
+
+    /** A number with its label, and the style class that colours it, or an empty string. */
+    record Figure(String value, String label, String tone) {}
+
+    /**
+     * Words a result.
+     *
+     * @param view the cluster just after the election
+     * @param summary the election's figures, which may be missing
+     * @param item the title of the auction's item; unused for a manager's election
+     */
+    static ResultModel of(ElectionScript script, ClusterView view, Optional<Election> summary, String item) {
+        boolean shutDown = summary.map(election -> election.account().shutDown()).orElse(false);
+        String former = view.nameOf(script.former());
+        String leader = view.nameOf(script.leader());
+        String tookOver = leader + " took over.";
+        String headline =
+                switch (script.cause()) {
+                    case FIRST -> leader + " is the " + script.office() + ".";
+                    case ITSELF -> leader + " was re-elected.";
+                    case ENDED -> former + (shutDown ? " shut down. " : " crashed. ") + tookOver;
+                    case SILENT -> former + " fell silent. " + tookOver;
+                    case YIELDED -> former + " stepped down. " + tookOver;
+                    case UNKNOWN -> leader + " took over from " + former + ".";
+                };
+        String office = script.isOfRing() ? "manager" : item.isEmpty() ? "auctioneer" : "auctioneer of " + item;
+        String detail = leader + why(script, office) + higherOutsider(script, view);
+        return new ResultModel(headline, detail, summary.map(ResultModel::figures).orElse(List.of()));
+    }
+
+    private static String why(ElectionScript script, String office) {
+        int count = script.candidates().size();
+        if (count <= 1) {
+            return count == 0 ? " is the " + office + "." : " was the only candidate for " + office + ".";
+        }
+        boolean highest = script.candidates().stream().allMatch(uid -> uid.compareTo(script.leader()) <= 0);
+        return highest
+                ? " had the highest ID of " + count + " candidates for " + office + "."
+                : " had the highest ID whose token returned, and is the " + office + ".";
+    }
+
+    /** Explains why the winner need not have the highest ID on the ring. */
+    private static String higherOutsider(ElectionScript script, ClusterView view) {
+        if (script.candidates().isEmpty()) {
+            return "";
+        }
+        List<NodeView> higher = view.nodes().stream()
+                .filter(node -> node.health().isLiving() && node.uid().compareTo(script.leader()) > 0)
+                .filter(node -> isOutsider(node, script))
+                .sorted(Comparator.comparing(NodeView::uid, Comparator.<Uid>reverseOrder()))
+                .toList();
+        if (higher.isEmpty()) {
+            return "";
+        }
+        boolean one = higher.size() == 1;
+        return "\n" + (one ? higher.get(0).name() + " has a higher ID" : higher.size() + " nodes have higher IDs")
+                + (one ? " but was " : " but were ")
+                + (script.isOfRing() ? "busy with an auction." : "not in this auction.");
+    }
+
+    private static boolean isOutsider(NodeView node, ElectionScript script) {
+        if (script.candidates().contains(node.uid()) || node.uid().equals(script.former())) {
+            return false;
+        }
+        return script.isOfRing()
+                ? script.relays().contains(node.uid()) && !node.auctionId().isEmpty()
+                : !script.relays().contains(node.uid());
+    }
+
+    private static List<Figure> figures(Election election) {
+        ElectionAccount account = election.account();
+        List<Figure> figures = new ArrayList<>();
+        duration(election)
+                .ifPresent(time ->
+                        figures.add(new Figure(time, account.cause() == Cause.FIRST ? "to elect" : "to take over", "")));
+        if (account.messages() > 0) {
+            figures.add(new Figure(
+                    account.messages() + (account.isWhole() ? "" : "+"),
+                    account.messages() == 1 ? "message" : "messages",
+                    ""));
+        }
+        if (account.isOfRing() || account.cause() == Cause.FIRST) {
+            return figures;
+        }
+        if (account.lost() > 0) {
+            figures.add(new Figure(String.valueOf(account.lost()), "log entries lost", "bad-text"));
+        } else if (account.forgotten()) {
+            figures.add(new Figure("?", "bids lost", "warning-text"));
+        } else if (account.lost() == 0) {
+            figures.add(new Figure("0", "bids lost", "good-text"));
+        }
+        return figures;
+    }
+
+    /** Returns the time from the first suspicion to the new leader, if the events show when that was. */
+    static Optional<String> duration(Election election) {
+        long ms = Math.max(0, election.atMs() - election.account().sinceMs());
+        return election.account().cause() == Cause.UNKNOWN
+                ? Optional.empty()
+                : Optional.of(ms < TENTHS_FROM_MS ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0));
+    }
+}

@@ -1,0 +1,44 @@
+package org.gavel.desktop.screens.election;
+
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.ui.Labels;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/** One stage in the step bar: a progress line above its name. A finished stage has a tick in place of its number. */
+final class StageMark extends VBox {
+    private static final PseudoClass DONE = PseudoClass.getPseudoClass("done");
+    private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("current");
+
+    private final Stage stage;
+    private final Region fill = new Region();
+    private final StackPane track = new StackPane(fill);
+    private final Label name = Labels.untruncated("", "small");
+    private final FontIcon tick = new FontIcon(Feather.CHECK);
+
+    StageMark(Stage stage) {
+        this.stage = stage;
+        getStyleClass().add("stage");
+        track.getStyleClass().add("stage-track");
+        track.setAlignment(Pos.CENTER_LEFT);
+        fill.getStyleClass().add("stage-fill");
+        setPrefWidth(0);
+        getChildren().addAll(track, name);
+    }
+
+    void show(StepModel step) {
+        boolean done = stage.compareTo(step.stage()) < 0;
+        boolean current = stage == step.stage();
+        pseudoClassStateChanged(DONE, done);
+        pseudoClassStateChanged(CURRENT, current);
+        name.setText((done ? "" : stage.ordinal() + 1 + "  ") + step.stages().get(stage.ordinal()));
+        name.setGraphic(done ? tick : null);
+        fill.setMaxWidth(done ? Double.MAX_VALUE : current ? Math.round(track.getWidth() * step.progress()) : 0);
+    }
+}

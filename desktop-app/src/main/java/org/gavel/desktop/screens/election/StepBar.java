@@ -1,0 +1,81 @@
+package org.gavel.desktop.screens.election;
+
+import java.util.ArrayList;
+import java.util.List;
+import javafx.fxml.FXML;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/** The card that shows the stages of an election, the current step's caption, and the player's controls. */
+final class StepBar {
+    private final ElectionPlayer player;
+    private final Region root;
+    private final List<StageMark> marks = new ArrayList<>();
+    private final FontIcon playIcon = new FontIcon(Feather.PLAY);
+
+    @FXML private HBox stages;
+    @FXML private Label headline;
+    @FXML private Label detail;
+    @FXML private Label timing;
+    @FXML private Button back;
+    @FXML private Button play;
+    @FXML private Button forward;
+    @FXML private Button skip;
+    @FXML private MenuButton pace;
+
+    StepBar(ElectionPlayer player) {
+        this.player = player;
+        root = Fxml.load(this, "step-bar.fxml");
+        for (Stage stage : Stage.values()) {
+            StageMark mark = new StageMark(stage);
+            mark.setOnMouseClicked(event -> player.goTo(stage));
+            HBox.setHgrow(mark, Priority.ALWAYS);
+            marks.add(mark);
+        }
+        stages.getChildren().addAll(marks);
+        back.setGraphic(new FontIcon(Feather.SKIP_BACK));
+        play.setGraphic(playIcon);
+        forward.setGraphic(new FontIcon(Feather.SKIP_FORWARD));
+        wire(back, "Previous step (,)", player::back);
+        wire(play, "Play or pause (P)", () -> player.play(!player.isPlaying()));
+        wire(forward, "Next step (.)", player::forward);
+        wire(skip, "Skip to the result (S)", player::skip);
+        for (Pace choice : Pace.values()) {
+            MenuItem item = new MenuItem(choice.label());
+            item.setOnAction(event -> player.pace(choice));
+            pace.getItems().add(item);
+        }
+    }
+
+    private static void wire(Button button, String tip, Runnable action) {
+        button.setTooltip(new Tooltip(tip));
+        button.setOnAction(event -> action.run());
+    }
+
+    Region root() {
+        return root;
+    }
+
+    void show(StepModel step) {
+        marks.forEach(mark -> mark.show(step));
+        headline.setText(ReadingOrder.leftToRight(step.caption().headline()));
+        detail.setText(ReadingOrder.leftToRight(step.caption().detail()));
+        timing.setText(step.timing());
+        back.setDisable(!step.canGoBack());
+        forward.setDisable(!step.canGoOn());
+        play.setText(player.isPlaying() ? "Pause" : "Play");
+        playIcon.setIconCode(player.isPlaying() ? Feather.PAUSE : Feather.PLAY);
+        pace.setText(player.pace().label());
+    }
+}

@@ -1,0 +1,73 @@
+package org.gavel.desktop.screens.election;
+
+import java.util.Arrays;
+import java.util.List;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.model.election.Step.Caption;
+
+/**
+ * What the step bar says at one moment.
+ *
+ * @param stages the names of the six stages
+ * @param stage the current stage
+ * @param progress how much of the current stage is done, from 0 to 1
+ * @param caption what happens in this step
+ * @param timing says that the steps are slower than the election was
+ * @param canGoBack whether there is an earlier step
+ * @param canGoOn whether there is a later step, or a result
+ */
+record StepModel(
+        List<String> stages,
+        Stage stage,
+        double progress,
+        Caption caption,
+        String timing,
+        boolean canGoBack,
+        boolean canGoOn) {
+    static StepModel of(Playback playback, ClusterView live) {
+        ElectionScript script = playback.script();
+        String timing = live.elections()
+                .of(script)
+                .flatMap(ResultModel::duration)
+                .map(duration -> "Slowed down: it took " + duration)
+                .orElse(playback.isStalled() ? "Not finished" : "Slowed down");
+        return new StepModel(
+                Arrays.stream(Stage.values()).map(stage -> name(stage, script)).toList(),
+                playback.step().stage(),
+                playback.stageProgress(),
+                playback.isStalled() ? stalled(playback) : playback.step().caption(),
+                timing,
+                playback.index() > 0,
+                playback.hasNext() || script.isFinished());
+    }
+
+    private static String name(Stage stage, ElectionScript script) {
+        return switch (stage) {
+            case CRASH -> switch (script.cause()) {
+                case ENDED -> "Crash";
+                case FIRST -> "Start";
+                case YIELDED -> "Handover";
+                case SILENT, UNKNOWN, ITSELF -> "Silence";
+            };
+            case SUSPECTED -> "Suspected";
+            case TOKENS -> "Tokens";
+            case NOMINATED -> "Nominated";
+            case PROMISES -> "Promises";
+            case LEADER -> "New " + script.office();
+        };
+    }
+
+    private static Caption stalled(Playback playback) {
+        String headline = "This election has no winner yet";
+        return switch (playback.step().stage()) {
+            case CRASH, SUSPECTED -> new Caption(
+                    "No election has started yet", "It starts when the other nodes give up on the "
+                            + playback.script().office() + ".");
+            case TOKENS -> new Caption(headline, "No token has returned to its sender. The nodes keep trying.");
+            case NOMINATED, PROMISES, LEADER -> new Caption(
+                    headline, "A nominee leads only with the promises of a majority. The nodes keep trying.");
+        };
+    }
+}
