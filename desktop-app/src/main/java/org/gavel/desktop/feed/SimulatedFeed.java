@@ -186,7 +186,10 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
 
     /** Does something to the cluster that is more than a command, between two instants of it and on its own thread. */
     public void stage(Consumer<World> work) {
-        post(() -> work.accept(world));
+        post(() -> {
+            work.accept(world);
+            nowMs = watcherHost.wallClockMs();
+        });
     }
 
     private void run() {

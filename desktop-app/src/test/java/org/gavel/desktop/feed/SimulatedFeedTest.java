@@ -63,7 +63,7 @@ class SimulatedFeedTest {
     void shouldElectAnotherManagerWhenTheFirstIsKilledAndTakeItBackAfterItsRestart() {
         NodeView first = manager(settled());
         feed.nodes().kill(first.uid()).join();
-        await("another INM, seen with its tokens", view -> manager(view) != null && !manager(view).uid().equals(first.uid()) && !view.tokens().isEmpty());
+        await("another INM, seen with its election", view -> manager(view) != null && !manager(view).uid().equals(first.uid()) && view.elections().scripts().stream().anyMatch(script -> script.former().equals(first.uid())));
         await("the killed one is shown dead", view -> view.node(first.uid()).orElseThrow().health() == Health.DEAD);
         feed.nodes().restart(first.uid()).join();
         await("all five again", view -> view.alive() == 5);

@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.model.election.Step;
 import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
@@ -44,17 +47,12 @@ class ClusterModelTest {
     @Test
     void shouldLeaveNothingUnderWayThatAJumpInTimePassesOver() {
         view();
-        feed.happen(new TraceEvent(1, Statuses.uid(1), "election", "token-sent", 1, Statuses.uid(1), "sent", Statuses.uid(2), 7));
-        view();
-        feed.pass(TokenTheatre.SETTLE_MS);
-        assertThat(view().tokens()).as("on its way").hasSize(1);
-        feed.happen(new TraceEvent(2, Statuses.uid(2), "election", "token-sent", 1, Statuses.uid(1), "sent", Statuses.uid(3), 8));
-        assertThat(node(1).electing()).isTrue();
-        feed.pass(ClusterModel.JUMP_MS + 1);
-        allSpeak();
-        ClusterView after = view();
-        assertThat(after.tokens()).isEmpty();
-        assertThat(after.nodes()).noneMatch(NodeView::electing);
+        feed.happen(new TraceEvent(1, Statuses.uid(1), "election", "token-sent", 1, Statuses.uid(1), "sent", Statuses.uid(2), 7).with(9, 2, 0, null));
+        assertThat(view().elections().scripts()).as("under way").hasSize(1);
+        FeedFrame frame = feed.take();
+        List<TraceEvent> passed = List.of(SampleElection.afterTheFirst(frame.nowMs() - 5_000, 6, 2));
+        ClusterView after = model.absorb(new FeedFrame(frame.nowMs(), false, frame.nodes(), passed, List.of(), passed.size(), 0, 0, frame.market(), ""));
+        assertThat(after.elections().scripts()).isEmpty();
     }
 
     @Test
@@ -357,12 +355,27 @@ class ClusterModelTest {
     }
 
     @Test
-    void shouldShowAnElectionLongEnoughToBeSeen() {
-        feed.happen(new TraceEvent(1, Statuses.uid(1), "election", "started", 1, Uid.NOBODY, "election for epoch 2"));
-        assertThat(node(1).electing()).isTrue();
-        feed.pass(Elections.VISIBLE_MS);
-        allSpeak();
-        assertThat(node(1).electing()).isFalse();
+    void shouldKeepTheScriptOfAnElectionThatIsOverWithinOneFrame() {
+        view();
+        feed.happen(SampleElection.afterTheFirst(feed.nowMs() - 200, 6, 2));
+        assertThat(view().elections().scripts()).singleElement().satisfies(script -> {
+            assertThat(script.former()).isEqualTo(Statuses.uid(0));
+            assertThat(script.leader()).isEqualTo(Statuses.uid(1));
+        });
+    }
+
+    @Test
+    void shouldSummariseAnElectionFromBeforeTheAppConnectedWithoutPlayingIt() {
+        view();
+        feed.remember(List.of(SampleElection.afterTheFirst(feed.nowMs() - 600_000, 5, 2)));
+        assertThat(view().elections().all()).as("other nodes may still report their events").isEmpty();
+        feed.pass(ElectionHistory.RECALL_MS);
+        ClusterView view = view();
+        assertThat(view.elections().all()).extracting(Election::sentence)
+            .containsExactly("birch crashed. cedar (deef) took over as manager in 200 ms (highest ID of 4 candidates, 4 messages).");
+        assertThat(view.elections().latest().orElseThrow().steps()).extracting(Step::stage).containsSubsequence(Stage.values());
+        assertThat(view.elections().lastOf(Statuses.uid(4))).isEqualTo(view.elections().latest());
+        assertThat(view.elections().scripts()).isEmpty();
     }
 
     @Test
