@@ -47,6 +47,10 @@ final class ChartCard extends VBox {
         setPrefSize(0, 0);
     }
 
+    void showTicks(List<Long> timesMs) {
+        plot.showTicks(timesMs);
+    }
+
     void show(List<Marker> markers, long fromMs, long toMs) {
         List<TimeSeries.Point> points = series.since(fromMs);
         plot.show(points, markers, fromMs, toMs);

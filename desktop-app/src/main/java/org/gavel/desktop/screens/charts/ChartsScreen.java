@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.charts;
 
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.fxml.FXML;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -29,6 +30,7 @@ public final class ChartsScreen implements Screen {
     private static final double SIDE_SHARE = 0.255;
 
     private final ChartsModel model = new ChartsModel();
+    private final BidTimes bidTimes = new BidTimes();
     private List<ChartCard> cards = List.of();
     private Desk desk;
     private long spanMs = MINUTE_MS;
@@ -136,7 +138,10 @@ public final class ChartsScreen implements Screen {
     public void onTick(Tick tick) {
         if (tick.reset()) {
             model.clear();
+            bidTimes.clear();
         }
+        bidTimes.addAll(tick.remembered());
+        bidTimes.addAll(tick.events());
         if ((model.tick(tick.view()) || tick.reset()) && grid.getScene() != null) {
             draw();
         }
@@ -144,15 +149,25 @@ public final class ChartsScreen implements Screen {
 
     private void draw() {
         long toMs = model.hasBegun() ? model.atMs() : 0;
-        long recordedMs = model.hasBegun() ? toMs - model.firstMs() : 0;
-        long fromMs = toMs - (spanMs == ALL_MS ? Math.max(MINUTE_MS, recordedMs) : spanMs);
+        long fromMs = spanMs == ALL_MS && model.hasBegun()
+                ? Math.min(toMs - MINUTE_MS, earliestMs())
+                : toMs - Math.min(spanMs, FIVE_MINUTES_MS);
         List<Marker> markers = model.markers(fromMs);
         cards.forEach(card -> card.show(markers, fromMs, toMs));
+        cards.get(0).showTicks(bidTimes.between(fromMs, toMs));
         List<Failover> latest = model.failovers();
         if (!latest.equals(failovers.getItems())) {
             failovers.getItems().setAll(latest);
             failovers.refresh(); // The longest failover sets the scale of every bar.
         }
+    }
+
+    /** Returns the time of the first sample, or of an earlier bid or election that the nodes remember. */
+    private long earliestMs() {
+        return Stream.concat(
+                        bidTimes.between(Long.MIN_VALUE, model.firstMs()).stream(),
+                        model.markers(Long.MIN_VALUE).stream().map(Marker::fromMs))
+                .reduce(model.firstMs(), Math::min);
     }
 
     private void export() {

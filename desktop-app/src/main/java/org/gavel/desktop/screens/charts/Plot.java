@@ -21,14 +21,17 @@ final class Plot extends Region {
     private static final double BOTTOM = 1.4;
     private static final double TIME_LABEL_WIDTH = 4.5;
     private static final double GAP = 0.4;
+    private static final double TICK = 0.8;
 
     private final Path grid = path("grid-lines");
     private final Path area = path("area");
     private final Path line = path("line");
     private final Path dots = path("dots");
+    private final Path ticks = path("bid-ticks");
     private final MarkerLayer markerLayer;
     private final List<Text> labels = new ArrayList<>();
     private List<Point> points = List.of();
+    private List<Long> tickTimesMs = List.of();
     private long fromMs;
     private long toMs = 1;
     private int labelsUsed;
@@ -41,7 +44,7 @@ final class Plot extends Region {
         this.markerLayer = markerLayer;
         getStyleClass().add("plot");
         markerLayer.setManaged(false);
-        getChildren().addAll(grid, markerLayer, area, line, dots);
+        getChildren().addAll(grid, markerLayer, area, line, dots, ticks);
         label("");
         setMinSize(0, 0);
         setPrefSize(0, 0);
@@ -63,6 +66,12 @@ final class Plot extends Region {
         requestLayout();
     }
 
+    /** Marks single moments on the time axis. */
+    void showTicks(List<Long> timesMs) {
+        tickTimesMs = timesMs;
+        requestLayout();
+    }
+
     @Override
     protected void layoutChildren() {
         double em = labels.get(0).getLayoutBounds().getHeight();
@@ -76,6 +85,7 @@ final class Plot extends Region {
             labels.get(i).setVisible(i < labelsUsed);
         }
         drawSeries();
+        drawTicks(em);
         markerLayer.resizeRelocate(left, 0, Math.max(0, getWidth() - left), Math.max(0, bottom));
         markerLayer.arrange(em);
     }
@@ -126,6 +136,15 @@ final class Plot extends Region {
         line.getElements().setAll(stroke);
         area.getElements().setAll(fill);
         dots.getElements().setAll(ends);
+    }
+
+    private void drawTicks(double em) {
+        List<PathElement> lines = new ArrayList<>();
+        tickTimesMs.stream()
+                .mapToLong(atMs -> Math.round(x(atMs)))
+                .distinct()
+                .forEach(x -> lines.addAll(List.of(new MoveTo(x, bottom), new LineTo(x, bottom - TICK * em))));
+        ticks.getElements().setAll(lines);
     }
 
     private Text label(String words) {

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Optional;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.PowerView;
 import org.gavel.desktop.screens.power.PowerReport.Figure;
 import org.gavel.desktop.screens.power.PowerReport.Stage;
@@ -31,9 +30,7 @@ final class PowerCutModel {
                 cut.continueFrom(unfinished);
             }
         }
-        long responding = view.nodes().stream()
-                .filter(node -> node.health() == Health.ALIVE)
-                .count();
+        long responding = view.alive();
         if (cut != null) {
             cut.update(view, board);
             report = cut.isMeasured() ? result(view) : power.isCut() ? off(view) : starting(view);

@@ -1,0 +1,76 @@
+package org.gavel.desktop.screens.charts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.gavel.desktop.model.ClusterModel;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.Statuses;
+import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.junit.jupiter.api.Test;
+
+class MarkersTest {
+    private final ClusterView view = new ClusterModel().absorb(FakeFeed.ringOf(3).take());
+
+    private Failover failover(Cause cause, long sinceMs, long atMs) {
+        ElectionAccount account = new ElectionAccount(
+                Links.RING_GROUP,
+                1,
+                2,
+                Statuses.uid(1),
+                Statuses.uid(0),
+                1,
+                cause,
+                sinceMs,
+                atMs,
+                List.of(),
+                5,
+                true,
+                1,
+                0,
+                false,
+                false);
+        return Failover.of(new Election(account, "summary"), view);
+    }
+
+    private static TraceEvent committed(long atMs, String sentence) {
+        return new TraceEvent(atMs, Statuses.uid(1), "replication", "committed", 2, Uid.NOBODY, sentence);
+    }
+
+    @Test
+    void shouldTimeAFailoverFromTheFirstSuspicionAndOnlyIfThatIsKnown() {
+        Failover timed = failover(Cause.ENDED, 1_000, 1_940);
+        assertThat(List.of(timed.change(), timed.duration(), timed.marker().name()))
+                .containsExactly("birch → cedar", "0.9 s", "cedar took over");
+        assertThat(failover(Cause.UNKNOWN, 1_000, 1_940).duration()).isEqualTo("not timed");
+    }
+
+    @Test
+    void shouldGiveCrowdedElectionsOneNameAndKeepThatOfAnOutage() {
+        List<Marker> markers = List.of(
+                failover(Cause.ENDED, 40, 41).marker(),
+                new Marker(200, 240, "Power off", null),
+                failover(Cause.ENDED, 250, 251).marker(),
+                failover(Cause.ENDED, 255, 256).marker(),
+                failover(Cause.ENDED, 260, 261).marker());
+        assertThat(new MarkerNames(400, ms -> ms, text -> 80).place(markers))
+                .extracting(MarkerNames.Name::text)
+                .containsExactly("cedar took over", "Power off", "3 elections");
+    }
+
+    @Test
+    void shouldKeepARememberedBidAtTheTimeOfItsCommit() {
+        BidTimes bids = new BidTimes();
+        bids.addAll(List.of(
+                committed(133_000, "committed entry 9 (bid of 55.00 accepted); kim is winning at 55.00"),
+                committed(134_000, "committed entry 10 (bid of 50.00 rejected); kim is winning at 55.00"),
+                committed(38_000, "committed entry 4")));
+        assertThat(bids.between(0, 200_000)).containsExactly(133_000L);
+    }
+}
