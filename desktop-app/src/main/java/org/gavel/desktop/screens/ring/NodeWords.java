@@ -4,48 +4,42 @@ import java.util.Locale;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.ui.RoleMark.Kind;
+import org.gavel.protocol.identity.Uid;
 
-/** What is said of a node, in few words and in many. */
+/** Describes a node and its times in words. */
 public final class NodeWords {
-    private static final long SECONDS_FROM_MS = 10_000;
+    private static final long TENTHS_BELOW_MS = 10_000;
+    private static final long SECONDS_BELOW_MS = 120_000;
 
-    private NodeWords() { }
+    private NodeWords() {}
 
-    /** What stands under its name, in one or two lines. */
-    public static String under(NodeView node) {
-        return switch (node.health()) {
-            case DEAD -> "was " + node.duty() + "\ndown " + time(node.downMs());
-            case LATE -> node.duty() + "\nlast seen " + time(node.seenMsAgo());
-            case SUSPECTED -> node.duty() + "\nsuspected";
-            case ALIVE -> phase(node);
-        };
-    }
-
-    private static String phase(NodeView node) {
-        return "member".equals(node.status().phase()) ? node.duty() : node.status().phase();
-    }
-
-    /** Everything at once, for a screen reader and for the tip. */
-    static String spoken(NodeView node, ClusterView view) {
+    /** Returns the description for a screen reader and for the tooltip. */
+    static String spoken(NodeView node, Kind kind, ClusterView view) {
         String who = node.name() + ", node ID " + node.shortUid() + ", " + node.duty();
-        String inm = node.status().inm().isEmpty() ? "no manager" : "manager: " + view.nameOf(org.gavel.protocol.identity.Uid.parseHex(node.status().inm()));
-        return who + ", " + health(node) + (node.health() == Health.DEAD ? "" : ", " + inm);
+        String inm = node.status().inm();
+        String manager = inm.isEmpty() ? ", no manager" : ", manager: " + view.nameOf(Uid.parseHex(inm));
+        return who
+                + switch (kind) {
+                    case CRASHED -> ", dead: " + node.why();
+                    case OFF -> ", switched off";
+                    case STARTING -> ", starting";
+                    case UNKNOWN -> ", state unknown";
+                    case SUSPECTED ->
+                        (node.health() == Health.LATE ? ", two heartbeats missed" : ", suspected by another member")
+                                + manager;
+                    case CANDIDATE -> ", candidate" + manager;
+                    default -> ", alive" + manager;
+                };
     }
 
-    private static String health(NodeView node) {
-        return switch (node.health()) {
-            case DEAD -> "dead: " + node.why();
-            case LATE -> "two heartbeats missed";
-            case SUSPECTED -> "suspected by another member";
-            case ALIVE -> "alive";
-        };
-    }
-
-    /** '1.2 s', '45 s', '3 min'. */
+    /** Returns a duration such as "1.2 s", "45 s" or "3 min". */
     public static String time(long ms) {
-        if (ms < SECONDS_FROM_MS) {
-            return String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
-        }
-        return ms < 120_000 ? ms / 1_000 + " s" : ms / 60_000 + " min";
+        return ms < TENTHS_BELOW_MS ? String.format(Locale.ROOT, "%.1f s", ms / 1_000.0) : roughTime(ms);
+    }
+
+    /** Returns a duration in whole seconds or minutes. */
+    static String roughTime(long ms) {
+        return ms < SECONDS_BELOW_MS ? ms / 1_000 + " s" : ms / 60_000 + " min";
     }
 }

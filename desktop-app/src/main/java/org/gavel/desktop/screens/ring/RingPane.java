@@ -1,187 +1,320 @@
 package org.gavel.desktop.screens.ring;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javafx.animation.AnimationTimer;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.geometry.Bounds;
 import javafx.scene.Group;
+import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.RoleMark.Kind;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * The circle: nodes in ring order, arrows to the successor, the auctions' groups, tokens on their way. Scene-graph nodes that are changed only
- * where the picture has changed.
+ * Draws a {@link ClusterView} as a ring. A tick changes only what differs from the last one. A frame only moves the
+ * messages in flight, and the frame timer runs only while there are any.
  */
 public final class RingPane extends Pane {
-    private final Consumer<Uid> select;
-    private final Group bands = new Group();
-    private final ArrowLayer arrows = new ArrowLayer();
-    private final GroupLayer groups = new GroupLayer();
-    private final Group figureLayer = new Group();
-    private final TokenLayer tokens = new TokenLayer();
-    private final RingCentre centre = new RingCentre();
-    private final SideLayer sides = new SideLayer(bands);
-    private final Map<Uid, NodeFigure> figures = new LinkedHashMap<>();
-    private final Map<Uid, Integer> places = new HashMap<>();
-    private ClusterView view = ClusterView.EMPTY;
-    private Uid selected = Uid.NOBODY;
-    private RingLayout layout = new RingLayout(1, 1, 1, 1);
-    private double wantedEm = 14;
-    private double em = 14;
-    private boolean still;
+    static final String STYLE_SHEET = RingPane.class.getResource("ring.css").toExternalForm();
 
+    /** The half width, in font sizes, that the label of the top node needs between the controls. */
+    private static final double TOP_LABEL_EM = 4;
+
+    private static final long NS_PER_MS = 1_000_000;
+
+    /** The kinds of node and the other marks that are in the picture. */
+    record OnShow(Set<Kind> kinds, Set<Mark> marks) {}
+
+    /** Everything that the geometry depends on. */
+    private record Room(
+            List<Uid> order, double width, double height, double fontPx, boolean logs, List<Bounds> obstacles) {}
+
+    private final Consumer<Uid> select;
+    private final BandLayer bands = new BandLayer();
+    private final LinkLayer links = new LinkLayer();
+    private final Group figureLayer = new Group();
+    private final PulseLayer pulses = new PulseLayer();
+    private final Group backdrop = new Group(bands, pulses.lines(), links, figureLayer);
+    private final RingCentre centre = new RingCentre();
+    private final BidLayer bids = new BidLayer();
+    private final TokenLayer tokens = new TokenLayer();
+    private final Map<Uid, NodeFigure> figures = new HashMap<>();
+    private final List<Node> controls = new ArrayList<>();
+    private final ObjectProperty<OnShow> onShow = new SimpleObjectProperty<>(new OnShow(Set.of(), Set.of()));
+    private final AnimationTimer timer = new AnimationTimer() {
+        @Override
+        public void handle(long nowNs) {
+            move();
+        }
+    };
+    private ClusterView view = ClusterView.EMPTY;
+    private List<BoardLine> board = List.of();
+    private String chosen = "";
+    private Uid selected = Uid.NOBODY;
+    private Predicate<Uid> restartable = uid -> false;
+    private Consumer<Uid> restart = uid -> {};
+    private double fontPx = Preferences.FONT_PX;
+    private boolean still;
+    private boolean logs;
+    private Room room;
+    private Seating seating;
+    private boolean labelsStale;
+    private boolean centreStale;
+    private boolean animating;
+
+    /** @param select is told when the user selects a node */
     public RingPane(Consumer<Uid> select) {
         this.select = select;
         setId(Ids.Cluster.RING);
         getStyleClass().add("ring");
-        getStylesheets().add(RingPane.class.getResource("ring.css").toExternalForm());
+        getStylesheets().add(STYLE_SHEET);
         setMinSize(0, 0);
-        getChildren().addAll(bands, groups, arrows, centre, figureLayer, tokens);
-        widthProperty().addListener(change -> placeAll());
-        heightProperty().addListener(change -> placeAll());
+        setPrefSize(0, 0);
+        getChildren().addAll(backdrop, pulses, centre, bids, tokens);
+        getChildren().forEach(layer -> layer.setManaged(false));
+        List.of(bands, pulses.lines(), links, pulses, bids, tokens).forEach(layer -> layer.setMouseTransparent(true));
+    }
+
+    /** Returns the ID of the Restart button beside a node. */
+    public static String restartId(Uid node) {
+        return "ring-restart-" + node;
     }
 
     /**
-     * @param fontPx the font's size; larger letters make larger figures, and take no room from the circle
-     * @param calm   reduced motion: nothing moves, states jump
+     * Applies the user's preferences.
+     *
+     * @param reducedMotion whether messages jump from place to place, and heartbeats are drawn as lines only
      */
-    public void dress(double fontPx, boolean calm) {
-        wantedEm = fontPx;
-        still = calm;
-        placeAll();
+    public void dress(double newFontPx, boolean reducedMotion) {
+        fontPx = newFontPx;
+        still = reducedMotion;
+        draw();
     }
 
-    /**
-     * @param auctionId whose group stands out; empty for none
-     * @param board     what is sold, and how that goes
-     */
-    public void show(ClusterView now, String auctionId, List<BoardLine> board) {
-        groups.choose(auctionId);
-        centre.choose(auctionId);
-        centre.board(board);
-        show(now);
+    /** Offers a Restart button beside each crashed node for which a restart is possible. */
+    public void onRestart(Predicate<Uid> possible, Consumer<Uid> action) {
+        restartable = possible;
+        restart = action;
     }
 
-    private void show(ClusterView now) {
-        boolean sameNodes = places.size() == now.nodes().size() && now.nodes().stream().allMatch(node -> figures.containsKey(node.uid()))
-            && order(now).equals(order(view));
-        view = now;
-        if (!sameNodes) {
-            rebuild();
-        }
-        for (NodeView node : now.nodes()) {
-            figures.get(node.uid()).show(node, now, still);
-        }
-        if (sameNodes) {
-            figures.forEach((uid, figure) -> {
-                if (figure.needsPlace()) {
-                    figure.place(layout, places.get(uid), em);
-                }
-            });
-            arrows.show(now, layout);
-            groups.show(now, layout, places, em);
-            sides.show(now, layout, places);
-            centre.show(now, layout, em);
+    /** Shows the last log entries beside each node of an auction. */
+    public void showLogs(boolean wanted) {
+        logs = wanted;
+        draw();
+    }
+
+    /** Keeps the ring clear of controls that lie over its upper corners. */
+    public void keepClear(Node... overlaid) {
+        controls.addAll(List.of(overlaid));
+    }
+
+    /** Takes the events of a tick, from which bids travel. After a jump in time, nothing is under way. */
+    public void absorb(Tick tick) {
+        if (tick.reset()) {
+            rest();
         } else {
-            placeAll();
-        }
-        tokens.show(now.tokens(), layout, places, still);
-    }
-
-    private static List<Uid> order(ClusterView view) {
-        return view.nodes().stream().map(NodeView::uid).toList();
-    }
-
-    private void rebuild() {
-        Map<Uid, NodeFigure> before = new HashMap<>(figures);
-        figures.clear();
-        places.clear();
-        List<NodeFigure> inOrder = new ArrayList<>();
-        for (NodeView node : view.nodes()) {
-            NodeFigure figure = before.containsKey(node.uid()) ? before.get(node.uid()) : new NodeFigure(node.uid(), select);
-            figures.put(node.uid(), figure);
-            places.put(node.uid(), inOrder.size());
-            inOrder.add(figure);
-            figure.selected(node.uid().equals(selected));
-        }
-        // Untouched ones stay in the scene, so that the focus is not lost.
-        figureLayer.getChildren().removeIf(child -> !inOrder.contains(child));
-        for (int i = 0; i < inOrder.size(); i++) {
-            if (!figureLayer.getChildren().contains(inOrder.get(i))) {
-                figureLayer.getChildren().add(Math.min(i, figureLayer.getChildren().size()), inOrder.get(i));
-            }
+            bids.absorb(tick.events(), clockMs());
         }
     }
 
-    private void placeAll() {
-        if (getWidth() <= 0 || getHeight() <= 0) {
-            return;
-        }
-        double fitting = RingLayout.letters(wantedEm, view.nodes().size(), getWidth(), getHeight());
-        if (fitting != em || getStyle().isEmpty()) {
-            em = fitting;
-            setStyle("-fx-font-size: " + em + "px;");
-        }
-        layout = new RingLayout(view.nodes().size(), getWidth(), getHeight(), em);
-        figures.forEach((uid, figure) -> figure.place(layout, places.get(uid), em));
-        arrows.relayout();
-        groups.relayout();
-        sides.relayout();
-        arrows.show(view, layout);
-        groups.show(view, layout, places, em);
-        sides.show(view, layout, places);
-        centre.show(view, layout, em);
-        tokens.show(view.tokens(), layout, places, still);
+    /**
+     * Shows a view.
+     *
+     * @param auctionId the auction that stands out; empty for none
+     * @param lines the titles, prices and clocks of the auctions
+     */
+    public void show(ClusterView newView, String auctionId, List<BoardLine> lines) {
+        view = newView;
+        chosen = auctionId;
+        board = lines;
+        draw();
     }
 
-    // ---------------------------------------------------------------- selection
+    /** Ends everything that moves. The next view starts the animation again. */
+    public void rest() {
+        pulses.clear();
+        bids.clear();
+        setAnimating(false);
+    }
 
     public void select(Uid uid) {
-        NodeFigure before = figures.get(selected);
-        if (before != null) {
-            before.selected(false);
-        }
         selected = uid;
-        NodeFigure now = figures.get(uid);
-        if (now != null) {
-            now.selected(true);
-        }
+        figures.forEach((each, figure) -> figure.setSelected(each.equals(uid)));
     }
 
-    /** Gives the focus to the node so many places further round the ring; from nowhere, to the first. */
+    /** Moves the focus by this many seats, or to the first seat if no node is selected. */
     public void walk(int by) {
-        if (view.nodes().isEmpty()) {
-            return;
+        if (!figures.isEmpty()) {
+            int seat = seating.has(selected) ? Math.floorMod(seating.seat(selected) + by, figures.size()) : 0;
+            figures.get(seating.order().get(seat)).requestFocus();
         }
-        Integer here = places.get(selected);
-        int next = here == null ? 0 : Math.floorMod(here + by, view.nodes().size());
-        figures.get(view.nodes().get(next).uid()).requestFocus();
     }
 
+    /** Returns the figure of a node, or null if the node is not in the picture. */
     public NodeFigure figure(Uid uid) {
         return figures.get(uid);
     }
 
-    /** Takes the events of a tick, from which bids travel. */
-    public void absorb(org.gavel.desktop.model.Tick tick) { }
+    ReadOnlyObjectProperty<OnShow> onShow() {
+        return onShow;
+    }
 
-    /** Offers a Restart button beside each crashed node for which a restart is possible. */
-    public void onRestart(java.util.function.Predicate<Uid> possible, Consumer<Uid> restart) { }
+    boolean isAnimating() {
+        return animating;
+    }
 
-    /** Shows the last log entries beside each node of an auction. */
-    public void showLogs(boolean wanted) { }
+    /** Labels are measured and placed in the layout pass, when their styles are known. */
+    @Override
+    protected void layoutChildren() {
+        if (room == null || room.width() != getWidth() || room.height() != getHeight()) {
+            draw();
+        }
+        if (labelsStale) {
+            labelsStale = false;
+            figureLayer.applyCss();
+            new LabelPlacer(seating.layout(), room.obstacles())
+                    .place(seating.order().stream()
+                            .map(uid -> figures.get(uid).label())
+                            .toList());
+        }
+        placeCentre();
+    }
 
-    /** Keeps the ring clear of controls that lie over its upper corners. */
-    public void keepClear(javafx.scene.Node... controls) { }
+    private void placeCentre() {
+        if (centreStale && getScene() != null && getWidth() > 0) {
+            centreStale = false;
+            centre.place(seating.layout());
+        }
+    }
 
-    /** Ends what moves. */
-    public void rest() {
-        tokens.rest();
+    private void draw() {
+        List<Uid> order = view.nodes().stream().map(NodeView::uid).toList();
+        Room now = new Room(order, getWidth(), getHeight(), fontPx, logs, obstacles());
+        if (!now.equals(room)) {
+            room = now;
+            seat();
+        }
+        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        Set<Mark> marks = EnumSet.noneOf(Mark.class);
+        for (NodeView node : view.nodes()) {
+            NodeFigure figure = figures.get(node.uid());
+            boolean offered = Kind.of(node, view.isStale()) == Kind.CRASHED && restartable.test(node.uid());
+            labelsStale |= figure.show(node, view, title(node), cells(node, marks), offered);
+            kinds.add(figure.kind());
+        }
+        centreStale |= centre.show(CentreText.of(view, chosen, board));
+        placeCentre();
+        bands.show(view, chosen, seating, marks);
+        links.show(view, seating, marks);
+        pulses.show(view, seating, still, clockMs(), marks);
+        tokens.show(view.tokens(), seating, centre.getBoundsInParent(), still, marks);
+        bids.show(view, board, seating, still, marks);
+        move();
+        onShow.set(new OnShow(kinds, marks));
+        if (labelsStale) {
+            requestLayout();
+        }
+    }
+
+    /** Returns the title of a node's auction, if there are several auctions to tell apart. */
+    private String title(NodeView node) {
+        if (view.groups().size() < 2 || node.auctionId().isEmpty()) {
+            return "";
+        }
+        return board.stream()
+                .filter(line -> line.auctionId().equals(node.auctionId()))
+                .map(BoardLine::title)
+                .findFirst()
+                .orElse(node.auctionId());
+    }
+
+    private List<LogCell.State> cells(NodeView node, Set<Mark> marks) {
+        if (!logs || !seating.layout().levelLabels()) {
+            return List.of();
+        }
+        List<LogCell.State> cells = node.cells().stream().map(LogCell::state).toList();
+        cells.stream().filter(cell -> cell != LogCell.State.UNTOLD).forEach(cell -> marks.add(Mark.valueOf(cell.name())));
+        return cells;
+    }
+
+    private List<Bounds> obstacles() {
+        return controls.stream()
+                .filter(Visibility::isVisible)
+                .map(control -> sceneToLocal(control.localToScene(control.getLayoutBounds())))
+                .toList();
+    }
+
+    private void seat() {
+        RingLayout layout = layoutBelow(0);
+        double top = 0;
+        for (Bounds obstacle : room.obstacles()) {
+            double awayX = Math.max(obstacle.getMinX() - layout.centreX(), layout.centreX() - obstacle.getMaxX());
+            double reach = layout.levelLabels() ? layout.radius() + layout.haloRadius() : layout.centreY();
+            if (awayX < TOP_LABEL_EM * layout.em()
+                    || Math.hypot(awayX, layout.centreY() - obstacle.getMaxY()) < reach) {
+                top = Math.max(top, obstacle.getMaxY());
+            }
+        }
+        seating = new Seating(layoutBelow(top), room.order());
+        setStyle("-fx-font-size: " + seating.layout().em() + "px;");
+        // Figures that stay are not touched, so that they keep the focus.
+        figures.entrySet()
+                .removeIf(each ->
+                        !seating.has(each.getKey()) && figureLayer.getChildren().remove(each.getValue()));
+        for (Uid uid : room.order()) {
+            if (!figures.containsKey(uid)) {
+                figures.put(uid, new NodeFigure(uid, select, node -> restart.accept(node)));
+                figureLayer.getChildren().add(seating.seat(uid), figures.get(uid));
+            }
+            figures.get(uid).seat(seating.layout(), seating.seat(uid));
+        }
+        select(selected);
+        // In a large ring, pulses are everywhere. A bitmap of the rest saves redrawing it in every frame.
+        backdrop.setCache(!seating.layout().levelLabels());
+        applyCss();
+        labelsStale = true;
+        centreStale = true;
+    }
+
+    private RingLayout layoutBelow(double top) {
+        return new RingLayout(room.order().size(), room.width(), room.height(), top, fontPx, logs);
+    }
+
+    private void move() {
+        long clockMs = clockMs();
+        boolean pulsing = pulses.move(clockMs);
+        boolean electing = tokens.move(clockMs);
+        boolean bidding = bids.move(clockMs);
+        setAnimating((pulsing || electing || bidding) && !still && getScene() != null && Visibility.isVisible(this));
+    }
+
+    private void setAnimating(boolean wanted) {
+        if (wanted && !animating) {
+            timer.start();
+        } else if (!wanted && animating) {
+            timer.stop();
+        }
+        animating = wanted;
+    }
+
+    private static long clockMs() {
+        return System.nanoTime() / NS_PER_MS;
     }
 }

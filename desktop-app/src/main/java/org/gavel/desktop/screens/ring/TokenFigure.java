@@ -1,67 +1,141 @@
 package org.gavel.desktop.screens.ring;
 
-import javafx.css.PseudoClass;
-import javafx.scene.control.Label;
-import org.gavel.desktop.model.election.Flight;
+import javafx.geometry.BoundingBox;
+import javafx.geometry.Bounds;
+import javafx.scene.Group;
+import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.TokenView;
+import org.gavel.desktop.model.election.Flight;
+import org.gavel.desktop.ui.Glyphs;
 
-/** A token: the uid that it carries, and a cross where it was swallowed. */
-final class TokenFigure extends Label {
-    private static final PseudoClass SMALL = PseudoClass.getPseudoClass("small");
+/** One message of an election: a pill, the line that it travels along, and a callout where it is compared. */
+final class TokenFigure {
+    /** Ticks come 20 times a second. Between them, the pill closes the distance to its place within about this time. */
+    private static final double EASING_MS = 60;
+    /** After a rest, the first frame must not cover the whole distance. */
+    private static final long FRAME_MAX_MS = 25;
 
-    private final String uid;
-    private RingLayout layout;
-    private double fromAngle;
-    private double wayAngle;
-    private boolean inside;
-    private double progress;
-    private double perNs;
-    private long tickNs;
-    private Flight.Fate fate;
+    private static final double PILL_REACH_EM = 1.9;
 
-    TokenFigure(String uid) {
-        super(uid);
-        this.uid = uid;
-        getStyleClass().addAll("token", "passed");
+    private final Pill pill = new Pill();
+    private final Polyline trail = new Polyline();
+    private final Group trails;
+    private final Group pills;
+    private final Group callouts;
+    private final RingLayout layout;
+    private final Route way;
+    private final Route route;
+    private Callout callout;
+    private double target;
+    private double shown;
+
+    TokenFigure(TokenView token, Seating seating, Group trails, Group pills, Group callouts) {
+        this.trails = trails;
+        this.pills = pills;
+        this.callouts = callouts;
+        layout = seating.layout();
+        int from = seating.seat(token.from());
+        int to = seating.seat(token.to());
+        boolean direct = from != to && (token.kind() == Flight.Kind.REQUEST || token.kind() == Flight.Kind.PROMISE);
+        Route whole = direct ? Route.direct(layout, from, to) : Route.link(layout, from, to);
+        double clearance = layout.nodeRadius() * 1.15 + PILL_REACH_EM * layout.em();
+        if (layout.levelLabels() && whole.length() >= 2 * clearance) {
+            way = whole.trimmed(layout.nodeRadius() * 1.24, layout.nodeRadius() * 1.4);
+            route = whole.trimmed(clearance, clearance);
+        } else {
+            Route lane = Route.lane(layout, from, to);
+            double margin = Math.min(lane.length() * 0.15, layout.nodeRadius());
+            way = lane.trimmed(margin, margin);
+            route = way;
+        }
+        trail.getStyleClass().add("trail");
+        trails.getChildren().add(trail);
+        pills.getChildren().add(pill);
+        shown = token.progress();
     }
 
-    /** From the edge of one node's figure to the edge of the other's. */
-    void route(RingLayout newLayout, int from, int to) {
-        layout = newLayout;
-        double steps = Math.max(1, layout.clockwise(from, to));
-        double margin = layout.halfAngle() * 1.15;
-        fromAngle = layout.angle(from) + margin;
-        wayAngle = Math.max(0, 2 * Math.PI * steps / layout.count() - 2 * margin);
-        // Past other nodes it goes on the inside, where it hides neither them nor a name; in a small ring always: there it is as wide as an arrow.
-        inside = steps > 1 || layout.isBrief() || layout.isTight();
-        pseudoClassStateChanged(SMALL, layout.isBrief());
+    static Mark mark(TokenView token) {
+        return switch (token.kind()) {
+            case TOKEN -> token.fate() == Flight.Fate.DISCARDED ? Mark.DISCARDED : Mark.TOKEN;
+            case ANNOUNCEMENT -> Mark.ANNOUNCEMENT;
+            case REQUEST -> Mark.REQUEST;
+            case PROMISE -> Mark.PROMISE;
+        };
     }
 
-    void tick(Flight.Fate newFate, double newProgress, boolean still, long nowNs) {
-        if (tickNs != 0 && nowNs > tickNs && newProgress > progress) {
-            perNs = (newProgress - progress) / (nowNs - tickNs);
+    /** @param centre the text that a callout avoids; null if this message gets no callout */
+    void show(TokenView token, boolean labelled, Bounds centre, boolean still) {
+        Mark mark = mark(token);
+        boolean crossed = labelled && mark == Mark.DISCARDED;
+        if (crossed != (pill.getGraphic() != null)) {
+            pill.setGraphic(crossed ? Glyphs.shape(Glyphs.BARRED, "barred") : null);
         }
-        progress = newProgress;
-        tickNs = nowNs;
-        boolean arrived = still || progress >= 1;
-        if (newFate != fate && (arrived || newFate == Flight.Fate.PASSED)) {
-            fate = newFate;
-            setText(fate == Flight.Fate.DISCARDED ? uid + " ×" : uid);
-            getStyleClass().setAll("label", "token", fate.name().toLowerCase(java.util.Locale.ROOT));
+        pill.dress(labelled ? text(token) : "", "pill " + mark.styleClass() + (labelled ? "" : " dot"));
+        if (labelled && trail.getPoints().isEmpty()) {
+            trail.getPoints().setAll(way.points());
         }
-        if (getSkin() == null) {
-            // Before its first pulse it has no size, and would stand half its width too far right.
-            applyCss();
+        trail.setVisible(labelled);
+        target = token.progress();
+        if (still) {
+            shown = target;
         }
-        autosize();
-        move(nowNs);
+        place();
+        explain(token, centre);
     }
 
-    void move(long nowNs) {
-        double at = Math.min(1, progress + perNs * Math.max(0, nowNs - tickNs));
-        double angle = fromAngle + wayAngle * (progress >= 1 ? 1 : at);
-        double radius = inside ? layout.insideRadius(angle, getWidth(), getHeight()) : layout.radius();
-        // Between two pixels its edges would be half painted, and stay behind.
-        relocate(Math.rint(layout.x(angle, radius) - getWidth() / 2), Math.rint(layout.y(angle, radius) - getHeight() / 2));
+    private static String text(TokenView token) {
+        String id = token.candidate().isNobody() ? "start" : token.candidate().shortForm();
+        return switch (token.kind()) {
+            case TOKEN -> id;
+            case ANNOUNCEMENT -> id + " won";
+            case REQUEST -> "Promise?";
+            case PROMISE -> "Promise";
+        };
+    }
+
+    private void explain(TokenView token, Bounds centre) {
+        String verdict =
+                switch (token.fate()) {
+                    case DISCARDED -> "Discarded";
+                    case RETURNED -> "Back at its sender";
+                    case PASSED -> "Passed on";
+                };
+        if (callout != null && (centre == null || !callout.says(verdict, token.comparison()))) {
+            callouts.getChildren().remove(callout);
+            callout = null;
+        }
+        if (callout == null && centre != null) {
+            callout = new Callout(verdict, token.comparison());
+            callouts.getChildren().add(callout);
+            double width = pill.getWidth();
+            double height = pill.getHeight();
+            callout.pointAt(
+                    new BoundingBox(route.x(target) - width / 2, route.y(target) - height / 2, width, height),
+                    layout,
+                    centre);
+        }
+    }
+
+    /** Moves towards the place that the last tick gave, and returns whether some distance is left. */
+    boolean move(long elapsedMs) {
+        if (shown == target) {
+            return false;
+        }
+        shown += (target - shown) * Math.min(elapsedMs, FRAME_MAX_MS) / EASING_MS;
+        if (Math.abs(target - shown) * route.length() < 0.5) {
+            shown = target;
+        }
+        place();
+        return shown != target;
+    }
+
+    private void place() {
+        pill.centreAt(route.x(shown), route.y(shown));
+    }
+
+    void remove() {
+        trails.getChildren().remove(trail);
+        pills.getChildren().remove(pill);
+        callouts.getChildren().remove(callout);
     }
 }

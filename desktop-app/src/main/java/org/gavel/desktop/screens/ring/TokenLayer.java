@@ -5,59 +5,71 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import javafx.animation.AnimationTimer;
+import javafx.geometry.Bounds;
 import javafx.scene.Group;
 import org.gavel.desktop.model.TokenView;
-import org.gavel.protocol.identity.Uid;
+import org.gavel.desktop.model.election.Flight;
 
-/** Tokens on their way. Between two ticks they go on at their pace; the timer runs only while there are any. */
+/** Draws the messages of the election that is on show. */
 final class TokenLayer extends Group {
-    private static final double HALFWAY = 0.5;
+    /** More messages than this would cover each other, so those in flight become dots without a trail. */
+    private static final int LABELLED_MAX = 16;
 
+    private static final int CALLOUTS_MAX = 2;
+
+    private final Group trails = new Group();
+    private final Group pills = new Group();
+    private final Group callouts = new Group();
     private final Map<Long, TokenFigure> figures = new HashMap<>();
-    private final AnimationTimer timer = new AnimationTimer() {
-        @Override
-        public void handle(long nowNs) {
-            figures.values().forEach(figure -> figure.move(nowNs));
-        }
-    };
-    private boolean running;
+    private Seating seating;
+    private long movedMs;
 
     TokenLayer() {
-        setMouseTransparent(true);
+        getChildren().addAll(trails, pills, callouts);
+        getChildren().forEach(layer -> layer.setManaged(false));
     }
 
-    void show(List<TokenView> tokens, RingLayout layout, Map<Uid, Integer> places, boolean still) {
+    /** @param centre the text in the middle of the ring, which callouts avoid */
+    void show(List<TokenView> tokens, Seating newSeating, Bounds centre, boolean still, Set<Mark> marks) {
+        if (newSeating != seating) {
+            seating = newSeating;
+            clear();
+        }
         Set<Long> present = new HashSet<>();
-        long nowNs = System.nanoTime();
+        int explained = 0;
         for (TokenView token : tokens) {
-            Integer from = places.get(token.from());
-            Integer to = places.get(token.to());
-            if (from != null && to != null) {
+            if (seating.has(token.from()) && seating.has(token.to())) {
                 present.add(token.id());
-                TokenFigure figure = figures.computeIfAbsent(token.id(), id -> added(token));
-                figure.route(layout, from, to);
-                figure.tick(token.fate(), still ? HALFWAY : token.progress(), still, nowNs);
+                boolean decided = token.fate() != Flight.Fate.PASSED
+                        || !token.comparison().isEmpty();
+                boolean callout = decided && explained++ < CALLOUTS_MAX;
+                figures.computeIfAbsent(token.id(), id -> new TokenFigure(token, seating, trails, pills, callouts))
+                        .show(token, callout || tokens.size() <= LABELLED_MAX, callout ? centre : null, still);
+                marks.add(TokenFigure.mark(token));
             }
         }
-        figures.entrySet().removeIf(entry -> !present.contains(entry.getKey()) && getChildren().remove(entry.getValue()));
-        boolean move = !still && !figures.isEmpty();
-        if (move && !running) {
-            timer.start();
-        } else if (!move && running) {
-            timer.stop();
+        figures.entrySet().removeIf(each -> {
+            boolean gone = !present.contains(each.getKey());
+            if (gone) {
+                each.getValue().remove();
+            }
+            return gone;
+        });
+    }
+
+    /** Moves the messages towards their places, and returns whether any has not reached its place. */
+    boolean move(long clockMs) {
+        long elapsedMs = clockMs - movedMs;
+        movedMs = clockMs;
+        boolean moving = false;
+        for (TokenFigure figure : figures.values()) {
+            moving |= figure.move(elapsedMs);
         }
-        running = move;
+        return moving;
     }
 
-    private TokenFigure added(TokenView token) {
-        TokenFigure figure = new TokenFigure(token.candidate().isNobody() ? "?" : token.candidate().shortForm());
-        getChildren().add(figure);
-        return figure;
-    }
-
-    void rest() {
-        timer.stop();
-        running = false;
+    void clear() {
+        figures.values().forEach(TokenFigure::remove);
+        figures.clear();
     }
 }

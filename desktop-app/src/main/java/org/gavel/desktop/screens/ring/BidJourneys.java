@@ -1,0 +1,165 @@
+package org.gavel.desktop.screens.ring;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.gavel.protocol.host.BoundedCollections;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/**
+ * Plays the way of a bid at a readable pace: to the auctioneer, on to its followers, and back. Each hop stands for a
+ * trace event, so a copy that never arrived or an answer that was never sent is not shown.
+ */
+final class BidJourneys {
+    static final long HOP_MS = 550;
+    /** More journeys at once could not be followed, so further bids are not played. */
+    static final int PLAYING_MAX = 2;
+    /** The nodes' events arrive in batches. A journey waits this long for the one that names the amount. */
+    static final long SETTLE_MS = 150;
+
+    /** The most log entries whose events are kept. A busy auction traces four entries a second. */
+    private static final int KEPT_MAX = 64;
+
+    private static final Pattern ENTRY = Pattern.compile("entry (\\d{1,18})");
+    private static final Pattern STANDING = Pattern.compile("; (.*) is winning at (\\d{1,14})\\.(\\d\\d)$");
+
+    /** The parts of a journey, in order. */
+    enum Leg {
+        BID,
+        COPY,
+        ACKNOWLEDGEMENT,
+        ANSWER
+    }
+
+    /**
+     * A message on its way.
+     *
+     * @param follower the other end of a copy or an acknowledgement; otherwise NOBODY
+     * @param progress from 0 at the sender to 1 at the receiver
+     */
+    record Hop(Leg leg, Uid follower, double progress) {}
+
+    /**
+     * A journey at one moment.
+     *
+     * @param cents the amount; -1 unless the command is known to have become the high bid
+     */
+    record Journey(Entry entry, String bidder, Uid auctioneer, long cents, List<Hop> hops) {}
+
+    /** The place of a command in an auction's log. */
+    record Entry(long group, long index) {}
+
+    /** The times at which the events of one entry became known. */
+    private static final class Trace {
+        private final Map<Uid, Long> copiedMs = new LinkedHashMap<>();
+        private final Map<Uid, Long> acknowledgedMs = new LinkedHashMap<>();
+        private TraceEvent submitted;
+        private long startMs;
+        private long answeredMs = -1;
+        private long cents = -1;
+    }
+
+    private final Map<Entry, Trace> traces = BoundedCollections.map(KEPT_MAX);
+    /** The last reported high bid of each auction, as the auctioneer worded it. */
+    private final Map<Long, String> standings = BoundedCollections.map(KEPT_MAX);
+
+    void absorb(List<TraceEvent> events, long clockMs) {
+        for (TraceEvent event : events) {
+            switch (event.kind()) {
+                case "submit-received", "append-received", "held-received", "committed", "delivered-sent" ->
+                    absorb(event, clockMs);
+                default -> {}
+            }
+        }
+    }
+
+    private void absorb(TraceEvent event, long clockMs) {
+        Matcher index = ENTRY.matcher(event.sentence());
+        if (!index.find()) {
+            return;
+        }
+        Entry entry = new Entry(event.group(), Long.parseLong(index.group(1)));
+        Trace trace = traces.get(entry);
+        // A new auctioneer can give the index of an uncommitted entry to another command.
+        if (trace == null || trace.submitted != null && event.kind().equals("submit-received")) {
+            trace = new Trace();
+            traces.put(entry, trace);
+        }
+        switch (event.kind()) {
+            case "submit-received" -> {
+                if (at(clockMs).size() < PLAYING_MAX) {
+                    trace.submitted = event;
+                    trace.startMs = clockMs + SETTLE_MS;
+                }
+            }
+            case "append-received" -> trace.copiedMs.putIfAbsent(event.node(), clockMs);
+            case "held-received" -> trace.acknowledgedMs.putIfAbsent(event.peer(), clockMs);
+            case "delivered-sent" -> trace.answeredMs = clockMs;
+            default -> readAmount(event, trace);
+        }
+    }
+
+    private void readAmount(TraceEvent committed, Trace trace) {
+        Matcher standing = STANDING.matcher(committed.sentence());
+        if (standing.find()) {
+            boolean changed = !standing.group().equals(standings.put(committed.group(), standing.group()));
+            if (changed && trace.submitted != null && standing.group(1).equals(trace.submitted.peerName())) {
+                trace.cents = Long.parseLong(standing.group(2) + standing.group(3));
+            }
+        }
+    }
+
+    /** Returns the journeys that are playing or about to start. */
+    List<Journey> at(long clockMs) {
+        List<Journey> journeys = new ArrayList<>();
+        traces.forEach((entry, trace) -> {
+            if (trace.submitted != null) {
+                List<Hop> hops = hops(trace, clockMs);
+                if (!hops.isEmpty() || clockMs < trace.startMs) {
+                    journeys.add(new Journey(
+                            entry, trace.submitted.peerName(), trace.submitted.node(), trace.cents, hops));
+                }
+            }
+        });
+        return journeys;
+    }
+
+    /** Each hop starts when its event is known and the hop that caused it has ended. */
+    private static List<Hop> hops(Trace trace, long clockMs) {
+        List<Hop> hops = new ArrayList<>();
+        long arrivedMs = add(hops, Leg.BID, Uid.NOBODY, trace.startMs, clockMs);
+        Map<Uid, Long> copiedMs = new HashMap<>();
+        trace.copiedMs.forEach((follower, knownMs) ->
+                copiedMs.put(follower, add(hops, Leg.COPY, follower, Math.max(arrivedMs, knownMs), clockMs)));
+        long answerMs = Math.max(arrivedMs, trace.answeredMs);
+        for (Map.Entry<Uid, Long> known : trace.acknowledgedMs.entrySet()) {
+            long startMs = Math.max(copiedMs.getOrDefault(known.getKey(), arrivedMs + HOP_MS), known.getValue());
+            long endMs = add(hops, Leg.ACKNOWLEDGEMENT, known.getKey(), startMs, clockMs);
+            if (known.getValue() <= trace.answeredMs) {
+                answerMs = Math.max(answerMs, endMs);
+            }
+        }
+        if (trace.answeredMs >= 0) {
+            add(hops, Leg.ANSWER, Uid.NOBODY, answerMs, clockMs);
+        }
+        return hops;
+    }
+
+    /** Adds a hop if it is under way, and returns the time of its end. */
+    private static long add(List<Hop> hops, Leg leg, Uid follower, long startMs, long clockMs) {
+        if (clockMs >= startMs && clockMs < startMs + HOP_MS) {
+            hops.add(new Hop(leg, follower, (clockMs - startMs) / (double) HOP_MS));
+        }
+        return startMs + HOP_MS;
+    }
+
+    void clear() {
+        traces.clear();
+        standings.clear();
+    }
+}

@@ -1,0 +1,170 @@
+package org.gavel.desktop.screens.ring;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javafx.scene.Group;
+import javafx.scene.Node;
+import javafx.scene.shape.Polyline;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.screens.ring.BidJourneys.Hop;
+import org.gavel.desktop.screens.ring.BidJourneys.Journey;
+import org.gavel.desktop.screens.ring.BidJourneys.Leg;
+import org.gavel.desktop.ui.BoardLine;
+import org.gavel.desktop.ui.Glyphs;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.text.PlainText;
+
+/** Draws the journeys of bids. The bidder appears in the lower corner that is nearer to the auctioneer. */
+final class BidLayer extends Group {
+    private static final double ROW_EM = 2.3;
+    private static final int NAME_MAX = 16;
+
+    private final BidJourneys journeys = new BidJourneys();
+    private final Map<BidJourneys.Entry, Figure> figures = new HashMap<>();
+    private ClusterView view = ClusterView.EMPTY;
+    private List<BoardLine> board = List.of();
+    private Seating seating;
+    private boolean still;
+
+    void absorb(List<TraceEvent> events, long clockMs) {
+        journeys.absorb(events, clockMs);
+    }
+
+    void show(ClusterView newView, List<BoardLine> newBoard, Seating newSeating, boolean calm, Set<Mark> marks) {
+        view = newView;
+        board = newBoard;
+        still = calm;
+        if (newSeating != seating) {
+            seating = newSeating;
+            removeFigures();
+        }
+        if (!figures.isEmpty()) {
+            marks.add(Mark.BID);
+            marks.add(Mark.ACKNOWLEDGEMENT);
+        }
+    }
+
+    /** Moves the messages, and returns whether a journey is playing. A bid is not drawn over a slowed election. */
+    boolean move(long clockMs) {
+        List<Journey> playing = view.elections().scene().isShown() ? List.of() : journeys.at(clockMs);
+        Set<BidJourneys.Entry> present = new HashSet<>();
+        for (Journey journey : playing) {
+            if (seating.has(journey.auctioneer()) && !journey.hops().isEmpty()) {
+                present.add(journey.entry());
+                if (!figures.containsKey(journey.entry())) {
+                    figures.put(journey.entry(), new Figure(journey, freeRow()));
+                }
+                figures.get(journey.entry()).show(journey);
+            }
+        }
+        figures.entrySet()
+                .removeIf(each -> !present.contains(each.getKey()) && getChildren().remove(each.getValue().group));
+        return !playing.isEmpty();
+    }
+
+    void clear() {
+        journeys.clear();
+        removeFigures();
+    }
+
+    private void removeFigures() {
+        figures.clear();
+        getChildren().clear();
+    }
+
+    private int freeRow() {
+        return figures.values().stream().anyMatch(figure -> figure.row == 0) ? figures.size() : 0;
+    }
+
+    private MoneyFormat money(Uid auctioneer) {
+        String auctionId = view.node(auctioneer).map(NodeView::auctionId).orElse("");
+        return board.stream()
+                .filter(line -> line.auctionId().equals(auctionId))
+                .map(BoardLine::money)
+                .findFirst()
+                .orElseGet(() -> MoneyFormat.of(view, auctionId));
+    }
+
+    /** The bidder, the lines and the messages of one journey. */
+    private final class Figure {
+        private final Group group = new Group();
+        /** The message to or from each follower. NOBODY stands for the bidder. */
+        private final Map<Uid, Pill> pills = new HashMap<>();
+
+        private final Uid auctioneer;
+        private final MoneyFormat money;
+        private final Route fromBidder;
+        private final int row;
+        private long cents = -1;
+        private String amount = "Command";
+
+        Figure(Journey journey, int row) {
+            this.row = row;
+            auctioneer = journey.auctioneer();
+            money = money(auctioneer);
+            RingLayout layout = seating.layout();
+            Pill bidder = new Pill();
+            bidder.setGraphic(Glyphs.shape(Glyphs.PERSON, "person"));
+            group.setManaged(false);
+            group.getChildren().add(bidder);
+            getChildren().add(group);
+            String name = PlainText.line(journey.bidder());
+            bidder.dress(name.length() > NAME_MAX ? name.substring(0, NAME_MAX - 1) + "…" : name, "bidder");
+            int seat = seating.seat(auctioneer);
+            double inset = bidder.getWidth() / 2 + layout.em();
+            double x = layout.seatX(seat) < layout.centreX() - 1 ? inset : layout.width() - inset;
+            double y = layout.height() - (row + 0.7) * ROW_EM * layout.em();
+            bidder.centreAt(x, y);
+            fromBidder = Route.straight(x, y, layout.seatX(seat), layout.seatY(seat))
+                    .trimmed(0, layout.nodeRadius() * 1.1);
+            addLine(fromBidder);
+        }
+
+        void show(Journey journey) {
+            if (journey.cents() != cents) {
+                cents = journey.cents();
+                amount = money.format(cents);
+            }
+            Set<Node> moving = new HashSet<>();
+            for (Hop hop : journey.hops()) {
+                if (hop.follower().isNobody() || seating.has(hop.follower())) {
+                    moving.add(place(hop));
+                }
+            }
+            pills.values().forEach(pill -> pill.setVisible(moving.contains(pill)));
+        }
+
+        private Pill place(Hop hop) {
+            Route route = hop.follower().isNobody() ? fromBidder : seating.direct(auctioneer, hop.follower());
+            Pill pill = pills.get(hop.follower());
+            if (pill == null) {
+                pill = new Pill();
+                pills.put(hop.follower(), pill);
+                group.getChildren().add(pill);
+                if (route != fromBidder) {
+                    addLine(route);
+                }
+            }
+            boolean outward = hop.leg() == Leg.BID || hop.leg() == Leg.COPY;
+            String answer = hop.leg() == Leg.ACKNOWLEDGEMENT ? "Stored" : cents < 0 ? "Answer" : "Accepted";
+            pill.dress(outward ? amount : answer, outward ? "pill bid" : "pill acknowledgement");
+            double eased = still ? 0.5 : hop.progress() * hop.progress() * (3 - 2 * hop.progress());
+            double share = outward ? eased : 1 - eased;
+            pill.centreAt(route.x(share), route.y(share));
+            return pill;
+        }
+
+        private void addLine(Route route) {
+            Polyline line = new Polyline();
+            line.getPoints().setAll(route.points());
+            line.getStyleClass().add("bid-line");
+            group.getChildren().add(0, line);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package org.gavel.desktop.screens.ring;
+
+import java.util.ArrayList;
+import java.util.List;
+import javafx.geometry.BoundingBox;
+import javafx.geometry.Bounds;
+import javafx.geometry.HPos;
+import javafx.scene.transform.Rotate;
+import org.gavel.desktop.screens.ring.NodeLabel.Form;
+
+/** Places the labels outside the ring. Each gets the fullest form that touches no node, label or control. */
+final class LabelPlacer {
+    private static final double EDGE = 4;
+    private static final double NAME_MAX_EM = 12;
+
+    private final RingLayout layout;
+    private final List<Bounds> obstacles;
+
+    /** @param obstacles the controls that lie over the ring's pane */
+    LabelPlacer(RingLayout layout, List<Bounds> obstacles) {
+        this.layout = layout;
+        this.obstacles = obstacles;
+    }
+
+    /** @param labels in the order of their seats; each is positioned relative to the middle of its node */
+    void place(List<NodeLabel> labels) {
+        if (!layout.levelLabels()) {
+            for (int seat = 0; seat < labels.size(); seat++) {
+                placeRay(labels.get(seat), seat);
+            }
+            return;
+        }
+        // Every name gets its room first, so that no note can take it. Labels with a button choose next.
+        List<Bounds> boxes = new ArrayList<>();
+        List<Integer> turns = new ArrayList<>();
+        for (int seat = 0; seat < labels.size(); seat++) {
+            boxes.add(box(labels.get(seat), seat, Form.NAME));
+            turns.add(labels.get(seat).isRestartable() ? 0 : seat, seat);
+        }
+        for (int seat : turns) {
+            NodeLabel label = labels.get(seat);
+            for (Form form : Form.values()) {
+                boxes.set(seat, box(label, seat, form));
+                if (fits(seat, boxes)) {
+                    break;
+                }
+            }
+            label.getTransforms().clear();
+            label.relocate(
+                    Math.rint(boxes.get(seat).getMinX()) - Math.rint(layout.seatX(seat)),
+                    Math.rint(boxes.get(seat).getMinY()) - Math.rint(layout.seatY(seat)));
+        }
+    }
+
+    private Bounds box(NodeLabel label, int seat, Form form) {
+        double cos = Math.cos(layout.angle(seat));
+        double sin = Math.sin(layout.angle(seat));
+        double x = layout.seatX(seat);
+        double y = layout.seatY(seat);
+        double reach = layout.haloRadius();
+        if (Math.abs(cos) < 0.01) {
+            label.shape(form, HPos.CENTER, NAME_MAX_EM * layout.em());
+            double top = sin < 0 ? y - reach - label.getHeight() : y + reach;
+            return new BoundingBox(x - label.getWidth() / 2, top, label.getWidth(), label.getHeight());
+        }
+        HPos alignment = cos > 0 ? HPos.LEFT : HPos.RIGHT;
+        label.shape(form, alignment, NAME_MAX_EM * layout.em());
+        double height = label.getHeight();
+        double top = y + sin * Math.abs(sin) * (layout.nodeRadius() * 0.7 + height * 0.3) - height / 2;
+        top = Math.max(0, Math.min(layout.height() - height, top));
+        // The label starts where it is clear of both its own node and the band.
+        double nearestY = Math.max(top, Math.min(top + height, layout.centreY())) - layout.centreY();
+        double outer = layout.radius() + reach;
+        double offset = layout.em() / 2
+                + Math.max(
+                        Math.abs(cos) * layout.radius() + reach * 0.9,
+                        Math.sqrt(Math.max(0, outer * outer - nearestY * nearestY)));
+        double room = layout.centreX() - offset - EDGE;
+        if (label.getWidth() > room) {
+            label.shape(form, alignment, Math.max(layout.em(), room));
+        }
+        double left = cos > 0 ? layout.centreX() + offset : layout.centreX() - offset - label.getWidth();
+        return new BoundingBox(left, top, label.getWidth(), height);
+    }
+
+    private boolean fits(int seat, List<Bounds> boxes) {
+        Bounds box = boxes.get(seat);
+        if (!new BoundingBox(0, 0, layout.width(), layout.height()).contains(box)
+                || obstacles.stream().anyMatch(box::intersects)) {
+            return false;
+        }
+        for (int other = 0; other < boxes.size(); other++) {
+            double awayX = Math.max(box.getMinX(), Math.min(box.getMaxX(), layout.seatX(other))) - layout.seatX(other);
+            double awayY = Math.max(box.getMinY(), Math.min(box.getMaxY(), layout.seatY(other))) - layout.seatY(other);
+            if (other != seat
+                    && (boxes.get(other).intersects(box) || Math.hypot(awayX, awayY) < layout.haloRadius())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Points a name outwards. On the left half it is turned around, so that it is never upside down. */
+    private void placeRay(NodeLabel label, int seat) {
+        double angle = layout.angle(seat);
+        boolean left = Math.cos(angle) < -0.001;
+        double gap = layout.haloRadius() + EDGE;
+        double upOrDown = Math.sin(angle) < 0 ? layout.centreY() : layout.height() - layout.centreY();
+        double toEdge = Math.min(layout.centreX() / Math.abs(Math.cos(angle)), upOrDown / Math.abs(Math.sin(angle)));
+        double room = Math.min(NAME_MAX_EM * layout.em(), toEdge - layout.radius() - gap - 1);
+        label.shape(Form.NAME, left ? HPos.RIGHT : HPos.LEFT, Math.max(layout.em(), room));
+        label.relocate(left ? -gap - label.getWidth() : gap, -label.getHeight() / 2);
+        double pivotX = left ? gap + label.getWidth() : -gap;
+        label.getTransforms()
+                .setAll(new Rotate(Math.toDegrees(angle) + (left ? 180 : 0), pivotX, label.getHeight() / 2));
+    }
+}

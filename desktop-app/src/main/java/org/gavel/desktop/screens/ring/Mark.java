@@ -1,0 +1,45 @@
+package org.gavel.desktop.screens.ring;
+
+import java.util.Locale;
+
+/** The marks of the ring other than the nodes, in the order of the legend. */
+enum Mark {
+    BAND("In this auction", ""),
+    SUCCESSOR("Next node (successor)", "successor"),
+    HEARTBEAT("Heartbeat", "heartbeat"),
+    OLD_LINK("Old link", ""),
+    SIDE_A("Side A of the partition", "partition"),
+    SIDE_B("Other side", "partition"),
+    COMMITTED("Committed entry", ""),
+    HELD("Stored, not committed", ""),
+    MISSING("Missing entry", ""),
+    LOST("Lost entry", ""),
+    TOKEN("Token", "token"),
+    DISCARDED("Discarded token", ""),
+    ANNOUNCEMENT("Announcement", ""),
+    REQUEST("Request for a promise", "promise"),
+    PROMISE("Promise", "promise"),
+    BID("Bid", ""),
+    ACKNOWLEDGEMENT("Acknowledgement", "");
+
+    private final String word;
+    private final String term;
+
+    Mark(String word, String term) {
+        this.word = word;
+        this.term = term;
+    }
+
+    String word() {
+        return word;
+    }
+
+    /** Returns the glossary's term for this mark, or an empty string. */
+    String term() {
+        return term;
+    }
+
+    String styleClass() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,61 @@
+package org.gavel.desktop.screens.ring;
+
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.LogCell;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
+import org.gavel.desktop.ui.RoleMark.Kind;
+
+/**
+ * The words below a node's name.
+ *
+ * @param state the role or the state, such as "Follower"
+ * @param detail what follows where there is room, such as "stores the bids"; may be empty
+ */
+record NodeNote(String state, String detail) {
+    /** @param auction the title of the node's auction if it must be told from others; otherwise empty */
+    static NodeNote of(NodeView node, Kind kind, ClusterView view, String auction) {
+        String state = state(node, kind);
+        String told = view.elections().scene().note(node.uid());
+        return new NodeNote(state, told.isEmpty() ? detail(node, kind, view, auction) : told);
+    }
+
+    private static String state(NodeView node, Kind kind) {
+        if (kind == Kind.SUSPECTED && node.health() == Health.LATE) {
+            return "Not responding";
+        }
+        if (kind == Kind.CRASHED && node.seenMsAgo() < node.downMs()) {
+            // The app has heard from it since the others gave it up, so it is cut off from them.
+            return "Declared dead";
+        }
+        return kind == Kind.IDLE && node.role() == Role.FORMER ? "Former auctioneer" : kind.word();
+    }
+
+    private static String detail(NodeView node, Kind kind, ClusterView view, String auction) {
+        boolean electing = view.elections().scene().isShown();
+        return switch (kind) {
+            case CRASHED ->
+                electing && node.role().leads()
+                        ? "was the " + node.role().word()
+                        : "down for " + NodeWords.roughTime(node.downMs());
+            case SUSPECTED, UNKNOWN ->
+                electing ? node.role().word() : "last seen " + NodeWords.roughTime(node.seenMsAgo()) + " ago";
+            case STARTING -> "joining".equals(node.status().phase()) ? "joining the ring" : "looking for the ring";
+            case MANAGER -> electing ? "" : "assigns idle nodes";
+            case AUCTIONEER -> auction.isEmpty() ? "takes the bids" : auction;
+            case FOLLOWER -> isBehind(node) ? "is behind" : auction.isEmpty() ? "stores the bids" : auction;
+            case IDLE -> node.readOnly() ? "answers read-only" : "";
+            case CANDIDATE, OFF -> "";
+        };
+    }
+
+    private static boolean isBehind(NodeView node) {
+        return node.cells().stream().anyMatch(cell -> cell.state() == LogCell.State.MISSING);
+    }
+
+    /** Returns the note with this text between its two parts. */
+    String joined(String separator) {
+        return detail.isEmpty() ? state : state + separator + detail;
+    }
+}

@@ -1,0 +1,110 @@
+package org.gavel.desktop.screens.ring;
+
+import java.util.List;
+import javafx.geometry.VPos;
+import javafx.scene.Group;
+import javafx.scene.Node;
+import javafx.scene.shape.Circle;
+import javafx.scene.shape.SVGPath;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextAlignment;
+import javafx.scene.transform.Scale;
+import org.gavel.desktop.ui.Glyphs;
+import org.gavel.desktop.ui.RoleMark.Kind;
+
+/** The shape of a node, with its sign and its ID. It is drawn around the origin at a fixed size, and then scaled. */
+final class NodeShape extends Group {
+    private static final double RADIUS = 44;
+    /** From this radius in pixels, a shape holds both its sign and its ID. */
+    private static final double BOTH_FROM = 27;
+    /** From this radius in pixels, a shape holds its ID. Smaller shapes hold only their sign. */
+    private static final double ID_FROM = 18;
+
+    private static final double FOCUS_SCALE = 1.16;
+    private static final String CIRCLE = "M -44 0 A 44 44 0 1 0 44 0 A 44 44 0 1 0 -44 0 Z";
+    private static final String SMALL_CIRCLE = "M -34 0 A 34 34 0 1 0 34 0 A 34 34 0 1 0 -34 0 Z";
+    private static final String HEXAGON = "M -7 -46 Q 0 -50 7 -46 L 36.3 -29 Q 43.3 -25 43.3 -17 V 17 Q 43.3 25 36.3 29"
+            + " L 7 46 Q 0 50 -7 46 L -36.3 29 Q -43.3 25 -43.3 17 V -17 Q -43.3 -25 -36.3 -29 Z";
+    private static final String SQUARE =
+            "M -28 -41 H 28 Q 41 -41 41 -28 V 28 Q 41 41 28 41 H -28 Q -41 41 -41 28 V -28 Q -41 -41 -28 -41 Z";
+    private static final String DIAMOND =
+            "M -6 -49 Q 0 -55 6 -49 L 49 -6 Q 55 0 49 6 L 6 49 Q 0 55 -6 49 L -49 6 Q -55 0 -49 -6 Z";
+
+    private final SVGPath focus = Glyphs.shape("", "focus-ring");
+    private final SVGPath core = Glyphs.shape("", "core");
+    private final SVGPath sign = Glyphs.shape("", "sign");
+    private final Circle doubt = new Circle(15);
+    private final Text id;
+    private final Scale scale = new Scale();
+    private Kind kind = Kind.IDLE;
+    private double radius = RADIUS;
+
+    NodeShape(String shortId) {
+        id = new Text(shortId);
+        id.getStyleClass().add("uid");
+        id.setTextOrigin(VPos.CENTER);
+        id.setTextAlignment(TextAlignment.CENTER);
+        id.setWrappingWidth(2 * RADIUS);
+        id.setX(-RADIUS);
+        doubt.getStyleClass().add("doubt");
+        focus.setScaleX(FOCUS_SCALE);
+        focus.setScaleY(FOCUS_SCALE);
+        getChildren().addAll(focus, core, doubt, sign, id);
+        getTransforms().add(scale);
+    }
+
+    void setKind(Kind newKind) {
+        kind = newKind;
+        String outline =
+                switch (kind) {
+                    case MANAGER -> HEXAGON;
+                    case AUCTIONEER -> SQUARE;
+                    case CANDIDATE -> DIAMOND;
+                    case IDLE -> SMALL_CIRCLE;
+                    default -> CIRCLE;
+                };
+        core.setContent(outline);
+        focus.setContent(outline);
+        sign.setContent(
+                switch (kind) {
+                    case MANAGER -> Glyphs.CROWN_OUTLINE;
+                    case AUCTIONEER -> Glyphs.GAVEL_OUTLINE;
+                    case FOLLOWER -> Glyphs.COPIES;
+                    case CANDIDATE -> Glyphs.FLAG;
+                    case CRASHED -> Glyphs.CROSS;
+                    case SUSPECTED, UNKNOWN -> Glyphs.QUESTION;
+                    case STARTING -> Glyphs.HOURGLASS;
+                    case OFF -> Glyphs.POWER;
+                    case IDLE -> "";
+                });
+        arrange();
+    }
+
+    void setRadius(double pixels) {
+        radius = pixels;
+        scale.setX(pixels / RADIUS);
+        scale.setY(pixels / RADIUS);
+        arrange();
+    }
+
+    boolean showsId() {
+        return id.isVisible();
+    }
+
+    private void arrange() {
+        boolean both = radius >= BOTH_FROM;
+        // A sign that says that the node is out of service matters more than the ID.
+        boolean troubled = kind == Kind.CRASHED || kind == Kind.SUSPECTED || kind == Kind.UNKNOWN || kind == Kind.OFF;
+        id.setVisible(both || radius >= ID_FROM && !troubled);
+        sign.setVisible(kind != Kind.IDLE && (both || !id.isVisible()));
+        doubt.setVisible(kind == Kind.SUSPECTED);
+        id.setY(sign.isVisible() ? 15 : 0);
+        double size = both ? 1 : 2.1;
+        for (Node part : List.of(sign, doubt)) {
+            part.setTranslateY(both ? -13 : 0);
+            part.setScaleX(size);
+            part.setScaleY(size);
+        }
+        getStyleClass().setAll(both ? "roomy" : radius >= ID_FROM ? "medium" : "tiny");
+    }
+}
