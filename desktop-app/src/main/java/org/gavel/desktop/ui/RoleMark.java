@@ -4,6 +4,8 @@ import java.util.Locale;
 import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
+import org.gavel.desktop.feed.NodePower;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
@@ -38,16 +40,16 @@ public final class RoleMark extends StackPane {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /**
-         * Returns the kind of a node.
-         *
-         * @param stale whether the connection to the whole cluster is lost
-         */
-        public static Kind of(NodeView node, boolean stale) {
+        /** Returns the kind of a node of this view. */
+        public static Kind of(NodeView node, ClusterView view) {
+            NodePower power = view.power().of(node.uid());
+            if (power != NodePower.ON) {
+                return power == NodePower.STARTING ? STARTING : OFF;
+            }
             if (node.health() == Health.DEAD) {
                 return CRASHED;
             }
-            if (stale) {
+            if (view.isStale()) {
                 return UNKNOWN;
             }
             if (node.health() != Health.ALIVE) {

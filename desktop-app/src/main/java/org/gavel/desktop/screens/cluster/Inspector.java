@@ -108,7 +108,7 @@ final class Inspector {
     void show(NodeView node, ClusterView view) {
         shown = node.uid();
         NodeSummary model = new NodeSummary(node, view);
-        mark.setKind(RoleMark.Kind.of(node, view.isStale()));
+        mark.setKind(RoleMark.Kind.of(node, view));
         name.setText(node.name());
         uid.setText("ID " + node.shortUid());
         duty.setText(ReadingOrder.leftToRight(model.duty(desk.board().get())));

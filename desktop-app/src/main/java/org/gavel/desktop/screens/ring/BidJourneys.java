@@ -26,7 +26,8 @@ final class BidJourneys {
     private static final int KEPT_MAX = 64;
 
     private static final Pattern ENTRY = Pattern.compile("entry (\\d{1,18})");
-    private static final Pattern STANDING = Pattern.compile("; (.*) is winning at (\\d{1,14})\\.(\\d\\d)$");
+    private static final Pattern OUTCOME =
+            Pattern.compile("^committed entry \\d+ \\(bid of (\\d{1,14})\\.(\\d\\d) (accepted|rejected)");
 
     /** The parts of a journey, in order. */
     enum Leg {
@@ -47,9 +48,9 @@ final class BidJourneys {
     /**
      * A journey at one moment.
      *
-     * @param cents the amount; -1 unless the command is known to have become the high bid
+     * @param cents the amount; -1 until the command is committed, because it may not be a bid
      */
-    record Journey(Entry entry, String bidder, Uid auctioneer, long cents, List<Hop> hops) {}
+    record Journey(Entry entry, String bidder, Uid auctioneer, long cents, boolean accepted, List<Hop> hops) {}
 
     /** The place of a command in an auction's log. */
     record Entry(long group, long index) {}
@@ -62,11 +63,10 @@ final class BidJourneys {
         private long startMs;
         private long answeredMs = -1;
         private long cents = -1;
+        private boolean accepted;
     }
 
     private final Map<Entry, Trace> traces = BoundedCollections.map(KEPT_MAX);
-    /** The last reported high bid of each auction, as the auctioneer worded it. */
-    private final Map<Long, String> standings = BoundedCollections.map(KEPT_MAX);
 
     void absorb(List<TraceEvent> events, long clockMs) {
         for (TraceEvent event : events) {
@@ -100,17 +100,21 @@ final class BidJourneys {
             case "append-received" -> trace.copiedMs.putIfAbsent(event.node(), clockMs);
             case "held-received" -> trace.acknowledgedMs.putIfAbsent(event.peer(), clockMs);
             case "delivered-sent" -> trace.answeredMs = clockMs;
-            default -> readAmount(event, trace);
+            default -> readOutcome(event, trace);
         }
     }
 
-    private void readAmount(TraceEvent committed, Trace trace) {
-        Matcher standing = STANDING.matcher(committed.sentence());
-        if (standing.find()) {
-            boolean changed = !standing.group().equals(standings.put(committed.group(), standing.group()));
-            if (changed && trace.submitted != null && standing.group(1).equals(trace.submitted.peerName())) {
-                trace.cents = Long.parseLong(standing.group(2) + standing.group(3));
-            }
+    /** The auctioneer's commit tells whether the command is a bid. Other commands are not played. */
+    private static void readOutcome(TraceEvent committed, Trace trace) {
+        if (trace.submitted == null || !trace.submitted.node().equals(committed.node())) {
+            return;
+        }
+        Matcher outcome = OUTCOME.matcher(committed.sentence());
+        if (outcome.find()) {
+            trace.cents = Long.parseLong(outcome.group(1) + outcome.group(2));
+            trace.accepted = outcome.group(3).equals("accepted");
+        } else {
+            trace.submitted = null;
         }
     }
 
@@ -121,8 +125,8 @@ final class BidJourneys {
             if (trace.submitted != null) {
                 List<Hop> hops = hops(trace, clockMs);
                 if (!hops.isEmpty() || clockMs < trace.startMs) {
-                    journeys.add(new Journey(
-                            entry, trace.submitted.peerName(), trace.submitted.node(), trace.cents, hops));
+                    TraceEvent bid = trace.submitted;
+                    journeys.add(new Journey(entry, bid.peerName(), bid.node(), trace.cents, trace.accepted, hops));
                 }
             }
         });
@@ -160,6 +164,5 @@ final class BidJourneys {
 
     void clear() {
         traces.clear();
-        standings.clear();
     }
 }

@@ -134,13 +134,13 @@ final class BidLayer extends Group {
             Set<Node> moving = new HashSet<>();
             for (Hop hop : journey.hops()) {
                 if (hop.follower().isNobody() || seating.has(hop.follower())) {
-                    moving.add(place(hop));
+                    moving.add(place(hop, journey.accepted()));
                 }
             }
             pills.values().forEach(pill -> pill.setVisible(moving.contains(pill)));
         }
 
-        private Pill place(Hop hop) {
+        private Pill place(Hop hop, boolean accepted) {
             Route route = hop.follower().isNobody() ? fromBidder : seating.direct(auctioneer, hop.follower());
             Pill pill = pills.get(hop.follower());
             if (pill == null) {
@@ -152,7 +152,7 @@ final class BidLayer extends Group {
                 }
             }
             boolean outward = hop.leg() == Leg.BID || hop.leg() == Leg.COPY;
-            String answer = hop.leg() == Leg.ACKNOWLEDGEMENT ? "Stored" : cents < 0 ? "Answer" : "Accepted";
+            String answer = hop.leg() == Leg.ACKNOWLEDGEMENT ? "Stored" : accepted ? "Accepted" : "Rejected";
             pill.dress(outward ? amount : answer, outward ? "pill bid" : "pill acknowledgement");
             double eased = still ? 0.5 : hop.progress() * hop.progress() * (3 - 2 * hop.progress());
             double share = outward ? eased : 1 - eased;

@@ -7,7 +7,6 @@ import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.BoardLine;
-import org.gavel.desktop.ui.RoleMark.Kind;
 
 /**
  * The lines in the middle of the ring. Each may be empty.
@@ -67,9 +66,9 @@ record CentreText(
     /** Describes a ring in which no living node serves an auction. One may still wait for its nodes to return. */
     private static CentreText withoutNodes(ClusterView view, String chosen, List<BoardLine> board) {
         ElectionScene scene = view.elections().scene();
-        boolean off = !view.nodes().isEmpty()
-                && view.nodes().stream().allMatch(node -> Kind.of(node, view.isStale()) == Kind.OFF);
-        String trouble = off ? "The power is off" : view.isStale() ? "Connection lost" : "";
+        String trouble = view.power().isCut()
+                ? "The power is off"
+                : view.power().isStarting() ? "Nodes are starting" : view.isStale() ? "Connection lost" : "";
         String state = scene.isShown() ? scene.headline() : trouble;
         String tone = scene.isShown() ? ELECTING : trouble.isEmpty() ? PLAIN : PAUSED;
         String idle = view.nodes().isEmpty() ? "" : "No auction is running";

@@ -8,9 +8,9 @@ enum Mark {
     SUCCESSOR("Next node (successor)", "successor"),
     HEARTBEAT("Heartbeat", "heartbeat"),
     OLD_LINK("Old link", ""),
-    SIDE_A("Side A of the partition", "partition"),
-    SIDE_B("Other side", "partition"),
-    COMMITTED("Committed entry", ""),
+    SIDE_A("Side A of the partition", "network partition"),
+    SIDE_B("Other side", "network partition"),
+    COMMITTED("Committed entry", "committed"),
     HELD("Stored, not committed", ""),
     MISSING("Missing entry", ""),
     LOST("Lost entry", ""),
@@ -20,7 +20,7 @@ enum Mark {
     REQUEST("Request for a promise", "promise"),
     PROMISE("Promise", "promise"),
     BID("Bid", ""),
-    ACKNOWLEDGEMENT("Acknowledgement", "");
+    ACKNOWLEDGEMENT("Acknowledgement", "acknowledged");
 
     private final String word;
     private final String term;

@@ -81,7 +81,7 @@ public final class NodeFigure extends Group {
      * @param auction the title of its auction if there are several; otherwise empty
      */
     boolean show(NodeView node, ClusterView view, String auction, List<LogCell.State> cells, boolean restartable) {
-        Kind now = Kind.of(node, view.isStale());
+        Kind now = Kind.of(node, view);
         if (now != kind || shown.status() != node.status() || shown.health() != node.health()) {
             setAccessibleText(NodeWords.spoken(node, now, view));
         }
@@ -91,6 +91,7 @@ public final class NodeFigure extends Group {
             getStyleClass().setAll("node-figure", kind.styleClass());
             shape.setKind(kind);
         }
+        shape.setSuspected(kind != Kind.SUSPECTED && node.uid().equals(view.elections().scene().suspect()));
         String elected = view.elections().scene().auctionId();
         pseudoClassStateChanged(BYSTANDER, !elected.isEmpty() && !elected.equals(node.auctionId()));
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.

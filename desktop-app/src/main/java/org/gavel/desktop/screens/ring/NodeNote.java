@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.ring;
 
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.LogCell;
@@ -16,18 +17,21 @@ import org.gavel.desktop.ui.RoleMark.Kind;
 record NodeNote(String state, String detail) {
     /** @param auction the title of the node's auction if it must be told from others; otherwise empty */
     static NodeNote of(NodeView node, Kind kind, ClusterView view, String auction) {
-        String state = state(node, kind);
+        String state = state(node, kind, view);
         String told = view.elections().scene().note(node.uid());
         return new NodeNote(state, told.isEmpty() ? detail(node, kind, view, auction) : told);
     }
 
-    private static String state(NodeView node, Kind kind) {
+    private static String state(NodeView node, Kind kind, ClusterView view) {
         if (kind == Kind.SUSPECTED && node.health() == Health.LATE) {
             return "Not responding";
         }
         if (kind == Kind.CRASHED && node.seenMsAgo() < node.downMs()) {
             // The app has heard from it since the others gave it up, so it is cut off from them.
             return "Declared dead";
+        }
+        if (kind == Kind.OFF && view.power().of(node.uid()) == NodePower.OFF) {
+            return "Power off";
         }
         return kind == Kind.IDLE && node.role() == Role.FORMER ? "Former auctioneer" : kind.word();
     }
@@ -41,12 +45,22 @@ record NodeNote(String state, String detail) {
                         : "down for " + NodeWords.roughTime(node.downMs());
             case SUSPECTED, UNKNOWN ->
                 electing ? node.role().word() : "last seen " + NodeWords.roughTime(node.seenMsAgo()) + " ago";
-            case STARTING -> "joining".equals(node.status().phase()) ? "joining the ring" : "looking for the ring";
+            case STARTING -> node.health().isLiving() ? phase(node) : "";
             case MANAGER -> electing ? "" : "assigns idle nodes";
             case AUCTIONEER -> auction.isEmpty() ? "takes the bids" : auction;
             case FOLLOWER -> isBehind(node) ? "is behind" : auction.isEmpty() ? "stores the bids" : auction;
             case IDLE -> node.readOnly() ? "answers read-only" : "";
             case CANDIDATE, OFF -> "";
+        };
+    }
+
+    private static String phase(NodeView node) {
+        return switch (node.status().phase()) {
+            case "searching" -> "looking for a ring";
+            case "founding" -> "forming a ring";
+            case "joining" -> "joining the ring";
+            case "bound" -> "waiting for its ring";
+            default -> "";
         };
     }
 

@@ -36,6 +36,7 @@ final class NodeShape extends Group {
     private final Circle doubt = new Circle(15);
     private final Text id;
     private final Scale scale = new Scale();
+    private Group badge;
     private Kind kind = Kind.IDLE;
     private double radius = RADIUS;
 
@@ -85,6 +86,21 @@ final class NodeShape extends Group {
         scale.setX(pixels / RADIUS);
         scale.setY(pixels / RADIUS);
         arrange();
+    }
+
+    /** Adds the question mark to the edge of a shape that has another sign, such as that of a crash. */
+    void setSuspected(boolean suspected) {
+        if (suspected && badge == null) {
+            Circle disc = new Circle(15);
+            disc.getStyleClass().add("doubt");
+            badge = new Group(disc, Glyphs.shape(Glyphs.QUESTION, "badge-sign"));
+            badge.setTranslateX(32);
+            badge.setTranslateY(-32);
+            getChildren().add(badge);
+        }
+        if (badge != null) {
+            badge.setVisible(suspected);
+        }
     }
 
     boolean showsId() {

@@ -215,9 +215,12 @@ public final class RingPane extends Pane {
         Set<Mark> marks = EnumSet.noneOf(Mark.class);
         for (NodeView node : view.nodes()) {
             NodeFigure figure = figures.get(node.uid());
-            boolean offered = Kind.of(node, view.isStale()) == Kind.CRASHED && restartable.test(node.uid());
+            boolean offered = Kind.of(node, view) == Kind.CRASHED && restartable.test(node.uid());
             labelsStale |= figure.show(node, view, title(node), cells(node, marks), offered);
             kinds.add(figure.kind());
+        }
+        if (seating.has(view.elections().scene().suspect())) {
+            kinds.add(Kind.SUSPECTED);
         }
         centreStale |= centre.show(CentreText.of(view, chosen, board));
         placeCentre();

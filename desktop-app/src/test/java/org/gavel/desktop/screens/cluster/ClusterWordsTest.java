@@ -8,8 +8,6 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.screens.ring.NodeLook;
-import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -66,22 +64,6 @@ class ClusterWordsTest {
         assertThat(NodeAction.KILL.question(node(2), List.of())).isEqualTo("Kill amber (auctioneer of lamp-3)?");
     }
 
-    @Test
-    void shouldSayDownForADeadNodeAndLastSeenForALateOne() {
-        node(2);
-        feed.lose(Statuses.member(2, 6), "its port is gone");
-        feed.pass(5_000);
-        assertThat(NodeWords.under(node(2))).isEqualTo("was idle\ndown 5.0 s");
-        assertThat(NodeWords.under(node(3))).isEqualTo("idle\nlast seen 5.0 s");
-    }
-
-    @Test
-    void shouldLookGreyWhenTheFeedIsLost() {
-        assertThat(NodeLook.of(node(1), true)).isEqualTo(NodeLook.STALE);
-        assertThat(NodeLook.of(node(1), true).beats()).isFalse();
-        assertThat(NodeLook.of(node(0), false)).isEqualTo(NodeLook.MANAGER);
-    }
-
     @ParameterizedTest
     @EnumSource(InspectorSection.class)
     void shouldFillEveryTabWithValuesThatHaveAMeaning(InspectorSection tab) {
@@ -105,7 +87,6 @@ class ClusterWordsTest {
         NodeStatus s = Statuses.of(1, 6, "follower", "lamp-3", null);
         feed.say(new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), "bound", s.role(), s.auctionId(), s.view(), 1, s.inm(), false, null, null, null,
             "IDLE", null, null, null, 0, 0, 0, null));
-        assertThat(NodeWords.under(node(1))).isEqualTo("bound");
         assertThat(InspectorModel.rows(InspectorSection.DISCOVERY, node(1), model.absorb(feed.take()))).anySatisfy(row ->
             assertThat(row.meaning()).contains("waits for that auction's ring", "restart it"));
     }

@@ -2,43 +2,70 @@ package org.gavel.desktop.screens.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.gavel.desktop.screens.ring.BandLayer.Run;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RingLayoutTest {
-    private static RingLayout ring(int nodes, double width, double height, double wantedPx) {
-        return new RingLayout(nodes, width, height, RingLayout.letters(wantedPx, nodes, width, height));
+    private static RingLayout ring(int nodes, double width, double height, double fontPx) {
+        return new RingLayout(nodes, width, height, 0, fontPx, false);
     }
 
-    private static double across(RingLayout ring) {
-        return 2 * (ring.radius() + ring.labelGap());
-    }
-
-    /** The sizes are those of the ring on a projector and in an ordinary window. */
     @ParameterizedTest
-    @CsvSource({"5, 1880, 960", "7, 1880, 960", "8, 1880, 960", "7, 1240, 620", "7, 900, 440"})
-    void shouldNotShrinkWithALargerFont(int nodes, double width, double height) {
-        RingLayout before = ring(nodes, width, height, 12);
-        for (int px = 13; px <= 40; px++) {
-            RingLayout now = ring(nodes, width, height, px);
-            assertThat(now.nodeRadius()).as("figures at " + px + " px").isGreaterThanOrEqualTo(before.nodeRadius() - 1);
-            assertThat(across(now))
-                    .as("the ring at " + px + " px")
-                    .isGreaterThanOrEqualTo(0.93 * across(ring(nodes, width, height, 12)));
-            before = now;
+    @ValueSource(ints = {3, 7, 30, 100})
+    void shouldGrowWithTheWindow(int nodes) {
+        assertThat(ring(nodes, 1440, 810, 14).nodeRadius())
+                .isGreaterThan(1.7 * ring(nodes, 560, 420, 14).nodeRadius());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 1880, 960", "8, 1880, 960", "7, 1240, 620", "7, 900, 440", "30, 1880, 960", "100, 1880, 960"})
+    void shouldKeepMostOfItsSizeWithTheLargestFont(int nodes, double width, double height) {
+        RingLayout small = ring(nodes, width, height, 14);
+        RingLayout large = ring(nodes, width, height, 40);
+        assertThat(large.em()).isGreaterThan(small.em());
+        assertThat(large.radius()).isGreaterThan(0.75 * small.radius());
+    }
+
+    @Test
+    void shouldKeepNodesApartAndInsideThePane() {
+        for (int nodes = 2; nodes <= 128; nodes++) {
+            RingLayout ring = ring(nodes, 560, 420, 14);
+            double apart = Math.hypot(ring.seatX(0) - ring.seatX(1), ring.seatY(0) - ring.seatY(1));
+            assertThat(apart).isGreaterThan(2 * ring.haloRadius());
+            assertThat(ring.centreY() - ring.radius() - ring.haloRadius()).isPositive();
+            assertThat(ring.centreY() + ring.radius() + ring.haloRadius()).isLessThan(420);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"7, 1240, 620, 40", "9, 1880, 960, 40", "12, 1240, 620, 40", "30, 1880, 960, 40", "100, 1880, 960, 40"})
-    void shouldKeepNamesReadableInTheAvailableSpace(int nodes, double width, double height, double px) {
-        RingLayout ring = ring(nodes, width, height, px);
-        double em = RingLayout.letters(px, nodes, width, height);
-        assertThat(em).isGreaterThanOrEqualTo(18);
-        for (int place = 0; place < nodes; place++) {
-            assertThat(ring.nameWidth(ring.angle(place)))
-                    .as("at place " + place)
-                    .isGreaterThan(4 * em);
+    @ValueSource(ints = {2, 3, 4, 7, 12, 30})
+    void shouldLeadLinksPastOtherNodesAndAroundTheMiddle(int nodes) {
+        RingLayout ring = ring(nodes, 960, 620, 14);
+        for (int to = 1; to < nodes; to++) {
+            Route link = Route.link(ring, 0, to);
+            Route direct = Route.direct(ring, 0, to);
+            for (double share = 0; share <= 1; share += 0.02) {
+                for (Route route : List.of(link, direct)) {
+                    assertThat(Math.hypot(route.x(share) - ring.centreX(), route.y(share) - ring.centreY()))
+                            .isGreaterThan(ring.freeRadius() - 1);
+                }
+                for (int other = 1; other < nodes; other++) {
+                    double away = Math.hypot(link.x(share) - ring.seatX(other), link.y(share) - ring.seatY(other));
+                    assertThat(other == to || away > ring.nodeRadius())
+                            .as("the link to seat %d passes seat %d", to, other)
+                            .isTrue();
+                }
+            }
         }
+    }
+
+    @Test
+    void shouldCoverOnlyTheMembersOfAnAuctionWithItsBand() {
+        assertThat(BandLayer.runs(List.of(0, 1, 4, 7), 8)).containsExactly(new Run(4, 1), new Run(7, 3));
+        assertThat(BandLayer.runs(List.of(0, 1, 2), 3)).containsExactly(new Run(0, 3));
     }
 }
