@@ -33,7 +33,7 @@ public final class RingLegend extends FlowPane {
     private double heldHeight;
 
     public RingLegend(RingPane ring) {
-        getStyleClass().add("ring-legend");
+        getStyleClass().addAll("ring-legend", "card-footer");
         getStylesheets().add(RingPane.STYLE_SHEET);
         setMinWidth(0);
         ring.onShow().addListener((property, before, now) -> show(now));
