@@ -1,0 +1,151 @@
+package org.gavel.desktop.screens.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.election.Flight;
+import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.model.election.Step;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Over many simulated elections, no presented frame has a new leader before its promises, and no seat moves. */
+class ElectionOrderTest {
+    /** The seed chooses among 2 offices, 4 failures and 3 kinds of delivery. */
+    private static final int COMBINATIONS = 24;
+
+    @Test
+    void shouldNeverShowTheNewLeaderBeforeItsPromises() {
+        LongStream.of(0, 1, 10, 13, 20, 23).forEach(ElectionOrderTest::check);
+    }
+
+    @Test
+    @Tag("full")
+    void shouldNeverShowTheNewLeaderBeforeItsPromisesInManyElections() {
+        LongStream.range(COMBINATIONS, 5 * COMBINATIONS).forEach(ElectionOrderTest::check);
+    }
+
+    private static void check(long seed) {
+        try (SteppedCluster cluster = new SteppedCluster(seed, 6 + (int) (seed % 5))) {
+            String auctionId = cluster.startAuction();
+            assertThat(cluster.player().current()).as("first elections are not played").isEmpty();
+            boolean ofRing = seed % 2 == 0;
+            long delivery = seed / 8 % 3;
+            cluster.distort(delivery == 0 ? UnaryOperator.identity() : delivery == 1 ? lateEvents() : lossOf(seed));
+            cluster.player().pace(Pace.FAST);
+            Frames frames = new Frames(seed, cluster);
+            cluster.onEachFrame(frames::check);
+            cluster.run(world -> fail(ofRing ? world.manager() : world.active(auctionId), seed / 2 % 4));
+            cluster.until("a result is shown", () -> cluster.player().outcome().isPresent());
+
+            ElectionScript script = cluster.player().outcome().orElseThrow().script();
+            assertThat(script.leader())
+                    .as("seed %d: the winner", seed)
+                    .isEqualTo(cluster.call(world -> (ofRing ? world.manager() : world.active(auctionId)).uid()));
+            assertThat(frames.crowned).as("seed %d: the leaders that were shown", seed).contains(script.leader());
+            if (delivery < 2) {
+                assertThat(frames.stages).as("seed %d", seed).containsSubsequence(Stage.values());
+                assertThat(frames.promisedOnScreen).as("seed %d: promises in flight", seed).contains(script.leader());
+            }
+        }
+    }
+
+    private static void fail(SimulatedNode leader, long how) {
+        switch ((int) how) {
+            case 0 -> leader.kill();
+            case 1 -> leader.powerOff();
+            case 2 -> leader.isolate(60_000);
+            default -> leader.pause(60_000);
+        }
+    }
+
+    /** Delivers events half a second after the statuses that report their consequences. */
+    private static UnaryOperator<FeedFrame> lateEvents() {
+        Deque<List<TraceEvent>> delayed = new ArrayDeque<>();
+        return frame -> {
+            delayed.add(frame.events());
+            return withEvents(frame, delayed.size() > 10 ? delayed.poll() : List.of());
+        };
+    }
+
+    /** Loses every third event, or all of them. */
+    private static UnaryOperator<FeedFrame> lossOf(long seed) {
+        int[] count = {0};
+        return frame -> withEvents(
+                frame,
+                frame.events().stream()
+                        .filter(event -> seed % 5 != 0 && ++count[0] % 3 != 0)
+                        .toList());
+    }
+
+    private static FeedFrame withEvents(FeedFrame frame, List<TraceEvent> events) {
+        return new FeedFrame(
+                frame.nowMs(), frame.reset(), frame.nodes(), events, List.of(), 0, 0, 0, frame.market(), "");
+    }
+
+    /** Checks each frame against what the earlier ones have shown. */
+    private static final class Frames {
+        private final long seed;
+        private final ElectionPlayer player;
+        private final List<Uid> seats;
+        private final Set<Uid> allowed = new HashSet<>(Set.of(Uid.NOBODY));
+        private final int electionsBefore;
+        private final Set<Uid> crowned = new HashSet<>();
+        private final Set<Uid> promisedOnScreen = new HashSet<>();
+        private final List<Stage> stages = new ArrayList<>();
+
+        Frames(long seed, SteppedCluster cluster) {
+            this.seed = seed;
+            player = cluster.player();
+            seats = seats(cluster.presented());
+            allowed.addAll(leaders(cluster.presented()));
+            electionsBefore = cluster.presented().elections().all().size();
+        }
+
+        void check(ClusterView view) {
+            player.current().ifPresent(playback -> {
+                Step step = playback.step();
+                if (step.stage() == Stage.LEADER && stages.contains(Stage.PROMISES)) {
+                    allowed.add(playback.script().leader());
+                }
+                stages.add(step.stage());
+            });
+            view.tokens().stream()
+                    .filter(token -> token.kind() == Flight.Kind.PROMISE && token.progress() == 1)
+                    .forEach(token -> promisedOnScreen.add(token.to()));
+            crowned.addAll(leaders(view));
+            assertThat(leaders(view)).as("seed %d after %s", seed, Set.copyOf(stages)).isSubsetOf(allowed);
+            assertThat(seats(view)).as("seed %d: the seats", seed).isEqualTo(seats);
+            if (!stages.contains(Stage.LEADER)) {
+                assertThat(view.elections().all()).as("seed %d: the results", seed).hasSize(electionsBefore);
+            }
+        }
+
+        /** Returns everyone whom the ring, an auction's band or the header shows as a leader. */
+        private static Set<Uid> leaders(ClusterView view) {
+            Set<Uid> leaders = new HashSet<>();
+            view.nodes().stream().filter(node -> node.role().leads()).forEach(node -> leaders.add(node.uid()));
+            view.groups().forEach(group -> leaders.add(group.active()));
+            view.leaders().claims().forEach(claim -> leaders.add(claim.inm()));
+            return leaders;
+        }
+
+        private static List<Uid> seats(ClusterView view) {
+            return view.nodes().stream().map(NodeView::uid).toList();
+        }
+    }
+}

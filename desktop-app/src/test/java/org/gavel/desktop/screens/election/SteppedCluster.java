@@ -1,0 +1,121 @@
+package org.gavel.desktop.screens.election;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.model.ClusterModel;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.shell.Pump;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.identity.Uid;
+
+/** A simulated cluster and an election player that advance together, frame by frame, on virtual time. */
+final class SteppedCluster implements AutoCloseable {
+    private static final long LIMIT_MS = 120_000;
+    private static final long START_MS = 5_000;
+
+    private final long seed;
+    private final SimulatedFeed feed;
+    private final ClusterModel model = new ClusterModel();
+    private long clockMs;
+    private final ElectionPlayer player = new ElectionPlayer(() -> clockMs);
+    private UnaryOperator<FeedFrame> channel = UnaryOperator.identity();
+    private Consumer<ClusterView> check = view -> {};
+    private ClusterView presented = ClusterView.EMPTY;
+
+    /** Starts the nodes and waits until they agree on a manager. */
+    SteppedCluster(long seed, int nodes) {
+        this.seed = seed;
+        feed = SimulatedFeed.open(seed, 0, new Uid(7), "mika");
+        feed.paused(true);
+        run(world -> {
+            world.run(START_MS - world.nowMs());
+            world.startNodes(nodes).runUntil(world::isSettled, LIMIT_MS);
+        });
+        until("all nodes agree", () -> presented.alive() == nodes && presented.leaders().agreed());
+    }
+
+    /** Starts an auction, waits until it has an auctioneer and a bid, and returns its ID. */
+    String startAuction() {
+        var started = feed.house().start(StartRequest.of("lamp", 600_000));
+        until("the auction starts", started::isDone);
+        String auctionId = started.join().auctionId();
+        var bid = feed.house().bid(auctionId, 5_500, null);
+        until("the bid is answered", bid::isDone);
+        pass(2_500);
+        return auctionId;
+    }
+
+    <T> T call(Function<World, T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        feed.stage(world -> result.completeAsync(() -> work.apply(world), Runnable::run));
+        // The feed's clock is set after the work, so a second task marks the moment at which it is right.
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        feed.stage(world -> done.complete(null));
+        done.orTimeout(LIMIT_MS, TimeUnit.MILLISECONDS).join();
+        return result.join();
+    }
+
+    void run(Consumer<World> work) {
+        call(world -> {
+            work.accept(world);
+            return null;
+        });
+    }
+
+    /** Lets the cluster and the player run for one frame. */
+    void frame() {
+        run(world -> world.run(Pump.PERIOD_MS));
+        pausedFrame();
+    }
+
+    /** Lets only the player run for one frame, as while a simulation is paused. */
+    void pausedFrame() {
+        clockMs += Pump.PERIOD_MS;
+        presented = player.present(model.absorb(channel.apply(feed.take())));
+        check.accept(presented);
+    }
+
+    void pass(long ms) {
+        for (long passed = 0; passed < ms; passed += Pump.PERIOD_MS) {
+            frame();
+        }
+    }
+
+    void until(String what, BooleanSupplier condition) {
+        for (long passed = 0; !condition.getAsBoolean(); passed += Pump.PERIOD_MS) {
+            if (passed > LIMIT_MS) {
+                throw new AssertionError("seed " + seed + ": it never happened that " + what);
+            }
+            frame();
+        }
+    }
+
+    /** Alters every frame on its way from the feed to the model. */
+    void distort(UnaryOperator<FeedFrame> distortion) {
+        channel = distortion;
+    }
+
+    void onEachFrame(Consumer<ClusterView> newCheck) {
+        check = newCheck;
+    }
+
+    ElectionPlayer player() {
+        return player;
+    }
+
+    ClusterView presented() {
+        return presented;
+    }
+
+    @Override
+    public void close() {
+        feed.close();
+    }
+}
