@@ -39,7 +39,8 @@ public record MoneyFormat(String currency) {
         }
         String units = String.format(Locale.ROOT, "%,d", cents / 100);
         String decimals = cents % 100 == 0 && !currency.isEmpty() ? "" : (cents % 100 < 10 ? ".0" : ".") + cents % 100;
-        boolean spaced = !currency.isEmpty() && !currency.matches(".*\\p{Sc}");
+        boolean spaced = !currency.isEmpty()
+                && Character.getType(currency.charAt(currency.length() - 1)) != Character.CURRENCY_SYMBOL;
         return currency + (spaced ? " " : "") + units + decimals;
     }
 

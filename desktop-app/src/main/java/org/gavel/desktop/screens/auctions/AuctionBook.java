@@ -5,14 +5,13 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Outcome;
@@ -32,7 +31,9 @@ final class AuctionBook {
     private final String me;
     /** By their numbers: the answer to an own bid may come before the events that are told to all. */
     private final NavigableMap<Long, BidLine> lines = new TreeMap<>();
-    private final Deque<PriceStep> steps = new ArrayDeque<>();
+    /** By their numbers too, so that the event of an own bid corrects the time that was estimated for its answer. */
+    private final NavigableMap<Long, PriceStep> steps = new TreeMap<>();
+    private final NavigableMap<Long, OwnBid> ownBids = new TreeMap<>();
     private final Map<String, String> participants = new LinkedHashMap<>();
     private long priceCents = Outcome.ABSENT;
     private long minimumCents = Outcome.ABSENT;
@@ -48,6 +49,8 @@ final class AuctionBook {
     private boolean iJoined;
     private boolean iSell;
     private AuctionEvent closing;
+    private boolean current;
+    private String description = "";
     private long incrementCents;
     private long reserveCents = Outcome.ABSENT;
 
@@ -62,6 +65,7 @@ final class AuctionBook {
         lastSeq = Math.max(lastSeq, event.seq());
         timeMs = Math.max(timeMs, event.timeMs());
         heardMs = nowMs;
+        current = !event.type().equals("snapshot");
         switch (event.type()) {
             case "bid" -> onBid(event, outcome, nowMs);
             case "joined" -> onJoined(outcome);
@@ -77,10 +81,14 @@ final class AuctionBook {
         stand(event);
     }
 
-    /** An own bid was answered: the order may not have told it yet, or may never do so, as after a take-over. Of the auction's time it says nothing. */
-    void answered(BidResult result, long nowMs) {
-        if (result.seq() > 0) {
-            AuctionEvent bid = AuctionEvent.of("", result.seq(), heardMs == 0 ? timeMs : timeMs + Math.max(0, nowMs - heardMs), result.outcome(), true);
+    /**
+     * Records the answer to an own bid, whose event may come later or never, as after a failover.
+     *
+     * @param estimatedTimeMs the auction time, which an answer does not carry
+     */
+    void answered(BidResult result, long estimatedTimeMs, long nowMs) {
+        if (result.seq() > 0 && !lines.containsKey(result.seq())) {
+            AuctionEvent bid = AuctionEvent.of("", result.seq(), estimatedTimeMs, result.outcome(), true);
             lastSeq = Math.max(lastSeq, bid.seq());
             onBid(bid, bid.outcome(), nowMs);
             stand(bid);
@@ -89,32 +97,74 @@ final class AuctionBook {
 
     /** What comes late changes nothing: the price that is shown is never older than the newest number. */
     private void stand(AuctionEvent event) {
+        if (event.type().equals("bid")) {
+            steps.computeIfPresent(event.seq(), (seq, step) -> new PriceStep(event.timeMs(), step.priceCents()));
+        }
         if (event.seq() < standingSeq && !isClosed()) {
             return;
         }
         standingSeq = Math.max(standingSeq, event.seq());
         standing(event.outcome());
-        if (priceCents != Outcome.ABSENT && (steps.isEmpty() || steps.peekLast().priceCents() != priceCents)) {
-            if (!steps.isEmpty() && steps.peekLast().timeMs() == event.timeMs()) {
+        if (priceCents != Outcome.ABSENT && (steps.isEmpty() || steps.lastEntry().getValue().priceCents() != priceCents)) {
+            if (!steps.isEmpty() && steps.lastEntry().getValue().timeMs() == event.timeMs()) {
                 // It stood for no time: that of an auction which is only being opened is 0.
-                steps.removeLast();
+                steps.pollLastEntry();
             }
             if (steps.size() >= STEPS_MAX) {
-                steps.poll();
+                steps.pollFirstEntry();
             }
-            steps.add(new PriceStep(event.timeMs(), priceCents));
+            steps.put(event.seq(), new PriceStep(event.timeMs(), priceCents));
         }
     }
 
     private void onBid(AuctionEvent event, Outcome outcome, long nowMs) {
         boolean accepted = outcome.result().equals("accepted");
-        boolean own = event.own() || outcome.by().equals(me);
+        // A clerk enters the bids of others through the own session.
+        boolean own = event.own() && outcome.lot().isEmpty() || outcome.by().equals(me);
         iBid |= own && accepted;
         String reason = outcome.reason();
         lines.put(event.seq(), new BidLine(event.seq(), event.timeMs(), nowMs, PlainText.line(outcome.name()), own, outcome.amountCents(), accepted, reason == null ? "" : reason, outcome.lot()));
         if (lines.size() > LINES_MAX) {
             lines.pollFirstEntry();
         }
+        if (own && accepted) {
+            keep(new OwnBid(event.seq(), event.timeMs(), nowMs, outcome.amountCents(), outcome.lot()));
+        }
+    }
+
+    private void keep(OwnBid bid) {
+        ownBids.put(bid.seq(), bid);
+        if (ownBids.size() > StoredBids.BIDS_MAX) {
+            ownBids.pollFirstEntry();
+        }
+    }
+
+    /** Adds the user's bids from an earlier run of the app. */
+    void restore(List<OwnBid> earlier, String myName) {
+        for (OwnBid bid : earlier) {
+            iBid = true;
+            keep(bid);
+            lines.putIfAbsent(bid.seq(), new BidLine(bid.seq(), bid.timeMs(), bid.receivedMs(), myName, true, bid.amountCents(), true, "", bid.lot()));
+        }
+    }
+
+    /** Returns the user's latest accepted bids, oldest first. */
+    List<OwnBid> ownBids() {
+        return List.copyOf(ownBids.values());
+    }
+
+    /** Returns false after a snapshot, which carries the time of the log's last entry, however long ago that was. */
+    boolean isCurrent() {
+        return current;
+    }
+
+    /** Returns the auction time at which this much time is left, or that of the newest event if either is unknown. */
+    long timeMsAt(long leftMs) {
+        return leftMs < 0 || endsAtMs == Outcome.ABSENT ? timeMs : Math.max(timeMs, endsAtMs - leftMs);
+    }
+
+    String description() {
+        return description;
     }
 
     private void onJoined(Outcome outcome) {
@@ -136,6 +186,7 @@ final class AuctionBook {
             JsonElement terms = JsonParser.parseString(outcome.text("item", "{}"));
             if (terms.isJsonObject()) {
                 JsonObject item = terms.getAsJsonObject();
+                description = item.has("description") ? item.get("description").getAsString() : description;
                 incrementCents = item.has("incrementCents") ? item.get("incrementCents").getAsLong() : incrementCents;
                 reserveCents = item.has("reserveCents") ? item.get("reserveCents").getAsLong() : reserveCents;
             }
@@ -263,7 +314,7 @@ final class AuctionBook {
     }
 
     List<PriceStep> steps() {
-        return List.copyOf(steps);
+        return List.copyOf(steps.values());
     }
 
     /** Uid to name. */

@@ -1,7 +1,8 @@
 package org.gavel.desktop.screens.auctions;
 
+import java.util.Locale;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.auction.Money;
 
 /**
  * One auction on the board.
@@ -14,13 +15,21 @@ import org.gavel.protocol.auction.Money;
  * @param bids         accepted so far
  * @param minimumCents what the next bid must reach; -1 if none would be taken
  * @param leftMs       time left; 0 when over, -1 while unknown
- * @param estimated    nobody who could say is known: the time left is this window's own reckoning
+ * @param paused    the auction's clock stands still
  * @param belowReserve there are bids, and it would not be sold for the highest
  * @param mine         what the person has to do with it
  * @param result       when it is over: 'sold to zed for 70.00'; else empty
+ * @param terms        what does not change while it runs
  */
 public record AuctionRow(String auctionId, String title, String state, long priceCents, String leader, long bids, long minimumCents, long leftMs,
-                         boolean estimated, boolean belowReserve, Mine mine, String result) {
+                         boolean paused, boolean belowReserve, Mine mine, String result, Terms terms) {
+    /**
+     * The fixed facts of an auction.
+     *
+     * @param sale whether it is a sale of many lots
+     */
+    public record Terms(String description, MoneyFormat money, boolean sale) { }
+
     static final String OVER = "finished";
     /** It waits for machines. */
     static final String STANDS_STILL = "no quorum";
@@ -54,12 +63,20 @@ public record AuctionRow(String auctionId, String title, String state, long pric
         return mine == Mine.LEADING || mine == Mine.TOO_LOW;
     }
 
-    /** '≈' before what only this window reckons. */
+    /** Returns the time left for a table. */
     String remaining() {
-        return isOver() ? "ended" : leftMs < 0 ? "–" : (estimated ? "≈" : "") + Durations.clock(leftMs);
+        return isOver() ? "ended" : leftMs < 0 ? "–" : Durations.clock(leftMs);
     }
 
-    static String money(long cents) {
-        return cents < 0 ? "–" : Money.format(cents);
+    /** Returns the formatted price. That of a sale is its lowest start price before the first bid, and then the total of its high bids. */
+    String price() {
+        String amount = terms.money().format(priceCents);
+        return !terms.sale() || priceCents < 0 ? amount : bids == 0 ? "from " + amount : amount + " total";
+    }
+
+    /** Returns whether the search text occurs in what the board shows of this auction. */
+    boolean matches(String search) {
+        return String.join(" ", auctionId, title, terms.description(), leader, state, mine.words()).toLowerCase(Locale.ROOT)
+            .contains(search.strip().toLowerCase(Locale.ROOT));
     }
 }

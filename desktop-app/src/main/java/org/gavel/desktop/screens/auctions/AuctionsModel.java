@@ -11,12 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
+import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.BoardLine;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -63,6 +65,10 @@ final class AuctionsModel {
     private final Set<String> lapsed = new HashSet<>();
     /** Those that have many lots. */
     private final Map<String, SaleModel> sales = new LinkedHashMap<>();
+    /** The own bids of each auction as they were last read from or written to the preferences. */
+    private final Map<String, List<OwnBid>> saved = new HashMap<>();
+    private String storedBids = "";
+    private boolean started;
     private List<AuctionRow> rows = List.of();
     private List<Happening> happenings = new ArrayList<>();
 
@@ -98,11 +104,11 @@ final class AuctionsModel {
         infos.forEach((id, info) -> itemIds.put(id, info.itemId()));
         itemIds.keySet().retainAll(infos.keySet());
         List<AuctionRow> next = new ArrayList<>();
-        infos.forEach((id, info) -> next.add(info.isSale() ? board.ofSale(info, sales.get(id), view) : board.row(info, books.get(id), view)));
+        infos.forEach((id, info) -> next.add(info.isSale() ? board.ofSale(info, sales.get(id), view) : board.row(info, books.get(id), items.get(info.itemId()), view)));
         next.sort((a, b) -> a.isOver() != b.isOver() ? Boolean.compare(a.isOver(), b.isOver()) : a.auctionId().compareTo(b.auctionId()));
         rows = List.copyOf(next);
         rows.stream().filter(row -> !infos.get(row.auctionId()).isSale()).forEach(this::compare);
-        rows.stream().filter(row -> sales.containsKey(row.auctionId())).forEach(row -> sales.get(row.auctionId()).clockStopped(!row.state().equals("running") || view.isStale()));
+        rows.stream().filter(row -> sales.containsKey(row.auctionId())).forEach(row -> sales.get(row.auctionId()).clockStopped(!row.state().equals("running") || row.paused()));
     }
 
     private static Map<String, AuctionInfo> infos(Market market) {
@@ -134,6 +140,7 @@ final class AuctionsModel {
             }
             if (spare-- > 0) {
                 known.remove(id);
+                board.forget(id);
             } else if (BoardRows.isOver(known.get(id), books.get(id))) {
                 infos.put(id, known.get(id));
             }
@@ -151,17 +158,18 @@ final class AuctionsModel {
                 groups.put(id, info.group());
             }
             boolean open = !BoardRows.isOver(info, books.get(id));
-            boolean perhapsWon = !open && !books.containsKey(id) && info.leader() != null && !myName.isEmpty() && Names.isSame(info.leader(), myName);
-            if (perhapsWon) {
+            boolean involved = !open && !books.containsKey(id)
+                && (info.leader() != null && !myName.isEmpty() && Names.isSame(info.leader(), myName) || !info.isSale() && !earlierBids(id).isEmpty());
+            if (involved) {
                 lookedUp.add(id);
             }
             // Only a snapshot names the seller, the reserve and the increment, and one from before the opening has none of
             // them. A sale learns its terms from the opening itself.
             boolean opened = info.isSale() || hasOpened(info);
-            if ((open && opened || perhapsWon) && !inboxes.containsKey(id) && !brokenOff.containsKey(id) && inboxes.size() < FOLLOWED_MAX) {
+            if ((open && opened || involved) && !inboxes.containsKey(id) && !brokenOff.containsKey(id) && inboxes.size() < FOLLOWED_MAX) {
                 AuctionInbox inbox = new AuctionInbox();
                 inboxes.put(id, inbox);
-                books.putIfAbsent(id, new AuctionBook(me));
+                books.computeIfAbsent(id, this::newBook);
                 watch.accept(id, inbox);
             }
         }
@@ -173,12 +181,42 @@ final class AuctionsModel {
         }
     }
 
+    private AuctionBook newBook(String id) {
+        AuctionBook book = new AuctionBook(me);
+        book.restore(earlierBids(id), myName);
+        saved.put(id, book.ownBids());
+        return book;
+    }
+
+    private List<OwnBid> earlierBids(String id) {
+        return StoredBids.of(storedBids, StoredBids.key(me, id, group(id)));
+    }
+
+    /**
+     * Exchanges the user's own bids with the preferences.
+     *
+     * @param stored the text that the preferences hold; auctions that are followed from here on start with its bids
+     * @return the text with the bids that have been accepted since the last call
+     */
+    String syncOwnBids(String stored) {
+        storedBids = stored;
+        books.forEach((id, book) -> {
+            List<OwnBid> own = book.ownBids();
+            if (!own.equals(saved.put(id, own)) && !own.isEmpty()) {
+                storedBids = StoredBids.with(storedBids, StoredBids.key(me, id, group(id)), own);
+            }
+        });
+        return storedBids;
+    }
+
     /** An auction also elects after a failover; by then it has been reported. */
     private static boolean hasOpened(AuctionInfo info) {
         return !info.state().equals("pending") && (info.isReported() || !info.state().equals("electing"));
     }
 
     private void forget(String id) {
+        board.forget(id);
+        saved.remove(id);
         groups.remove(id);
         books.remove(id);
         notices.remove(id);
@@ -194,6 +232,7 @@ final class AuctionsModel {
         mail.events().forEach(event -> book.absorb(event, nowMs));
         if (mail.sale() != null || sales.containsKey(id)) {
             sales.computeIfAbsent(id, any -> new SaleModel(me)).update(mail.events(), mail.sale(), nowMs);
+            sales.get(id).ownBids(book.ownBids());
         }
         if (!mail.code().isEmpty()) {
             notices.put(id, mail.code().equals("resumed") ? "" : mail.notice());
@@ -213,8 +252,8 @@ final class AuctionsModel {
         }
         String id = row.auctionId();
         switch (row.mine()) {
-            case OUTBID -> happenings.add(new Happening(id, "Outbid on " + row.title(), row.leader() + " bid " + Money.format(row.priceCents())
-                + (row.minimumCents() < 0 ? "" : ". Min bid is now " + Money.format(row.minimumCents())), true));
+            case OUTBID -> happenings.add(new Happening(id, "Outbid on " + row.title(), row.leader() + " bid " + row.price()
+                + (row.minimumCents() < 0 ? "" : ". Min bid is now " + row.terms().money().format(row.minimumCents())), true));
             case WON -> happenings.add(new Happening(id, "You won " + row.title(), row.result(), false));
             case LOST, NOBODYS, CANCELLED -> happenings.add(new Happening(id, row.title() + " has ended", row.result(), false));
             case SOLD, UNSOLD -> happenings.add(new Happening(id, "Your auction of " + row.title() + " has ended", row.result(), false));
@@ -235,11 +274,14 @@ final class AuctionsModel {
     String summary() {
         long over = rows.stream().filter(AuctionRow::isOver).count();
         List<AuctionRow> won = rows.stream().filter(row -> row.mine() == Mine.WON && !sales.containsKey(row.auctionId())).toList();
-        List<SaleModel.MyLots> lots = sales.values().stream().map(SaleModel::mine).toList();
-        long things = won.size() + lots.stream().mapToLong(SaleModel.MyLots::won).sum();
+        long things = won.size() + sales.values().stream().mapToLong(sale -> sale.mine().won()).sum();
+        // Amounts in different currencies are not added up.
+        Map<MoneyFormat, Long> totals = new LinkedHashMap<>();
+        won.forEach(row -> totals.merge(row.terms().money(), row.priceCents(), Long::sum));
+        sales.values().stream().filter(sale -> sale.mine().won() > 0).forEach(sale -> totals.merge(sale.money(), sale.mine().wonCents(), Long::sum));
         String all = (rows.size() - over) + " running, " + over + " ended";
-        return things == 0 ? all : "You won " + things + " for "
-            + Money.format(won.stream().mapToLong(AuctionRow::priceCents).sum() + lots.stream().mapToLong(SaleModel.MyLots::wonCents).sum()) + " · " + all;
+        return things == 0 ? all
+            : "You won " + things + " for " + totals.entrySet().stream().map(total -> total.getKey().format(total.getValue())).collect(Collectors.joining(" and ")) + " · " + all;
     }
 
     /** The same in a few words, for other screens. */
@@ -256,8 +298,8 @@ final class AuctionsModel {
             case "paused" -> row.auctionId() + " is paused" + (notice(row.auctionId()).isEmpty() ? "." : ": " + notice(row.auctionId()));
             default -> "";
         };
-        return new BoardLine(row.auctionId(), row.title(), AuctionRow.money(row.priceCents()), bids(row), row.leader(), row.isOver() ? "" : AuctionRow.money(row.minimumCents()),
-            row.remaining(), row.mine().words(), tone, waits, !row.isOver() && row.estimated(), org.gavel.desktop.model.MoneyFormat.PLAIN);
+        return new BoardLine(row.auctionId(), row.title(), row.price(), bids(row), row.leader(), row.isOver() ? "" : row.terms().money().format(row.minimumCents()),
+            row.remaining(), row.mine().words(), tone, waits, row.paused(), row.terms().money());
     }
 
     private static String bids(AuctionRow row) {
@@ -266,7 +308,21 @@ final class AuctionsModel {
 
     /** An own bid was answered: from now on no price is older than that. */
     void answered(String auctionId, BidResult result, long nowMs) {
-        books.computeIfAbsent(auctionId, id -> new AuctionBook(me)).answered(result, nowMs);
+        books.computeIfAbsent(auctionId, this::newBook).answered(result, timeMs(auctionId), nowMs);
+    }
+
+    /** Returns an auction's own time, which stands still during a pause. */
+    long timeMs(String auctionId) {
+        return book(auctionId).timeMsAt(row(auctionId).filter(row -> !row.isOver()).map(AuctionRow::leftMs).orElse(-1L));
+    }
+
+    MoneyFormat money(String auctionId) {
+        return row(auctionId).map(row -> row.terms().money()).orElse(MoneyFormat.PLAIN);
+    }
+
+    /** Returns whether an auction was started from this app. */
+    boolean hasStarted() {
+        return started;
     }
 
     /** An auction of this item was asked for from here: if it never begins, that will be told. */
@@ -280,9 +336,10 @@ final class AuctionsModel {
     }
 
     /** It is followed at once. */
-    void started(StartResult started, String itemId) {
+    void started(StartResult result, String itemId) {
+        started = true;
         String title = items.containsKey(itemId) ? items.get(itemId).title() : itemId;
-        fresh.put(started.auctionId(), new AuctionInfo(started.auctionId(), started.group(), itemId, title, "running", started.activeUid(), List.of(), 0, null, 0, 0, null));
+        fresh.put(result.auctionId(), new AuctionInfo(result.auctionId(), result.group(), itemId, title, "running", result.activeUid(), List.of(), 0, null, 0, 0, null));
     }
 
     /** What has happened since the last call. */
@@ -310,6 +367,7 @@ final class AuctionsModel {
     /** What became of a sale that was over before this window looked on. */
     void lookedUp(SaleInfo sale, long nowMs) {
         sales.computeIfAbsent(sale.saleId(), id -> new SaleModel(me)).update(List.of(), sale, nowMs);
+        sales.get(sale.saleId()).ownBids(earlierBids(sale.saleId()));
     }
 
     /** The number of its group; 0 while the auction is not known. */

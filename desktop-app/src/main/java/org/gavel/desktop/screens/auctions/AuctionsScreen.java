@@ -1,59 +1,37 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Parent;
-import javafx.scene.control.Button;
-import javafx.scene.control.ChoiceBox;
-import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
-import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.screens.bidform.BidForm;
+import org.gavel.desktop.screens.bidform.Layouts;
+import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.Ids;
-import org.gavel.desktop.ui.KeyNames;
-import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.identity.Uid;
 
 /** The Auctions screen: the board, one auction in detail, the start form, and the docked bid ticket. */
 public final class AuctionsScreen implements Screen {
     private static final String STALE = "stale-screen";
-    private static final double DESK_SHARE = 0.4;
-    private static final double CHART_FROM_EM = 37;
-    private static final double LARGE_FROM_EM = 54;
-
-    private final Label trouble = Labels.of("", "trouble-line");
-    private final Button newAuction = new Button("New auction");
-    private final TextField filter = new TextField();
-    private final ChoiceBox<BoardTable.Choice> choice = new ChoiceBox<>();
-    private final HBox bar = new HBox();
-    private final Label summary = Labels.of("", "subtle");
-    private final Button export = new Button("Export bids…");
-    private final HBox foot = new HBox(summary, export);
-    private final VBox deskSide = new VBox();
+    
+    private final BidController bidding = new BidController(this::refresh);
+    private final LiveBidPanel panel = new LiveBidPanel(bidding, this::showSale, this::select);
     private Desk desk;
     private AuctionsModel model;
-    private BoardTable board;
+    private Board board;
     private AuctionDetail detail;
-    private BidController bidding;
+    private BidForm form;
     private StartController starting;
     private OpenSale openSale;
-    private EmptyBoard empty;
-    private HBox content;
     private VBox root;
     private AuctionHouse house;
     private Uid me;
@@ -62,13 +40,13 @@ public final class AuctionsScreen implements Screen {
     private BidNotifier happenings;
 
     /** Returns the card that the Cluster screen shows beside the ring. */
-    public org.gavel.desktop.ui.BidPanel bidPanel() {
-        return new CompactBidCard();
+    public BidPanel bidPanel() {
+        return panel;
     }
 
     /** Returns a card for a replay, in which nobody can bid. */
-    public static org.gavel.desktop.ui.BidPanel replayPanel() {
-        return new CompactBidCard();
+    public static BidPanel replayPanel() {
+        return new ReplayBidPanel();
     }
 
     @Override
@@ -79,8 +57,8 @@ public final class AuctionsScreen implements Screen {
     @Override
     public Parent build(Desk window) {
         desk = window;
-        bidding = new BidController(desk, this::refresh);
-        starting = new StartController(desk, id -> selected = id, () -> starting(false));
+        form = bidding.newForm();
+        starting = new StartController(desk, this::select, () -> starting(false));
         openSale = new OpenSale(desk, this::refresh);
         happenings = new BidNotifier(desk, this::bidAgain);
         starting.form().many().setOnAction(event -> {
@@ -88,19 +66,16 @@ public final class AuctionsScreen implements Screen {
             openSale.prepare();
         });
         learnAnew();
-        board = new BoardTable(this::select);
-        openSale.opensFrom(board, () -> selected);
-        detail = new AuctionDetail(desk);
-        content = new HBox(boardSide(), side());
-        content.getStyleClass().add("content");
-        content.setMinHeight(0);
-        VBox.setVgrow(content, Priority.ALWAYS);
+        detail = new AuctionDetail(desk, form);
+        board = new Board(desk, detail, new Board.Actions(this::select, this::refresh, () -> starting(true), openSale::prepare, () -> BidsExport.ask(desk, model)));
+        openSale.opensFrom(board.listArea(), () -> selected);
+        if (!desk.readOnly()) {
+            openSale.acceptLists(board.dropArea());
+        }
         starting.form().root().setMinHeight(VBox.USE_PREF_SIZE);
-        root = new VBox(content);
-        desk.letters().addListener((property, was, now) -> board.dress(now.intValue()));
-        board.dress(desk.letters().get());
-        root.getStyleClass().add("auctions");
-        deskSide.prefWidthProperty().bind(root.widthProperty().multiply(DESK_SHARE));
+        root = new VBox(board);
+        root.getStyleClass().addAll("auctions", "bidding");
+        root.getStylesheets().add(Layouts.stylesheet());
         desk.selectedAuction().addListener((property, was, now) -> {
             if (!now.isEmpty() && !now.equals(selected)) {
                 select(now);
@@ -116,86 +91,10 @@ public final class AuctionsScreen implements Screen {
         house = desk.house();
         me = desk.settings().bidder();
         model = new AuctionsModel(me.toString(), desk.settings().name(), house::watch);
-        bidding.begin(model);
+        bidding.begin(desk, model);
+        panel.begin(model, starting);
         starting.begin(model);
         openSale.begin(model);
-    }
-
-    private VBox boardSide() {
-        trouble.setId(Ids.Auctions.TROUBLE);
-        trouble.setWrapText(true);
-        filter.setId(Ids.Auctions.FILTER);
-        filter.setPromptText(KeyNames.in("Filter (Ctrl+F)"));
-        filter.setAccessibleText("Filter auctions");
-        filter.textProperty().addListener((property, was, now) -> {
-            board.filter(now);
-            refresh();
-        });
-        HBox.setHgrow(filter, Priority.ALWAYS);
-        choice.setId(Ids.Auctions.CHOICE);
-        choice.setAccessibleText("Auctions to show");
-        choice.getItems().setAll(BoardTable.Choice.values());
-        choice.setValue(BoardTable.Choice.ALL);
-        choice.setMinWidth(HBox.USE_PREF_SIZE);
-        choice.valueProperty().addListener((property, was, now) -> {
-            board.choose(now);
-            refresh();
-        });
-        newAuction.setId(Ids.Auctions.NEW);
-        newAuction.getStyleClass().add("accent");
-        newAuction.setMinWidth(HBox.USE_PREF_SIZE);
-        newAuction.setOnAction(event -> starting(true));
-        bar.getChildren().addAll(filter, choice);
-        bar.getStyleClass().add("row");
-        empty = new EmptyBoard(desk, () -> starting(true), openSale::prepare);
-        StackPane boardArea = new StackPane(board, empty);
-        if (!desk.readOnly()) {
-            bar.getChildren().add(newAuction);
-            openSale.acceptLists(boardArea);
-        }
-        boardArea.setMinHeight(0);
-        VBox.setVgrow(boardArea, Priority.ALWAYS);
-        VBox side = new VBox(bar, trouble, boardArea, foot());
-        side.getStyleClass().add("board-side");
-        HBox.setHgrow(side, Priority.ALWAYS);
-        return side;
-    }
-
-    private HBox foot() {
-        summary.setId(Ids.Auctions.SUMMARY);
-        summary.setMaxWidth(Double.MAX_VALUE);
-        summary.setMinWidth(0);
-        HBox.setHgrow(summary, Priority.ALWAYS);
-        export.setId(Ids.Auctions.EXPORT_BIDS);
-        export.setMinWidth(HBox.USE_PREF_SIZE);
-        export.setAccessibleText("Export the bids of all auctions for a spreadsheet");
-        export.setOnAction(event -> BidsExport.ask(desk, model));
-        foot.setAlignment(Pos.CENTER_LEFT);
-        foot.getStyleClass().add("row");
-        return foot;
-    }
-
-    private VBox side() {
-        // What has less room than it needs is scrolled: the ticket below it, and the window's last line, stay in sight.
-        ScrollPane room = new ScrollPane(detail);
-        room.getStyleClass().add("room");
-        room.setFitToWidth(true);
-        room.setFitToHeight(true);
-        room.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        room.setMinSize(0, 0);
-        // By the whole side's height: the ticket's changes with its words.
-        deskSide.heightProperty().addListener((property, was, now) -> {
-            double em = now.doubleValue() / desk.letters().get();
-            detail.room(em >= CHART_FROM_EM, em >= LARGE_FROM_EM);
-        });
-        VBox.setVgrow(room, Priority.ALWAYS);
-        deskSide.getStyleClass().add("desk-side");
-        deskSide.getChildren().setAll(room, openSale.card());
-        if (!desk.readOnly()) {
-            bidding.form().setMinHeight(VBox.USE_PREF_SIZE);
-            deskSide.getChildren().add(bidding.form());
-        }
-        return deskSide;
     }
 
     // ---------------------------------------------------------------- ticks
@@ -219,6 +118,8 @@ public final class AuctionsScreen implements Screen {
         }
         if (inFront) {
             refresh();
+        } else {
+            refreshBid();
         }
     }
 
@@ -243,11 +144,10 @@ public final class AuctionsScreen implements Screen {
     }
 
     private void focus() {
-        // Not the filter: while somebody types, single keys mean letters.
         if (isSaleInFront()) {
             openSale.page().focus();
         } else {
-            (board.isVisible() ? board : empty.button() != null ? empty.button() : root).requestFocus();
+            board.focus();
         }
     }
 
@@ -255,58 +155,51 @@ public final class AuctionsScreen implements Screen {
         return root.getChildren().contains(openSale.page());
     }
 
+    /** Updates the selection and the bid, which the card beside the ring shows too. */
+    private void refreshBid() {
+        // Until the user chooses one, a running auction replaces an ended one in which the user took no part.
+        boolean replaceable = selected.isEmpty() || desk.selectedAuction().get().isEmpty()
+            && model.row(selected).filter(row -> !row.isOver() || row.mine() != AuctionRow.Mine.NOTHING).isEmpty();
+        if (replaceable && !model.rows().isEmpty() && (model.row(selected).isEmpty() || !model.rows().get(0).isOver())) {
+            selected = model.rows().get(0).auctionId();
+        }
+        bidding.show(selected, desk.view().get());
+        panel.show(selected);
+    }
+
     private void refresh() {
         ClusterView view = desk.view().get();
-        List<AuctionRow> rows = model.rows();
-        if (selected.isEmpty() && !rows.isEmpty()) {
-            selected = rows.get(0).auctionId();
-        }
+        refreshBid();
         AuctionRow row = model.row(selected).orElse(null);
         openSale.show(selected);
-        if (arrange() && inFront) {
-            focus();
-        }
-        board.show(rows, selected);
-        boolean isFirst = !rows.isEmpty() && !board.isVisible();
-        empty.setVisible(rows.isEmpty());
-        // Where there is nothing to filter and nothing to bid on, one button is enough.
-        Visibility.show(!rows.isEmpty(), bar, foot);
-        summary.setText(model.summary());
-        export.setDisable(rows.stream().allMatch(each -> each.bids() == 0));
-        board.setVisible(!rows.isEmpty());
-        empty.show(view, starting.isOpen());
-        String why = view.connection() == ClusterView.Connection.LOST ? "Connection lost. Showing the last known state."
-            : view.connection() == ClusterView.Connection.HEARD && !view.market().trouble().isEmpty() ? "The manager is not responding. This list may be a few seconds old." : "";
-        trouble.setText(why);
-        Visibility.show(!why.isEmpty(), trouble);
+        boolean wasEmpty = !board.isFilled();
+        boolean replaced = arrange();
+        board.show(model, selected, starting.isOpen());
         if (view.isStale() != root.getStyleClass().contains(STALE)) {
-            root.getStyleClass().setAll(view.isStale() ? List.of("auctions", STALE) : List.of("auctions"));
+            root.getStyleClass().setAll(view.isStale() ? List.of("auctions", "bidding", STALE) : List.of("auctions", "bidding"));
         }
         starting.show(view);
-        newAuction.setDisable(starting.isOpen() || view.isStale());
-        Visibility.show(!starting.isOpen() && row != null, deskSide);
         boolean isSale = openSale.isSale(selected);
-        deskSide.getChildren().forEach(part -> Visibility.show(isSale == (part == openSale.card()), part));
+        board.showBeside(starting.isOpen() || row == null ? null : isSale ? openSale.card() : detail);
         if (row != null && !isSale) {
-            detail.show(row, model.book(selected), model.notice(selected), view.nowMs());
-            bidding.show(row, view);
+            detail.show(row, model.book(selected), model.notice(selected), model.timeMs(selected));
         }
-        if (isFirst && inFront && !starting.isOpen()) {
-            focus(); // what had the keyboard is gone, and the next place to type would be the filter
+        if (inFront && (replaced || wasEmpty && board.isFilled() && !starting.isOpen())) {
+            focus(); // The control that had the focus is gone, and the next one would be the search field.
         }
     }
 
     /** Only what is seen is part of the window: all else would be styled and laid out, too. True if something else has taken the place of the board. */
     private boolean arrange() {
-        Node form = starting.form().root();
-        if (starting.isOpen() != root.getChildren().contains(form)) {
+        Node startForm = starting.form().root();
+        if (starting.isOpen() != root.getChildren().contains(startForm)) {
             if (starting.isOpen()) {
-                root.getChildren().add(0, form);
+                root.getChildren().add(0, startForm);
             } else {
-                root.getChildren().remove(form);
+                root.getChildren().remove(startForm);
             }
         }
-        Node main = starting.isOpen() ? content : openSale.instead().orElse(content);
+        Node main = starting.isOpen() ? board : openSale.instead().orElse(board);
         int last = root.getChildren().size() - 1;
         boolean other = root.getChildren().get(last) != main;
         if (other) {
@@ -335,7 +228,7 @@ public final class AuctionsScreen implements Screen {
             starting.form().focus();
         } else {
             starting.close();
-            board.requestFocus();
+            board.focus();
         }
         refresh();
     }
@@ -343,7 +236,12 @@ public final class AuctionsScreen implements Screen {
     private void bidAgain(String auctionId) {
         desk.open(ScreenId.AUCTIONS);
         select(auctionId);
-        bidding.bidAgain(auctionId);
+        bidding.bidAgain(auctionId, form);
+    }
+
+    private void showSale(String saleId) {
+        desk.open(ScreenId.AUCTIONS);
+        openSale.open(saleId);
     }
 
     // ---------------------------------------------------------------- keys
@@ -361,7 +259,7 @@ public final class AuctionsScreen implements Screen {
             if (starting.isOpen()) {
                 starting(false);
             }
-            bidding.form().focusAmount();
+            form.focusAmount();
             return true;
         }
         return false;
@@ -390,7 +288,7 @@ public final class AuctionsScreen implements Screen {
         if (isSaleInFront()) {
             openSale.page().focusSearch();
         } else {
-            filter.requestFocus();
+            board.focusSearch();
         }
     }
 }

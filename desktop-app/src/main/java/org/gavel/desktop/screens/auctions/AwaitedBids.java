@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.gavel.protocol.auction.Money;
+import org.gavel.desktop.model.MoneyFormat;
 
 /**
  * Tracks bids whose answers timed out. The client keeps retrying them, and the auction's ordered events reveal their
@@ -18,7 +18,7 @@ final class AwaitedBids {
      * @param title the item's title
      * @param afterSeq the highest sequence number that was known when the bid was sent
      */
-    record Bid(String auctionId, long group, String title, long amountCents, long afterSeq) {}
+    record Bid(String auctionId, long group, String title, long amountCents, long afterSeq, MoneyFormat money) {}
 
     /**
      * The outcome of such a bid.
@@ -47,7 +47,7 @@ final class AwaitedBids {
     }
 
     private static Optional<Resolution> resolution(Bid bid, AuctionBook book) {
-        String amount = "Your bid of " + Money.format(bid.amountCents());
+        String amount = "Your bid of " + bid.money().format(bid.amountCents());
         Optional<BidLine> line = book.lines().stream()
                 .filter(each -> each.own() && each.seq() > bid.afterSeq() && each.amountCents() == bid.amountCents())
                 .findFirst();
@@ -57,7 +57,7 @@ final class AwaitedBids {
             return Optional.of(new Resolution(
                     bid,
                     ordered.accepted(),
-                    prefix + (ordered.accepted() ? "accepted" : "rejected: " + ordered.reason())));
+                    prefix + (ordered.accepted() ? "accepted" : "rejected: " + bid.money().reformat(ordered.reason()))));
         }
         if (book.iLead() && book.priceCents() == bid.amountCents()) {
             // The events in between were replaced by a snapshot or by the auction's result.

@@ -1,7 +1,10 @@
 package org.gavel.desktop.screens.auctions;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
 import org.gavel.desktop.screens.bidform.BidForm;
@@ -9,32 +12,36 @@ import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.NoAnswerException;
 
 /** Follows a bid from the bid form to its answer, however late the answer arrives. */
 final class BidController {
-    private final Desk desk;
     private final Runnable changed;
     private final BidFormModel model = new BidFormModel();
     private final AwaitedBids awaited = new AwaitedBids();
-    private final BidForm form = new BidForm(model, this::bid, yes -> send(model.answerQuestion(yes)));
+    private final List<BidForm> forms = new ArrayList<>();
+    private Desk desk;
     private AuctionsModel auctions;
     private String chosen = "";
 
     /** @param changed called when the screen must be refreshed */
-    BidController(Desk desk, Runnable changed) {
-        this.desk = desk;
+    BidController(Runnable changed) {
         this.changed = changed;
-        form.onOtherName(name -> desk.feeds().switchBidder(name));
     }
 
-    BidForm form() {
+    /** Creates a bid form. All forms show the same bid, so that a bid in flight locks each of them. */
+    BidForm newForm() {
+        int index = forms.size();
+        BidForm form = new BidForm(
+                model, () -> bid(forms.get(index)), yes -> send(forms.get(index), model.answerQuestion(yes)));
+        form.onOtherName(name -> desk.feeds().switchBidder(name));
+        forms.add(form);
         return form;
     }
 
     /** Starts again with a new model, after the feed or the bidder has changed. */
-    void begin(AuctionsModel fresh) {
+    void begin(Desk window, AuctionsModel fresh) {
+        desk = window;
         auctions = fresh;
     }
 
@@ -50,36 +57,62 @@ final class BidController {
         }
     }
 
-    /** Points the bid form at this auction, unless a bid on another auction is in flight. */
-    void show(AuctionRow row, ClusterView view) {
-        chosen = row.auctionId();
-        model.choose(chosen, auctions.group(chosen), row.title());
-        auctions.row(model.auctionId()).ifPresent(current -> model.market(standing(current, view)));
-        form.offerOtherName(model.auctionId().equals(chosen)
-                && !row.isOver()
-                && auctions.book(chosen).iSell());
-        form.refresh();
+    /** Points the bid forms at this auction, unless a bid on another auction is in flight. */
+    void show(String auctionId, ClusterView view) {
+        chosen = auctionId;
+        Optional<AuctionRow> row = auctions.row(chosen);
+        row.ifPresent(each -> model.choose(chosen, auctions.group(chosen), each.title()));
+        BidStanding absent =
+                desk.feed().mode() == FeedMode.REPLAY ? BidStanding.closed(ReplayBidPanel.REASON) : BidStanding.NONE;
+        model.market(
+                auctions.row(model.auctionId())
+                        .map(current -> standing(current, view))
+                        .orElse(absent),
+                view.nowMs());
+        boolean selling = model.auctionId().equals(chosen)
+                && !desk.readOnly()
+                && row.filter(each -> !each.isOver()).isPresent()
+                && auctions.book(chosen).iSell();
+        for (BidForm form : forms) {
+            form.offerOtherName(selling);
+            form.showBidder(desk.settings().name(), 0);
+            form.refresh();
+        }
     }
 
     private BidStanding standing(AuctionRow row, ClusterView view) {
         String id = row.auctionId();
-        String why = row.isOver()
-                ? "The auction has ended: " + row.result()
-                : auctions.book(id).iSell()
-                        ? "You can't bid on your own item."
-                        : view.isStale() ? "The auction is not responding." + ownBidStatus(row) : "";
         return new BidStanding(
                 row.priceCents(),
                 row.minimumCents(),
                 auctions.incrementCents(id),
                 row.iLead(),
                 row.belowReserve(),
-                why,
-                row.isOver()
-                                || row.state().equals("running")
-                                        && auctions.notice(id).isEmpty()
+                closedWhy(row, view),
+                row.isOver() || row.state().equals("running") && auctions.notice(id).isEmpty()
                         ? ""
-                        : delayMessage(row, view));
+                        : delayMessage(row, view),
+                row.terms().money());
+    }
+
+    private String closedWhy(AuctionRow row, ClusterView view) {
+        if (row.isOver()) {
+            return "The auction has ended: " + row.result();
+        }
+        if (desk.readOnly()) {
+            return "You can't bid, because this app is read-only.";
+        }
+        if (row.terms().sale()) {
+            return "Open the sale to bid on its lots.";
+        }
+        if (auctions.book(row.auctionId()).iSell()) {
+            return "You can't bid on your own item.";
+        }
+        if (!view.isStale()) {
+            return "";
+        }
+        return (view.power().isCut() ? "Bidding is paused until the power is back." : "The auction is not responding.")
+                + ownBidStatus(row);
     }
 
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
@@ -102,15 +135,26 @@ final class BidController {
     /** Returns a sentence on how the user's own bid stands during the delay, or an empty string. */
     private static String ownBidStatus(AuctionRow row) {
         return row.iLead()
-                ? " Your bid of " + Money.format(row.priceCents()) + " is still the highest."
+                ? " Your bid of " + row.price() + " is still the highest."
                 : row.mine() == Mine.OUTBID ? " The high bidder is " + row.leader() + "." : "";
     }
 
-    private void bid() {
-        desk.feeds().withName(() -> send(model.submit()));
+    /** Bids the minimum as if the user had chosen it in this form. */
+    void bidMinimum(BidForm form) {
+        model.fillMinimum();
+        bid(form);
     }
 
-    private void send(Optional<Long> amount) {
+    private void bid(BidForm form) {
+        // While the user enters a name, the minimum may rise. The bid is for the amount that the user saw, or is not sent.
+        String seen = model.text();
+        desk.feeds().withName(() -> {
+            model.type(seen);
+            send(form, model.submit());
+        });
+    }
+
+    private void send(BidForm form, Optional<Long> amount) {
         amount.ifPresent(this::send);
         form.focusNextBid();
         changed.run();
@@ -119,7 +163,7 @@ final class BidController {
     private void send(long amountCents) {
         String id = model.auctionId();
         AwaitedBids.Bid sent = new AwaitedBids.Bid(
-                id, model.group(), model.title(), amountCents, auctions.book(id).lastSeq());
+                id, model.group(), model.title(), amountCents, auctions.book(id).lastSeq(), auctions.money(id));
         desk.house()
                 .bid(id, amountCents, null)
                 .whenCompleteAsync(
@@ -149,7 +193,7 @@ final class BidController {
     }
 
     /** Fills in the minimum bid. Only the user can send it. */
-    void bidAgain(String auctionId) {
+    void bidAgain(String auctionId, BidForm form) {
         if (model.auctionId().equals(auctionId)) {
             model.fillMinimum();
             form.refresh();

@@ -1,13 +1,19 @@
 package org.gavel.desktop.screens.auctions;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.model.AuctionClock;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.SampleItems;
 import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
 import org.gavel.desktop.screens.sale.SaleModel;
-import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.text.PlainText;
 
@@ -18,6 +24,7 @@ final class BoardRows {
     private static final Set<String> OVER = Set.of("finished", "cancelled");
 
     private final String me;
+    private final Map<String, AuctionClock> clocks = new HashMap<>();
 
     /** @param me the user's bidder ID, as 16 hex digits */
     BoardRows(String me) {
@@ -28,8 +35,19 @@ final class BoardRows {
         return OVER.contains(info.state()) || book != null && book.isClosed();
     }
 
-    /** @param book the auction's own events, or null if the app never followed the auction */
-    AuctionRow row(AuctionInfo info, AuctionBook book, ClusterView view) {
+    /** Drops what is kept for an auction that has left the board. */
+    void forget(String auctionId) {
+        clocks.remove(auctionId);
+    }
+
+    /**
+     * Builds the row for an auction of one item.
+     *
+     * @param book the auction's own events, or null if the app never followed the auction
+     * @param listed the item as the catalogue listed it, or null
+     */
+    AuctionRow row(AuctionInfo info, AuctionBook book, ItemInfo listed, ClusterView view) {
+        MoneyFormat money = SampleItems.money(info.itemId(), info.title());
         boolean known = book != null && !book.isEmpty();
         boolean over = isOver(info, book);
         boolean electing = view.group(info.auctionId()).map(GroupView::electing).orElse(info.active() == null);
@@ -52,15 +70,26 @@ final class BoardRows {
                 iLead ? "you" : leader,
                 newer ? book.bids() : info.bids(),
                 over ? -1 : newer ? book.minimumCents() : -1,
-                over ? 0 : remaining(info, book, view.market()).at(view.nowMs(), !state.equals("running")),
-                !over && (!state.equals("running") || view.isStale()),
+                over ? 0 : leftMs(info, book, view),
+                !over && clocks.get(info.auctionId()).isStopped(),
                 !over && belowReserve,
                 mine(info, book, newer, over),
-                over ? result(info, book, iLead) : "");
+                over ? result(info, book, iLead, money) : "",
+                new AuctionRow.Terms(description(info, book, listed), money, false));
+    }
+
+    private static String description(AuctionInfo info, AuctionBook book, ItemInfo listed) {
+        if (book != null && !book.description().isEmpty()) {
+            return book.description();
+        }
+        return Optional.ofNullable(listed)
+                .map(ItemInfo::description)
+                .or(() -> SampleItems.find(info.itemId(), info.title()).map(Item::description))
+                .orElse("");
     }
 
     /**
-     * Builds the row for a sale, with the total sold and the user's status across all its lots.
+     * Builds the row for a sale, with its total and the user's status across all its lots.
      *
      * @param sale null until the sale's lots are known
      */
@@ -83,23 +112,31 @@ final class BoardRows {
                 info.auctionId(),
                 PlainText.line(info.title()),
                 state,
-                sale == null ? info.priceCents() : sale.soldCents(),
+                sale == null ? -1 : sale.boardPriceCents(),
                 "",
-                info.bids(),
+                sale == null ? info.bids() : sale.bids(),
                 -1,
                 over ? 0 : -1,
-                false,
+                !over && AuctionClock.standsStill(info, view),
                 false,
                 mine,
-                !over ? "" : sale == null ? "ended" : sale.soldSummary());
+                !over ? "" : sale == null ? "ended" : sale.soldSummary(),
+                sale == null
+                        ? new AuctionRow.Terms("", MoneyFormat.PLAIN, true)
+                        : new AuctionRow.Terms(
+                                "A " + sale.info().way() + " sale: " + sale.soldSummary(), sale.money(), true));
     }
 
-    private static Remaining remaining(AuctionInfo info, AuctionBook book, Market market) {
-        Remaining reported = info.isReported() ? new Remaining(info.endsInMs(), market.atMs()) : Remaining.UNKNOWN;
+    /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */
+    private long leftMs(AuctionInfo info, AuctionBook book, ClusterView view) {
+        AuctionClock clock = clocks.computeIfAbsent(info.auctionId(), id -> new AuctionClock());
+        long reportedAtMs = view.market().atMs();
         boolean newer = book != null
                 && book.leftMs() != Outcome.ABSENT
-                && (reported == Remaining.UNKNOWN || book.heardMs() > market.atMs());
-        return newer ? new Remaining(book.leftMs(), book.heardMs()) : reported;
+                && (!info.isReported() || book.isCurrent() && book.heardMs() > reportedAtMs);
+        return newer
+                ? clock.update(info, book.leftMs(), book.heardMs(), view)
+                : clock.update(info, info.isReported() ? info.endsInMs() : -1, reportedAtMs, view);
     }
 
     private static boolean isCancelled(AuctionInfo info, AuctionBook book) {
@@ -134,7 +171,7 @@ final class BoardRows {
     }
 
     /** Describes the result, for example "sold to you for 70.00", "not sold: no bids" or "cancelled: ...". */
-    private String result(AuctionInfo info, AuctionBook book, boolean iLead) {
+    private String result(AuctionInfo info, AuctionBook book, boolean iLead, MoneyFormat money) {
         Outcome closing = book == null ? null : book.closing();
         if (isCancelled(info, book)) {
             return withReason("cancelled", closing);
@@ -143,11 +180,11 @@ final class BoardRows {
             return info.leader() == null || info.leader().isEmpty()
                     ? "not sold"
                     : "sold to " + (iLead ? "you" : PlainText.line(info.leader())) + " for "
-                            + Money.format(info.priceCents());
+                            + money.format(info.priceCents());
         }
         if (closing.sold()) {
             return "sold to " + (closing.winner().equals(me) ? "you" : PlainText.line(closing.winnerName())) + " for "
-                    + Money.format(closing.priceCents());
+                    + money.format(closing.priceCents());
         }
         // The auction's own reason is not used because it names the reserve, which only the seller may know.
         return "not sold: " + (closing.bids() == 0 ? "no bids" : "reserve not met");

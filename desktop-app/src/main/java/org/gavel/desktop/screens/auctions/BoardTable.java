@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -24,7 +23,7 @@ final class BoardTable extends TableView<AuctionRow> {
 
     /** Which auctions are looked at. */
     enum Choice {
-        ALL("All"), RUNNING("Running"), OVER("Ended"), MINE("Mine"), WON("Won");
+        ALL("All"), MINE("Mine"), WON("Won"), SOON("Ending soon"), RUNNING("Open"), OVER("Ended");
 
         private final String word;
 
@@ -32,9 +31,10 @@ final class BoardTable extends TableView<AuctionRow> {
             this.word = word;
         }
 
-        private boolean takes(AuctionRow row) {
+        boolean takes(AuctionRow row) {
             return switch (this) {
                 case ALL -> true;
+                case SOON -> AuctionViews.clock(row).isEndingSoon();
                 case RUNNING -> !row.isOver();
                 case OVER -> row.isOver();
                 case MINE -> row.mine() != AuctionRow.Mine.NOTHING;
@@ -50,15 +50,13 @@ final class BoardTable extends TableView<AuctionRow> {
 
     /** Of these the auction's detail tells, too. */
     private final FittingColumns<AuctionRow> columns = new FittingColumns<>(this, BIDS, LEADER);
-    private String filter = "";
-    private Choice choice = Choice.ALL;
     private boolean refreshing;
 
     BoardTable(Consumer<String> onSelected) {
         super();
         setId(Ids.Auctions.BOARD);
         add("Auction", 8, "", AuctionRow::title);
-        add("Price", PRICE_EM, NUMBER, row -> AuctionRow.money(row.priceCents()));
+        add("Price", PRICE_EM, NUMBER, AuctionRow::price);
         add("Bidder", 4.9, "", AuctionRow::leader);
         add("Bids", 3.4, NUMBER, row -> Long.toString(row.bids()));
         add("Ends in", 4.9, NUMBER, AuctionRow::remaining);
@@ -88,19 +86,10 @@ final class BoardTable extends TableView<AuctionRow> {
         columns.dress(fontPx);
     }
 
-    void filter(String words) {
-        filter = words.strip().toLowerCase(Locale.ROOT);
-    }
-
-    void choose(Choice now) {
-        choice = now;
-    }
-
-    /** Shows these rows, those that the filter lets through; keeps the selection. */
-    void show(List<AuctionRow> rows, String selectedId) {
-        List<AuctionRow> fitting = rows.stream().filter(this::fits).toList();
+    /** Shows these rows and keeps the selection. */
+    void show(List<AuctionRow> fitting, String selectedId) {
         refreshing = true;
-        columns.hold(PRICE, PRICE_EM, fitting.stream().map(row -> AuctionRow.money(row.priceCents())));
+        columns.hold(PRICE, PRICE_EM, fitting.stream().map(AuctionRow::price));
         columns.show(fitting);
         AuctionRow selected = fitting.stream().filter(row -> row.auctionId().equals(selectedId)).findFirst().orElse(null);
         if (selected == null) {
@@ -109,11 +98,6 @@ final class BoardTable extends TableView<AuctionRow> {
             getSelectionModel().select(selected);
         }
         refreshing = false;
-    }
-
-    private boolean fits(AuctionRow row) {
-        return choice.takes(row) && (filter.isEmpty() || (row.auctionId() + " " + row.title() + " " + row.leader() + " " + row.state() + " " + row.mine().words())
-            .toLowerCase(Locale.ROOT).contains(filter));
     }
 
     private static final class Row extends TableRow<AuctionRow> {
@@ -135,7 +119,7 @@ final class BoardTable extends TableView<AuctionRow> {
             } else if (row.mine() == AuctionRow.Mine.OUTBID || row.mine() == AuctionRow.Mine.TOO_LOW) {
                 getStyleClass().add("outbid");
             }
-            setAccessibleText(row.title() + ", " + row.auctionId() + ", price " + AuctionRow.money(row.priceCents()) + (row.leader().isEmpty() ? "" : " by " + row.leader())
+            setAccessibleText(row.title() + ", " + row.auctionId() + ", price " + row.price() + (row.leader().isEmpty() ? "" : " by " + row.leader())
                 + ", " + (row.isOver() ? row.result() : "ends in " + row.remaining()) + (row.mine().words().isEmpty() ? "" : ", " + row.mine().words()));
         }
     }

@@ -8,14 +8,14 @@ import javafx.scene.shape.LineTo;
 import javafx.scene.shape.MoveTo;
 import javafx.scene.shape.Path;
 import javafx.scene.shape.PathElement;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.auction.Money;
 
 /** The price over auction time, as steps: it stands until the next bid. */
 final class PriceChart extends Pane {
-    private static final double LEFT = 72;
+    private static final double LEFT = 56;
     private static final double BOTTOM = 20;
     private static final double TOP = 8;
     private static final double RIGHT = 8;
@@ -26,9 +26,9 @@ final class PriceChart extends Pane {
     private final Label lowest = label();
     private final Label begin = label();
     private final Label end = label();
-    private final Label none = Labels.of("", "subtle");
     private List<PriceStep> steps = List.of();
     private long untilMs;
+    private MoneyFormat money = MoneyFormat.PLAIN;
 
     PriceChart() {
         super();
@@ -38,17 +38,18 @@ final class PriceChart extends Pane {
         floor.getStyleClass().add("price-floor");
         path.setManaged(false);
         floor.setManaged(false);
-        getChildren().addAll(floor, path, highest, lowest, begin, end, none);
-        setMinHeight(96);
-        setPrefHeight(128);
+        getChildren().addAll(floor, path, highest, lowest, begin, end);
+        setMinHeight(72);
+        setPrefHeight(96);
     }
 
     private static Label label() {
-        return Labels.of("", "subtle", "mono", "axis");
+        return Labels.of("", "subtle", "axis");
     }
 
     /** @param nowMs auction time; the last price stands until then */
-    void show(List<PriceStep> newSteps, long nowMs) {
+    void show(List<PriceStep> newSteps, long nowMs, MoneyFormat format) {
+        money = format;
         if (newSteps.equals(steps) && nowMs / 1_000 == untilMs / 1_000) {
             return;
         }
@@ -57,15 +58,9 @@ final class PriceChart extends Pane {
         requestLayout();
     }
 
-    /** What stands here as long as there is no step. */
-    void none(String words) {
-        none.setText(words);
-    }
-
     @Override
     protected void layoutChildren() {
         boolean any = !steps.isEmpty();
-        none.setVisible(!any);
         for (Label label : List.of(highest, lowest, begin, end)) {
             label.setVisible(any);
         }
@@ -76,12 +71,10 @@ final class PriceChart extends Pane {
         floor.setEndX(LEFT + width);
         floor.setStartY(TOP + height);
         floor.setEndY(TOP + height);
-        none.autosize();
-        none.relocate(LEFT + (width - none.getWidth()) / 2, TOP + (height - none.getHeight()) / 2);
         if (any && width > 0 && height > 0) {
             draw(width, height);
         }
-        setAccessibleText(any ? "price from " + lowest.getText() + " to " + highest.getText() : none.getText());
+        setAccessibleText(any ? "price from " + lowest.getText() + " to " + highest.getText() : "");
     }
 
     private void draw(double width, double height) {
@@ -101,9 +94,9 @@ final class PriceChart extends Pane {
             y = next;
         }
         elements.add(new LineTo(LEFT + width, y));
-        place(highest, Money.format(high), true, high > low ? TOP : TOP + height);
+        place(highest, money.format(high), true, high > low ? TOP : TOP + height);
         lowest.setVisible(high > low);
-        place(lowest, Money.format(low), true, TOP + height);
+        place(lowest, money.format(low), true, TOP + height);
         place(begin, Durations.clock(from), false, LEFT);
         place(end, Durations.clock(until), false, LEFT + width);
     }

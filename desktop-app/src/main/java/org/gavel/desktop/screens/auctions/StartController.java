@@ -1,11 +1,15 @@
 package org.gavel.desktop.screens.auctions;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.StartRequest;
 
@@ -14,12 +18,15 @@ import org.gavel.protocol.client.StartRequest;
  * view and the focus, and gets a notice instead.
  */
 final class StartController {
+    private static final long SAMPLE_MS = 600_000;
+
     private final Desk desk;
     private final StartForm form;
     private final Consumer<String> onStarted;
     private final Runnable onLeave;
     private AuctionsModel auctions;
     private boolean open;
+    private boolean sampleStarting;
     /** The request whose answer the form is waiting for, or null. */
     private StartRequest awaited;
 
@@ -97,6 +104,48 @@ final class StartController {
                             if (atTheForm && failure == null) {
                                 onStarted.accept(started.auctionId());
                                 cancel();
+                            }
+                        },
+                        desk.ui());
+    }
+
+    boolean isSampleStarting() {
+        return sampleStarting;
+    }
+
+    /**
+     * Starts an auction without the form. The house is the seller, so that the user can bid.
+     *
+     * @param onOpen receives the auction's ID
+     */
+    void startSample(Consumer<String> onOpen) {
+        if (sampleStarting || desk.readOnly()) {
+            return;
+        }
+        AuctionList list = desk.view().get().market().list();
+        // An item without a reserve comes first, because any bid can win it.
+        Optional<ItemInfo> item = (list == null ? List.<ItemInfo>of() : list.items())
+                .stream()
+                        .min(Comparator.comparing((ItemInfo each) -> each.reserveCents() != null)
+                                .thenComparingLong(ItemInfo::startPriceCents));
+        if (item.isEmpty()) {
+            desk.notify(Notice.warning(
+                    "Could not start the auction",
+                    list == null ? "The manager has not answered yet. Try again in a moment." : "No items are available."));
+            return;
+        }
+        String itemId = item.get().id();
+        sampleStarting = true;
+        desk.house()
+                .start(new StartRequest(itemId, SAMPLE_MS, null, null, null, true))
+                .whenCompleteAsync(
+                        (started, failure) -> {
+                            sampleStarting = false;
+                            if (failure == null) {
+                                auctions.started(started, itemId);
+                                onOpen.accept(started.auctionId());
+                            } else {
+                                desk.notify(Notice.warning("Could not start the auction", Failures.message(failure)));
                             }
                         },
                         desk.ui());

@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.SampleItems;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.text.PlainText;
@@ -50,6 +51,10 @@ final class StartModel {
         mine = isMine;
     }
 
+    private MoneyFormat money() {
+        return item == null ? MoneyFormat.PLAIN : SampleItems.money(item.id(), item.title());
+    }
+
     ItemInfo item() {
         return item;
     }
@@ -88,7 +93,7 @@ final class StartModel {
     }
 
     String startPriceUnderstood() {
-        return startPrice.isEmpty() ? item == null ? "" : Money.format(item.startPriceCents()) + " (from the catalogue)" : Money.format(Money.parse(startPrice));
+        return startPrice.isEmpty() ? item == null ? "" : money().format(item.startPriceCents()) + " (from the catalogue)" : money().format(money().parse(startPrice));
     }
 
     String reserveComplaint() {
@@ -96,19 +101,19 @@ final class StartModel {
         if (!complaint.isEmpty() || reserve.isEmpty()) {
             return complaint;
         }
-        Long start = startPrice.isEmpty() ? item == null ? null : (Long) item.startPriceCents() : complaint(startPrice).isEmpty() ? (Long) Money.parse(startPrice) : null;
-        return start != null && Money.parse(reserve) < start ? "The reserve must be at least the start price of " + Money.format(start) : "";
+        Long start = startPrice.isEmpty() ? item == null ? null : (Long) item.startPriceCents() : complaint(startPrice).isEmpty() ? (Long) money().parse(startPrice) : null;
+        return start != null && money().parse(reserve) < start ? "The reserve must be at least the start price of " + money().format(start) : "";
     }
 
     /** Of the catalogue's it says only whether there is one: bidders may look on. */
     String reserveUnderstood() {
-        return reserve.isEmpty() ? item == null ? "" : item.reserveCents() == null ? "None" : "From the catalogue" : "Not sold below " + Money.format(Money.parse(reserve));
+        return reserve.isEmpty() ? item == null ? "" : item.reserveCents() == null ? "None" : "From the catalogue" : "Not sold below " + money().format(money().parse(reserve));
     }
 
-    private static String complaint(String amount) {
+    private String complaint(String amount) {
         try {
             if (!amount.isEmpty()) {
-                Money.parse(amount);
+                money().parse(amount);
             }
             return "";
         } catch (IllegalArgumentException e) {
@@ -121,6 +126,6 @@ final class StartModel {
     }
 
     StartRequest request() {
-        return new StartRequest(item.id(), durationMs(), null, startPrice.isEmpty() ? null : Money.parse(startPrice), reserve.isEmpty() ? null : Money.parse(reserve), !mine);
+        return new StartRequest(item.id(), durationMs(), null, startPrice.isEmpty() ? null : money().parse(startPrice), reserve.isEmpty() ? null : money().parse(reserve), !mine);
     }
 }

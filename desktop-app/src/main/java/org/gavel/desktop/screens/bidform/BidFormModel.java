@@ -8,10 +8,14 @@ import org.gavel.protocol.client.BidResult;
 /**
  * The state of the bid form: the typed amount, whether it is valid, and the outcome of the bid.
  *
- * <p>Only the user changes the typed amount. The form is locked from sending until the answer. The client keeps the
+ * <p>The amount follows the minimum bid until the user changes it; a typed amount is never overwritten.
+ * The form is locked from sending until the answer. The client keeps the
  * bid's session and command number through every retry and failover, so one submission is exactly one bid.
  */
 public final class BidFormModel {
+    /** The time that a user needs to read a new amount. A user who bids sooner meant the previous one. */
+    public static final long READ_MS = 400;
+
     /** The stage that a bid has reached. */
     public enum Phase {
         /** The user is entering an amount. */
@@ -40,6 +44,11 @@ public final class BidFormModel {
     /** The amount of the accepted bid, or -1 if the bid is known only from the auction's result. */
     private long acceptedCents = -1;
 
+    private boolean suggested = true;
+    /** The time before which the suggested amount is too new to be sent. */
+    private long readAtMs = Long.MIN_VALUE;
+
+    private long nowMs;
     private long minimumWhenTyped = -1;
     private BidStanding standing = BidStanding.NONE;
 
@@ -61,6 +70,7 @@ public final class BidFormModel {
         group = newGroup;
         title = newTitle;
         text = "";
+        suggested = true;
         become(Phase.EDITING, "");
         minimumWhenTyped = -1;
         return true;
@@ -77,12 +87,38 @@ public final class BidFormModel {
     }
 
     /** Updates the auction's current state. */
-    public void market(BidStanding now) {
+    public void market(BidStanding now, long atMs) {
         standing = now;
+        nowMs = atMs;
         if (phase == Phase.ASKING && !isEnough()) {
             // There is no point in confirming a bid that would be rejected.
             become(Phase.EDITING, "");
         }
+        if (suggested && phase != Phase.ASKING && phase != Phase.SENDING && phase != Phase.UNANSWERED) {
+            String minimum = minimumText();
+            if (!text.isEmpty() && !minimum.equals(text)) {
+                holdBriefly();
+            }
+            text = minimum;
+        }
+    }
+
+    private String minimumText() {
+        return standing.minimumCents() < 0 ? "" : format(standing.minimumCents());
+    }
+
+    /** Ignores submissions for a moment, because the item or its amount has changed without the user's doing. */
+    public void holdBriefly() {
+        readAtMs = nowMs + READ_MS;
+    }
+
+    /** Returns whether the amount follows the minimum bid. */
+    public boolean isSuggested() {
+        return suggested;
+    }
+
+    private String format(long cents) {
+        return standing.money().format(cents);
     }
 
     private boolean isEnough() {
@@ -95,22 +131,41 @@ public final class BidFormModel {
             return;
         }
         text = newText;
+        suggested = false;
         become(Phase.EDITING, "");
         minimumWhenTyped = standing.minimumCents();
     }
 
-    /** Adds to the typed amount, or to the price if that is higher. The result is at least the minimum bid. */
-    public void raise(long cents) {
-        long next = Math.max(Math.max(amount().orElse(0L), standing.priceCents()) + cents, standing.minimumCents());
-        if (next <= Money.AMOUNT_CENTS_MAX) {
-            type(Money.format(next));
+    /** Raises or lowers the amount by whole increments. An amount that is missing or too low becomes the minimum. */
+    public void step(int increments) {
+        if (!canStep(increments)) {
+            return;
+        }
+        long cents = amount().orElse(-1L);
+        long next = cents + increments * standing.incrementCents();
+        if (cents < standing.minimumCents() || next <= standing.minimumCents()) {
+            fillMinimum();
+        } else {
+            type(format(next));
         }
     }
 
-    /** Fills in the minimum bid at the user's request. */
+    /** Returns whether a step in this direction would change the amount. */
+    public boolean canStep(int increments) {
+        long cents = amount().orElse(-1L);
+        return isOpen()
+                && !isLocked()
+                && standing.minimumCents() >= 0
+                && (increments < 0
+                        ? cents > standing.minimumCents()
+                        : cents + standing.incrementCents() <= Money.AMOUNT_CENTS_MAX);
+    }
+
+    /** Fills in the minimum bid at the user's request, and follows it from then on. */
     public void fillMinimum() {
-        if (standing.minimumCents() >= 0) {
-            type(Money.format(standing.minimumCents()));
+        if (standing.minimumCents() >= 0 && !isLocked()) {
+            type(minimumText());
+            suggested = true;
         }
     }
 
@@ -121,6 +176,12 @@ public final class BidFormModel {
      */
     public Optional<Long> submit() {
         if (!canSubmit()) {
+            return Optional.empty();
+        }
+        if (suggested && nowMs < readAtMs) {
+            if (phase != Phase.ACCEPTED || !standing.leads()) {
+                become(Phase.FAILED, "No bid was sent, because the amount had just changed. Check it and bid again.");
+            }
             return Optional.empty();
         }
         long cents = amount().orElseThrow();
@@ -169,12 +230,13 @@ public final class BidFormModel {
                     prefix + "accepted"
                             + (result.seq() > 0
                                     ? ""
-                                    : ": the auction ended with your bid of " + Money.format(result.priceCents())));
+                                    : ": the auction ended with your bid of " + format(result.priceCents())));
             acceptedCents = result.seq() > 0 ? result.priceCents() : -1;
+            suggested = true;
         } else {
             become(
                     Phase.REJECTED,
-                    prefix + "rejected: " + (result.reason() == null ? "no reason given" : result.reason()));
+                    prefix + "rejected: " + (result.reason() == null ? "no reason given" : standing.money().reformat(result.reason())));
         }
     }
 
@@ -198,10 +260,13 @@ public final class BidFormModel {
     public void settled(boolean accepted, String sentence) {
         become(accepted ? Phase.ACCEPTED : Phase.REJECTED, sentence);
         acceptedCents = accepted ? amount().orElse(-1L) : -1;
+        suggested |= accepted;
     }
 
     public boolean canSubmit() {
-        boolean free = phase == Phase.EDITING || phase == Phase.REJECTED || phase == Phase.FAILED;
+        boolean free = phase == Phase.EDITING || phase == Phase.REJECTED
+                || phase == Phase.FAILED
+                || phase == Phase.ACCEPTED && acceptedCents >= 0 && amount().orElse(-1L) > acceptedCents;
         return free && !text.isEmpty() && isEnough();
     }
 
@@ -216,19 +281,19 @@ public final class BidFormModel {
 
     /** Returns the error in the typed amount, or an empty string if the amount is valid or missing. */
     public String inputError() {
-        if (text.isEmpty() || phase == Phase.ACCEPTED) {
-            return phase == Phase.ACCEPTED ? "Change the amount to bid again." : "";
+        if (text.isEmpty()) {
+            return "";
         }
         long cents;
         try {
-            cents = Money.parse(text);
+            cents = standing.money().parse(text);
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
         long minimumCents = standing.minimumCents();
         if (minimumCents >= 0 && cents < minimumCents) {
             boolean moved = minimumWhenTyped >= 0 && minimumWhenTyped != minimumCents;
-            return (moved ? "Min bid is now " : "Min bid is ") + Money.format(minimumCents);
+            return (moved ? "Min bid is now " : "Min bid is ") + format(minimumCents);
         }
         return "";
     }
@@ -253,7 +318,7 @@ public final class BidFormModel {
         }
         return !waiting.isEmpty()
                 ? waiting
-                : standing.minimumCents() >= 0 ? "Min bid is " + Money.format(standing.minimumCents()) : "";
+                : standing.minimumCents() >= 0 ? "Min bid is " + format(standing.minimumCents()) : "";
     }
 
     /**
@@ -262,19 +327,19 @@ public final class BidFormModel {
      */
     private String sinceThen() {
         if (!isOpen()) {
-            return " at " + Money.format(acceptedCents) + ". " + standing.closedWhy();
+            return " at " + format(acceptedCents) + ". " + standing.closedWhy();
         }
         if (standing.priceCents() > acceptedCents && !standing.leads()) {
-            return " at " + Money.format(acceptedCents) + ". You have since been outbid.";
+            return " at " + format(acceptedCents) + ". You have since been outbid.";
         }
         return (standing.belowReserve() ? ": you are the high bidder at " : ": you are winning at ")
-                + Money.format(Math.max(acceptedCents, standing.priceCents()))
+                + format(Math.max(acceptedCents, standing.priceCents()))
                 + (standing.belowReserve() ? ", but the reserve is not met" : "");
     }
 
-    /** Returns whether the bid was accepted and meets the reserve. */
+    /** Returns whether the bid was accepted and is winning. */
     public boolean isGood() {
-        return phase == Phase.ACCEPTED && !standing.belowReserve();
+        return phase == Phase.ACCEPTED && standing.leads() && !standing.belowReserve();
     }
 
     /** Returns whether the message should be styled as an error. */
@@ -284,22 +349,22 @@ public final class BidFormModel {
                 || phase == Phase.EDITING && isOpen() && !inputError().isEmpty();
     }
 
-    /** Returns the button's label, which states the amount and the item. */
+    /** Returns the button's label, which states the amount. */
     public String buttonText() {
         if (phase == Phase.SENDING) {
-            return "Sending " + shownAmount() + "…";
+            return "Sending…";
         }
         Optional<Long> cents = amount();
-        return cents.isEmpty() ? "Bid" : "Bid " + Money.format(cents.get()) + " on " + title;
+        return cents.isEmpty() ? "Bid" : "Bid " + format(cents.get());
     }
 
     public String shownAmount() {
-        return amount().map(Money::format).orElse(text);
+        return amount().map(this::format).orElse(text);
     }
 
     private Optional<Long> amount() {
         try {
-            return text.isEmpty() ? Optional.empty() : Optional.of(Money.parse(text));
+            return text.isEmpty() ? Optional.empty() : Optional.of(standing.money().parse(text));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -1,5 +1,7 @@
 package org.gavel.desktop.screens.bidform;
 
+import org.gavel.desktop.model.MoneyFormat;
+
 /**
  * The state of an auction as the bid form needs it.
  *
@@ -10,6 +12,7 @@ package org.gavel.desktop.screens.bidform;
  * @param belowReserve whether the price is below the reserve
  * @param closedWhy a sentence on why bidding is closed; empty if it is open
  * @param waiting a message on why answers are delayed and how the user's bid stands; empty if there is no delay
+ * @param money the format of the auction's amounts
  */
 public record BidStanding(
         long priceCents,
@@ -18,8 +21,14 @@ public record BidStanding(
         boolean leads,
         boolean belowReserve,
         String closedWhy,
-        String waiting) {
-    public static final BidStanding NONE = new BidStanding(-1, -1, 100, false, false, "No auction is selected.", "");
+        String waiting,
+        MoneyFormat money) {
+    public static final BidStanding NONE = closed("No auction is selected.");
+
+    /** Returns a state in which nobody can bid, for this reason. */
+    public static BidStanding closed(String why) {
+        return new BidStanding(-1, -1, 100, false, false, why, "", MoneyFormat.PLAIN);
+    }
 
     public boolean isOpen() {
         return closedWhy.isEmpty();

@@ -1,9 +1,9 @@
 /**
- * The bid form, for an auction or for one lot of a sale. {@code BidFormModel} holds its state and uses no controls;
- * {@code BidForm} displays it.
+ * The views that auctions and the lots of a sale share: item cards, the detail panel's parts and the bid control.
+ * {@code ItemView} and {@code BidFormModel} hold their state and use no controls.
  *
- * <p>Only the user changes the typed amount. One submission is one bid, through every retry. Enter alone never sends a
- * bid.
+ * <p>A typed amount is never overwritten, and an amount that has just changed is never sent. One submission is one bid,
+ * through every retry. Enter alone never sends a bid.
  *
  * <p>The form is described in docs/reference/desktop-app.md and tested in {@code TicketModelTest} and
  * {@code BidFormTest}.

@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.sale;
 
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
@@ -98,11 +97,11 @@ final class ClerkController {
     private static String describe(SaleModel sale, SaleWord command, BidResult result) {
         String lot = "Lot " + result.outcome().lot();
         return switch (command.type()) {
-            case "bid" -> paddleLabel(sale, command.paddle()) + ": " + Money.format(command.amountCents());
+            case "bid" -> paddleLabel(sale, command.paddle()) + ": " + sale.money().format(command.amountCents());
             case "paddle" -> "Paddle " + command.paddle() + " is " + command.text();
-            case "sold" -> lot + " sold for " + Money.format(result.priceCents()) + ". Press N for the next lot.";
+            case "sold" -> lot + " sold for " + sale.money().format(result.priceCents()) + ". Press N for the next lot.";
             case "passed" -> lot + " passed; N brings the next one";
-            case "undo" -> "Undone. Min bid is " + Money.format(Math.max(0, result.minimumCents()));
+            case "undo" -> "Undone. Min bid is " + sale.money().format(Math.max(0, result.minimumCents()));
             case "withdraw" -> lot + " withdrawn";
             case "pause" -> "Paused. Bidding and the clocks are stopped.";
             case "lots" -> "Lot list updated";

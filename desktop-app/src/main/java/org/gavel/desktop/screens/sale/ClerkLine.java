@@ -1,6 +1,6 @@
 package org.gavel.desktop.screens.sale;
 
-import org.gavel.protocol.auction.Money;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.protocol.auction.SaleWord;
 
 /**
@@ -46,7 +46,7 @@ final class ClerkLine {
         if (isSilent(sale) && text.matches("\\d+(\\s+\\d.*)?")) {
             throw new IllegalArgumentException("All lots are open. Start with the lot number, for example #12 " + text);
         }
-        return bid(text, sale.info().front() == null ? "" : sale.info().front(), askingCents);
+        return bid(text, sale.info().front() == null ? "" : sale.info().front(), askingCents, sale.money());
     }
 
     private static SaleWord ofLot(LotRow lot, String what, boolean silent) {
@@ -76,7 +76,7 @@ final class ClerkLine {
         return row;
     }
 
-    private static SaleWord bid(String text, String lot, long askingCents) {
+    private static SaleWord bid(String text, String lot, long askingCents, MoneyFormat money) {
         String[] parts = text.split("\\s+", 2);
         int paddle = paddle(parts[0]);
         if (parts.length > 1 && !Character.isDigit(parts[1].charAt(0))) {
@@ -85,7 +85,7 @@ final class ClerkLine {
         if (askingCents < 0) {
             throw new IllegalArgumentException("No lot is open. Press N for the next lot.");
         }
-        return SaleWord.bid(lot, parts.length > 1 ? Money.parse(parts[1]) : askingCents, paddle);
+        return SaleWord.bid(lot, parts.length > 1 ? money.parse(parts[1]) : askingCents, paddle);
     }
 
     private static int paddle(String digits) {

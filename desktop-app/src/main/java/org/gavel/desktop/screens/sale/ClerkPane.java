@@ -21,7 +21,6 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleWord;
 
 /**
@@ -193,12 +192,12 @@ final class ClerkPane extends HBox implements SaleTab {
                 front == null
                         ? headline()
                         : "Lot " + front.number() + " · " + front.lot().title()));
-        price.setText(front == null ? "" : Money.format(front.lot().priceCents()));
+        price.setText(front == null ? "" : sale.money().format(front.lot().priceCents()));
         highBidder.setText(front == null ? "" : ReadingOrder.leftToRight(highBidder(front)));
         long leftMs =
                 front == null ? -1 : sale.leftMs(front.lot(), desk.view().get().nowMs());
         clock.setText(leftMs < 0 ? "" : Durations.clock(leftMs));
-        askingPrice.setText(open ? Money.format(front.lot().minimumCents()) + " for" : "");
+        askingPrice.setText(open ? sale.money().format(front.lot().minimumCents()) + " for" : "");
         answer.setText(controller.answer());
         answer.getStyleClass().setAll("label", "clerk-answer", controller.isError() ? "trouble" : "good");
         Visibility.show(!sale.isOver(), entry);

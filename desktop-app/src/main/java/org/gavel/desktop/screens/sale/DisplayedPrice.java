@@ -1,10 +1,9 @@
 package org.gavel.desktop.screens.sale;
 
+import org.gavel.desktop.screens.bidform.BidFormModel;
+
 /** A displayed amount that may change just as the user acts on it. */
 final class DisplayedPrice {
-    /** The time that a user needs to read a new price. A user who acts sooner meant the previous price. */
-    static final long READ_MS = 400;
-
     private long cents = -1;
     private long beforeCents = -1;
     private long sinceMs;
@@ -26,6 +25,6 @@ final class DisplayedPrice {
 
     /** Returns the amount that a user who acts at this time intends. */
     long intended(long nowMs) {
-        return nowMs - sinceMs < READ_MS ? beforeCents : cents;
+        return nowMs - sinceMs < BidFormModel.READ_MS ? beforeCents : cents;
     }
 }

@@ -8,7 +8,6 @@ import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionEvent;
@@ -23,8 +22,6 @@ final class LotBids {
     private final Desk desk;
     private final Runnable changed;
     private final Map<String, BidFormModel> forms = new HashMap<>();
-    /** The minimum bid that each lot's button displays. */
-    private final Map<String, DisplayedPrice> offers = new HashMap<>();
     /**
      * The unanswered bids, each with the sequence number of the user's latest known bid on that lot when it was sent.
      */
@@ -53,7 +50,7 @@ final class LotBids {
     BidFormModel form(LotRow row) {
         BidFormModel form = forms.computeIfAbsent(row.number(), number -> new BidFormModel());
         form.choose(sale.info().saleId() + "/" + row.number(), 1, "lot " + row.number());
-        form.market(standing(row));
+        form.market(standing(row), desk.view().get().nowMs());
         return form;
     }
 
@@ -68,7 +65,8 @@ final class LotBids {
                 row.isHighBidder(),
                 row.mine() == LotRow.Mine.TOO_LOW,
                 closedWhy(row),
-                "");
+                "",
+                sale.money());
     }
 
     private String closedWhy(LotRow row) {
@@ -82,33 +80,20 @@ final class LotBids {
                         + (row.starred()
                                 ? "You will be notified when it opens."
                                 : "Star it to be notified when it opens.");
-            case "sold" -> name + " was sold to " + sale.highBidder(lot) + " for " + Money.format(lot.priceCents());
+            case "sold" -> name + " was sold to " + sale.highBidder(lot) + " for " + sale.money().format(lot.priceCents());
             default -> name + " was " + lot.state() + ".";
         };
     }
 
-    /** Returns the amount for the lot's one-click button, or -1 if no bid would be accepted. */
-    long next(LotRow row, long nowMs) {
-        long cents = row.lot().isOpen() && standing(row).isOpen() ? row.lot().minimumCents() : -1;
-        offers.computeIfAbsent(row.number(), number -> new DisplayedPrice()).show(cents, nowMs);
-        return cents;
-    }
-
-    /** Bids the amount that the user saw on the one-click button. */
-    void bidNext(LotRow row, long nowMs) {
-        next(row, nowMs);
-        long cents = offers.get(row.number()).intended(nowMs);
-        BidFormModel form = form(row);
-        if (cents >= 0 && !form.isLocked()) {
-            form.type("");
-            form.type(Money.format(cents));
-            submit(row);
-        }
-    }
-
     /** Submits the amount in the lot's bid form. */
     void submit(LotRow row) {
-        desk.feeds().withName(() -> send(row, form(row).submit()));
+        // While the user enters a name, the minimum may rise. The bid is for the amount that the user saw, or is not sent.
+        String seen = form(row).text();
+        desk.feeds().withName(() -> {
+            BidFormModel form = form(row);
+            form.type(seen);
+            send(row, form.submit());
+        });
     }
 
     void answerQuestion(LotRow row, boolean yes) {
@@ -137,7 +122,7 @@ final class LotBids {
                             }
                             if (form.isError() && !chosen.equals(row.number())) {
                                 desk.notify(Notice.warning(
-                                        "Your bid of " + Money.format(cents) + " on " + row.name(), form.message()));
+                                        "Your bid of " + sale.money().format(cents) + " on " + row.name(), form.message()));
                             }
                             changed.run();
                         },
@@ -156,7 +141,7 @@ final class LotBids {
                 boolean accepted = ownBid.outcome().result().equals("accepted");
                 form.settled(
                         accepted,
-                        "Your bid of " + Money.format(ownBid.outcome().amountCents()) + " was "
+                        "Your bid of " + sale.money().format(ownBid.outcome().amountCents()) + " was "
                                 + (accepted
                                         ? "accepted"
                                         : "rejected: " + ownBid.outcome().reason()));

@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.sale;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
@@ -48,7 +47,7 @@ final class LotText {
         return switch (event.type()) {
             case "bid" -> lot + ": " + bid(event, sale);
             case "sold" ->
-                lot + " sold for " + Money.format(outcome.priceCents()) + " to " + PlainText.line(outcome.leaderName());
+                lot + " sold for " + sale.money().format(outcome.priceCents()) + " to " + PlainText.line(outcome.leaderName());
             case "passed" -> lot + " passed";
             case "withdraw" -> lot + " withdrawn" + reasonSuffix(outcome);
             case "undo" -> lot + ": undone" + reasonSuffix(outcome);
@@ -67,19 +66,14 @@ final class LotText {
 
     /** Formats a bid as its amount, paddle and name, for example "45.00 17 Anna". */
     static String bid(AuctionEvent event, SaleModel sale) {
-        return Money.format(event.outcome().amountCents()) + "  " + bidderLabel(event.outcome(), sale);
+        return sale.money().format(event.outcome().amountCents()) + "  " + bidderLabel(event.outcome(), sale);
     }
 
-    private static String bidderLabel(Outcome outcome, SaleModel sale) {
+    static String bidderLabel(Outcome outcome, SaleModel sale) {
         return sale.info().bidders().stream()
                 .filter(one -> one.uid().equals(outcome.by()))
                 .findFirst()
                 .map(one -> one.paddle() + " " + PlainText.line(one.name()))
                 .orElse(PlainText.line(outcome.name()));
-    }
-
-    /** Adds the sale's currency to an amount, for example €45.00 or EUR 45.00. */
-    static String money(String amount, String currency) {
-        return currency.isEmpty() ? amount : currency + (currency.length() == 1 ? "" : " ") + amount;
     }
 }

@@ -1,65 +1,52 @@
 package org.gavel.desktop.screens.sale;
 
-import java.util.ArrayList;
 import java.util.List;
-import javafx.scene.control.ChoiceBox;
+import java.util.Locale;
+import java.util.stream.Stream;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.VBox;
+import org.gavel.desktop.screens.bidform.ItemBrowser;
+import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.desktop.ui.KeyNames;
 
-/** A bidder's view of a sale: a table of all lots, and the selected lot with its bid controls. */
+/** A bidder's view of a sale: all lots as cards or a table, and the selected lot with its bid controls. */
 final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
-    private static final double CARD_SHARE = 0.38;
+    private static final double CARD_SHARE = 0.29;
 
     private final Desk desk;
     private final LotBids bids;
-    private final TextField search = new TextField();
-    private final ChoiceBox<LotsTable.Choice> choice = new ChoiceBox<>();
+    private final Pictures pictures;
     private final LotsTable table;
-    private final LotCard card;
+    private final ItemBrowser<LotsTable.Choice> browser;
+    private final TextField search;
+    private final LotDetail card;
+    private List<LotRow> matching = List.of();
     private SaleModel sale;
     private String chosen = "";
     /** Whether the selection follows the current lot. It does so until the user selects another lot. */
     private boolean follows = true;
-    /** The lot that was selected before the selection last advanced automatically. */
-    private String previous = "";
-
-    private long advancedAtMs;
-
+    
     LotsPane(Desk desk, Pictures pictures) {
         super();
         this.desk = desk;
         bids = new LotBids(desk, this::refresh);
-        table = new LotsTable(this, desk.readOnly());
-        card = new LotCard(desk, bids, pictures, this::bidShown);
+        this.pictures = pictures;
+        table = new LotsTable(this);
+        card = new LotDetail(desk, bids, pictures, this::star);
+        browser = new ItemBrowser<>("lot", List.of(LotsTable.Choice.values()), table, this::choose, this::refresh);
         getStyleClass().add("content");
+        search = browser.search();
         search.setId(Ids.Sale.SEARCH);
-        search.setPromptText(KeyNames.in("Search lots (Ctrl+F)"));
         search.setAccessibleText("Search lots by number or keyword");
-        search.textProperty().addListener((property, was, now) -> refresh());
         search.addEventFilter(KeyEvent.KEY_PRESSED, this::onSearchKey);
-        HBox.setHgrow(search, Priority.ALWAYS);
-        choice.setId(Ids.Sale.CHOICE);
-        choice.setAccessibleText("Lots to show");
-        choice.getItems().setAll(LotsTable.Choice.values());
-        choice.setValue(LotsTable.Choice.ALL);
-        choice.setMinWidth(USE_PREF_SIZE);
-        choice.valueProperty().addListener((property, was, now) -> refresh());
-        HBox bar = new HBox(search, choice);
-        bar.getStyleClass().add("row");
-        VBox.setVgrow(table, Priority.ALWAYS);
-        VBox side = new VBox(bar, table);
-        side.getStyleClass().add("board-side");
-        HBox.setHgrow(side, Priority.ALWAYS);
+        HBox.setHgrow(browser, Priority.ALWAYS);
         card.prefWidthProperty().bind(widthProperty().multiply(CARD_SHARE));
-        getChildren().addAll(side, card);
-        table.addEventFilter(KeyEvent.KEY_PRESSED, this::onTableKey);
+        getChildren().addAll(browser, card);
+        browser.area().addEventFilter(KeyEvent.KEY_PRESSED, this::onListKey);
         desk.letters().addListener((property, was, now) -> table.setFontSize(now.intValue()));
         table.setFontSize(desk.letters().get());
     }
@@ -85,38 +72,49 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
         if (follows && front != null || chosen.isEmpty() && !sale.rows().isEmpty()) {
             advanceTo(front != null ? front.number() : sale.rows().get(0).number());
         }
-        table.show(sale.rows(), choice.getValue(), search.getText(), chosen);
+        String[] words = search.getText().strip().toLowerCase(Locale.ROOT).split("\\s+");
+        matching = filtered(browser.filter())
+                .filter(row -> LotText.hasAll(row, words))
+                .toList();
+        if (browser.arrange(sale.rows().size(), choice -> filtered(choice).count())) {
+            browser.showCards(matching.stream().map(this::item).toList(), chosen);
+        } else {
+            table.show(matching, chosen);
+        }
         LotRow row = sale.row(chosen);
         card.setVisible(row != null);
         if (row != null) {
             bids.chosen(chosen);
-            card.show(sale, row, leftMs(row));
+            card.show(sale, row, item(row));
         }
     }
 
-    private void advanceTo(String number) {
-        if (!number.equals(chosen)) {
-            previous = chosen;
-            advancedAtMs = desk.view().get().nowMs();
-            chosen = number;
-        }
-    }
-
-    /** Bids the minimum on the lot that the user saw when deciding. The selection may have advanced at that moment. */
-    private void bidShown() {
+    private Stream<LotRow> filtered(LotsTable.Choice choice) {
         long nowMs = desk.view().get().nowMs();
-        LotRow intended =
-                sale.row(!previous.isEmpty() && nowMs - advancedAtMs < DisplayedPrice.READ_MS ? previous : chosen);
-        if (intended != null) {
-            bids.bidNext(intended, nowMs);
+        return sale.rows().stream().filter(row -> choice.matches(row, LotViews.clock(sale, row, nowMs)));
+    }
+
+    private ItemView item(LotRow row) {
+        return LotViews.item(
+                sale,
+                row,
+                pictures.file(row.number(), row.lot().photo()),
+                desk.view().get().nowMs());
+    }
+
+    /** Selects the sale's current lot. A click at this moment was meant for the previous lot, so it does not bid. */
+    private void advanceTo(String number) {
+        if (!number.equals(chosen) && !chosen.isEmpty()) {
+            bids.form(sale.row(number)).holdBriefly();
         }
+        chosen = number;
     }
 
     /** Selects the best match when the user presses Enter or Down in the search field. */
     private void onSearchKey(KeyEvent event) {
         if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.DOWN) {
             event.consume();
-            List<LotRow> found = new ArrayList<>(table.getItems());
+            List<LotRow> found = matching;
             if (!found.isEmpty()) {
                 choose(found.stream()
                         .filter(row ->
@@ -124,15 +122,15 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
                         .findFirst()
                         .orElse(found.get(0))
                         .number());
-                table.requestFocus();
+                browser.list().requestFocus();
             }
         }
     }
 
-    private void onTableKey(KeyEvent event) {
-        if (event.getCode() == KeyCode.ENTER && event.isShortcutDown() && !desk.readOnly()) {
+    private void onListKey(KeyEvent event) {
+        if (event.getCode() == KeyCode.ENTER && event.isShortcutDown() && !desk.readOnly() && sale.row(chosen) != null) {
             event.consume();
-            bidShown();
+            bids.submit(sale.row(chosen));
         }
     }
 
@@ -159,16 +157,16 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
 
     @Override
     public void focus() {
-        table.requestFocus();
+        browser.list().requestFocus();
     }
 
     /** Shows a lot for a notice's action, or all of the user's lots if the number is empty. */
     void showLot(String number) {
         if (number.isEmpty()) {
-            choice.setValue(LotsTable.Choice.MINE);
+            browser.filter(LotsTable.Choice.MINE);
         } else {
             search.clear();
-            choice.setValue(LotsTable.Choice.ALL);
+            browser.filter(LotsTable.Choice.ALL);
             choose(number);
             card.focusBid();
         }
@@ -179,7 +177,6 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
         LotRow front = sale.currentLot();
         follows = front != null && front.number().equals(number);
         chosen = number;
-        previous = "";
         refresh();
     }
 
@@ -190,14 +187,8 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
     }
 
     @Override
-    public void bidNext(LotRow row) {
-        choose(row.number());
-        bids.bidNext(row, desk.view().get().nowMs());
-    }
-
-    @Override
-    public long next(LotRow row) {
-        return bids.next(row, desk.view().get().nowMs());
+    public String price(LotRow row) {
+        return sale.money().format(row.lot().priceCents());
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
@@ -14,9 +13,9 @@ import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
+import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.ui.FittingColumns;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.protocol.auction.Money;
 
 /** The table of a sale's lots. A change to one lot updates only its row, and clock ticks update only visible rows. */
 final class LotsTable extends TableView<LotRow> {
@@ -28,18 +27,15 @@ final class LotsTable extends TableView<LotRow> {
 
     private static final double PRICE_EM = 5;
     private static final int STATE = 4;
-    private static final int NEXT = 6;
-    private static final double NEXT_EM = 5.4;
-    /** A placeholder that is as wide as a button's padding. */
-    private static final String BUTTON = "00";
-
+    
     /** The filter on the lots. */
     enum Choice {
         ALL("All"),
+        MINE("Mine"),
+        STARRED("Starred"),
+        SOON("Ending soon"),
         OPEN("Open"),
         TO_COME("Upcoming"),
-        STARRED("★"),
-        MINE("Mine"),
         OVER("Ended");
 
         private final String label;
@@ -48,9 +44,10 @@ final class LotsTable extends TableView<LotRow> {
             this.label = label;
         }
 
-        boolean matches(LotRow row) {
+        boolean matches(LotRow row, ItemView.Clock clock) {
             return switch (this) {
                 case ALL -> true;
+                case SOON -> clock.isEndingSoon();
                 case OPEN -> row.lot().isOpen();
                 case TO_COME -> row.lot().state().equals("waiting");
                 case STARRED -> row.starred();
@@ -71,11 +68,8 @@ final class LotsTable extends TableView<LotRow> {
 
         void star(String number);
 
-        /** Bids the minimum with one click. */
-        void bidNext(LotRow row);
-
-        /** Returns the amount that the click would bid, or -1 if no bid is possible. */
-        long next(LotRow row);
+        /** Returns the lot's formatted price. */
+        String price(LotRow row);
 
         /** Returns the lot's remaining time, or -1 if it has no closing time. */
         long leftMs(LotRow row);
@@ -88,11 +82,11 @@ final class LotsTable extends TableView<LotRow> {
     private final Actions actions;
     private boolean refreshing;
 
-    LotsTable(Actions actions, boolean readOnly) {
+    LotsTable(Actions actions) {
         super();
         this.actions = actions;
         // These columns may be hidden, because the lot's card shows the same information.
-        columns = readOnly ? new FittingColumns<>(this, STAR, STATE) : new FittingColumns<>(this, STAR, NEXT, STATE);
+        columns = new FittingColumns<>(this, STAR, STATE);
         setId(Ids.Sale.LOTS);
         add("", 2, StarCell::new);
         add("Lot", 3.1, () -> new TextCell("number", LotRow::number));
@@ -100,13 +94,11 @@ final class LotsTable extends TableView<LotRow> {
         add(
                 "Price",
                 PRICE_EM,
-                () -> new TextCell("number", row -> Money.format(row.lot().priceCents())));
+                () -> new TextCell("number", actions::price));
         add("State", 4.4, () -> new TextCell("state", row -> LotText.state(row, actions.leftMs(row))));
         add("You", 5.6, () -> new TextCell("mine", row -> row.mine().label()));
-        if (!readOnly) {
-            add("Min bid", NEXT_EM, BidCell::new);
-        }
         columns.grow(TITLE);
+        getColumns().get(PRICE).getStyleClass().add("number");
         setRowFactory(table -> new Row());
         // When a hidden column returns, its cells are drawn above their rows until the table is refreshed.
         getVisibleLeafColumns().addListener((ListChangeListener<TableColumn<LotRow, ?>>) change -> refresh());
@@ -133,24 +125,14 @@ final class LotsTable extends TableView<LotRow> {
         columns.dress(fontPx);
     }
 
-    /** Shows the lots that match the filter and the search words. The selection stays on the same lot. */
-    void show(List<LotRow> rows, Choice choice, String words, String selected) {
-        String[] all = words.strip().toLowerCase(Locale.ROOT).split("\\s+");
-        List<LotRow> matching = rows.stream()
-                .filter(row -> choice.matches(row) && LotText.hasAll(row, all))
-                .toList();
+    /** Shows these lots. The selection stays on the same lot. */
+    void show(List<LotRow> matching, String selected) {
         refreshing = true;
         columns.show(matching);
         columns.hold(
                 PRICE,
                 PRICE_EM,
-                matching.stream().map(row -> Money.format(row.lot().priceCents())));
-        if (getColumns().size() > NEXT) {
-            columns.hold(
-                    NEXT,
-                    NEXT_EM,
-                    matching.stream().map(row -> Money.format(row.lot().minimumCents()) + BUTTON));
-        }
+                matching.stream().map(actions::price));
         LotRow row = matching.stream()
                 .filter(one -> one.number().equals(selected))
                 .findFirst()
@@ -169,7 +151,7 @@ final class LotsTable extends TableView<LotRow> {
         cells.stream().filter(cell -> cell.getScene() != null).forEach(LotCell::refresh);
     }
 
-    /** A cell that can be redrawn on every tick, because clocks and minimum bids change. */
+    /** A cell that can be redrawn on every tick, because clocks change. */
     private abstract static class LotCell extends TableCell<LotRow, LotRow> {
         @Override
         protected final void updateItem(LotRow row, boolean empty) {
@@ -229,19 +211,7 @@ final class LotsTable extends TableView<LotRow> {
         }
     }
 
-    private final class BidCell extends LotCell {
-        private final Button bid = button("bid-next", () -> actions.bidNext(getItem()));
-
-        @Override
-        void draw(LotRow row) {
-            long cents = actions.next(row);
-            bid.setText(Money.format(Math.max(0, cents)));
-            bid.setAccessibleText("Bid " + bid.getText() + " on lot " + row.number());
-            setGraphic(cents < 0 || row.mine() == LotRow.Mine.LEADING ? null : bid);
-        }
-    }
-
-    private static final class Row extends TableRow<LotRow> {
+    private final class Row extends TableRow<LotRow> {
         private static final List<String> STYLE_CLASSES = List.of("over", "open", "to-come", "leading", "outbid");
 
         @Override
@@ -259,7 +229,7 @@ final class LotsTable extends TableView<LotRow> {
                 getStyleClass().add("outbid");
             }
             setAccessibleText(row.name() + ", " + row.lot().state() + ", "
-                    + Money.format(row.lot().priceCents())
+                    + actions.price(row)
                     + (row.mine().label().isEmpty() ? "" : ", " + row.mine().label()));
         }
     }

@@ -2,8 +2,8 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.Comparator;
 import java.util.List;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 
@@ -76,7 +76,7 @@ record ProjectorView(
     }
 
     private static String money(SaleInfo info, long cents) {
-        return LotText.money(Money.format(cents), info.currency());
+        return new MoneyFormat(info.currency()).format(cents);
     }
 
     private static String who(LotInfo lot) {

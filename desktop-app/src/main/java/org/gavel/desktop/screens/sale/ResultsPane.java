@@ -18,6 +18,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Ids;
@@ -25,7 +26,6 @@ import org.gavel.desktop.ui.Notice;
 import org.gavel.node.catalogue.results.BillsPage;
 import org.gavel.node.catalogue.results.Results;
 import org.gavel.node.catalogue.results.ResultsFile;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.text.PlainText;
@@ -45,8 +45,8 @@ final class ResultsPane extends VBox implements SaleTab {
                         .forEach(one -> rows.add(List.of(
                                 one.itemId(),
                                 one.title(),
-                                Money.format(one.priceCents()),
-                                Money.format(one.owedCents()),
+                                amount(sale, one.priceCents()),
+                                amount(sale, one.owedCents()),
                                 one.bidder(),
                                 one.seller())));
                 results.unsold()
@@ -71,7 +71,7 @@ final class ResultsPane extends VBox implements SaleTab {
                                         bill.purchases().stream()
                                                 .map(Results.Purchase::itemId)
                                                 .toList()),
-                                Money.format(bill.owedCents())))
+                                amount(sale, bill.owedCents())))
                         .toList();
             }
         },
@@ -83,7 +83,7 @@ final class ResultsPane extends VBox implements SaleTab {
                                 one.seller(),
                                 Integer.toString(one.sold()),
                                 Integer.toString(one.unsold()),
-                                Money.format(one.priceCents())))
+                                amount(sale, one.priceCents())))
                         .toList();
             }
         },
@@ -192,7 +192,7 @@ final class ResultsPane extends VBox implements SaleTab {
             long owed = results.sold().stream()
                     .mapToLong(Results.Purchase::owedCents)
                     .sum();
-            sum.setText(sale.soldSummary() + (owed == sale.soldCents() ? "" : ", with premiums " + Money.format(owed)));
+            sum.setText(sale.soldSummary() + (owed == sale.soldCents() ? "" : ", with premiums " + sale.money().format(owed)));
         }
     }
 
@@ -228,5 +228,9 @@ final class ResultsPane extends VBox implements SaleTab {
     @Override
     public void focus() {
         table.requestFocus();
+    }
+
+    private static String amount(SaleInfo sale, long cents) {
+        return new MoneyFormat(sale.currency()).format(cents);
     }
 }

@@ -7,11 +7,10 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
-import org.gavel.protocol.auction.Money;
 
 /** Summarises a sale beside the board, with a button that opens it. */
 public final class SaleCard extends VBox {
-    private final Label title = Labels.wrapping("", "title");
+    private final Label title = Labels.wrapping("", "headline");
     private final Label summary = Labels.wrapping("");
     private final Label front = Labels.wrapping("", "standing");
     private final Label mine = Labels.wrapping("");
@@ -21,7 +20,7 @@ public final class SaleCard extends VBox {
     public SaleCard(Consumer<String> onOpen) {
         super();
         setId(Ids.Sale.CARD);
-        getStyleClass().addAll("card", "sale-card");
+        getStyleClass().add("sale-card");
         Button open = new Button("Open the sale");
         open.setId(Ids.Sale.OPEN);
         open.getStyleClass().add("accent");
@@ -38,7 +37,7 @@ public final class SaleCard extends VBox {
                 now == null
                         ? ""
                         : ReadingOrder.leftToRight("Now " + now.name() + ", "
-                                + Money.format(now.lot().priceCents())));
-        mine.setText(sale.mine().summary());
+                                + sale.money().format(now.lot().priceCents())));
+        mine.setText(sale.mine().summary(sale.money()));
     }
 }

@@ -6,11 +6,11 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -70,7 +70,7 @@ final class SaleDraft {
                 .mapToLong(Lot::startPriceCents)
                 .sum();
         return list.lots().size() + (list.lots().size() == 1 ? " lot" : " lots") + ", start prices total "
-                + Money.format(sum);
+                + new MoneyFormat(currency).format(sum);
     }
 
     List<SaleLot> lots() {

@@ -23,13 +23,13 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.ItemInfo;
 
@@ -217,7 +217,7 @@ public final class SaleForm extends HBox {
     }
 
     private static String amount(Long cents) {
-        return cents == null ? "" : Money.format(cents);
+        return cents == null ? "" : MoneyFormat.PLAIN.format(cents);
     }
 
     private void column(String name, double width, Function<Lot, String> text) {

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.desktop.screens.sale.LotRow.Mine;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
@@ -34,7 +35,7 @@ public final class SaleModel {
     private final Set<String> starred = new HashSet<>();
     private final Set<String> announced = new HashSet<>();
     /** The user's last bid on each lot, accepted or not, from the sale's ordered events. */
-    private final Map<String, AuctionEvent> ownBids = new HashMap<>();
+    private final Map<String, AuctionEvent> lastOwnBids = new HashMap<>();
     /** The lots on which a bid of the user was accepted. */
     private final Set<String> bidOn = new HashSet<>();
 
@@ -45,22 +46,23 @@ public final class SaleModel {
     private SaleInfo info;
     private long receivedMs;
     private List<LotRow> rows = List.of();
+    private List<OwnBid> ownBids = List.of();
     private boolean clockStopped;
     private long version;
 
     /** The user's totals across all lots. */
     public record MyLots(int leading, long leadingCents, int outbid, int won, long wonCents, long toPayCents) {
         /** Returns a summary such as "Winning 2 for 45.00 · outbid on 1 · won 3, to pay 132.00", or an empty string. */
-        String summary() {
+        String summary(MoneyFormat money) {
             List<String> parts = new ArrayList<>();
             if (leading > 0) {
-                parts.add("winning " + leading + " for " + Money.format(leadingCents));
+                parts.add("winning " + leading + " for " + money.format(leadingCents));
             }
             if (outbid > 0) {
                 parts.add("outbid on " + outbid);
             }
             if (won > 0) {
-                parts.add("won " + won + ", to pay " + Money.format(toPayCents));
+                parts.add("won " + won + ", to pay " + money.format(toPayCents));
             }
             String all = String.join(" · ", parts);
             return all.isEmpty() ? "" : Character.toUpperCase(all.charAt(0)) + all.substring(1);
@@ -144,7 +146,7 @@ public final class SaleModel {
         if (event.type().equals("bid")
                 && event.outcome().by().equals(me)
                 && !event.outcome().lot().isEmpty()) {
-            ownBids.put(key(event.outcome().lot()), event);
+            lastOwnBids.put(key(event.outcome().lot()), event);
             if (event.outcome().result().equals("accepted")) {
                 bidOn.add(key(event.outcome().lot()));
             }
@@ -197,30 +199,30 @@ public final class SaleModel {
                 notifications.add(new SaleNotification(
                         row.number(),
                         "Lot " + row.number() + " is open",
-                        row.lot().title() + ", from " + Money.format(row.lot().minimumCents()),
+                        row.lot().title() + ", from " + money().format(row.lot().minimumCents()),
                         false));
             }
         }
         addNotifications(
                 changed.get(Mine.WON),
                 "You won ",
-                row -> "Sold to you for " + Money.format(row.lot().priceCents())
+                row -> "Sold to you for " + money().format(row.lot().priceCents())
                         + (info.premiumPermille() == 0
                                 ? ""
-                                : " (" + Money.format(toPay(row.lot())) + " with the premium)"),
+                                : " (" + money().format(toPay(row.lot())) + " with the premium)"),
                 false);
         addNotifications(
                 changed.get(Mine.OUTBID),
                 "Outbid on ",
-                row -> highBidder(row.lot()) + " bid " + Money.format(row.lot().priceCents()) + ". Min bid is now "
-                        + Money.format(row.lot().minimumCents()),
+                row -> highBidder(row.lot()) + " bid " + money().format(row.lot().priceCents()) + ". Min bid is now "
+                        + money().format(row.lot().minimumCents()),
                 true);
         addNotifications(
                 changed.get(Mine.LOST),
                 "You did not win ",
                 row -> row.lot().isSold()
                         ? "Sold to " + highBidder(row.lot()) + " for "
-                                + Money.format(row.lot().priceCents())
+                                + money().format(row.lot().priceCents())
                         : "The lot was " + row.lot().state(),
                 false);
         notifyUpcoming();
@@ -243,7 +245,7 @@ public final class SaleModel {
                                 : row.isHighBidder()
                                         ? "You are the high bidder. "
                                         : "The high bidder is " + highBidder(row.lot()) + ". ")
-                        + "Min bid is " + Money.format(row.lot().minimumCents()),
+                        + "Min bid is " + money().format(row.lot().minimumCents()),
                 true));
     }
 
@@ -324,7 +326,7 @@ public final class SaleModel {
 
     /** Returns the user's last known bid on a lot, or null. */
     AuctionEvent ownBid(String number) {
-        return ownBids.get(key(number));
+        return lastOwnBids.get(key(number));
     }
 
     /** Returns the accepted events, newest first. */
@@ -390,7 +392,52 @@ public final class SaleModel {
     public String soldSummary() {
         long sold = info.lots().stream().filter(LotInfo::isSold).count();
         return sold + " of " + info.lots().size() + (info.lots().size() == 1 ? " lot" : " lots") + " sold"
-                + (sold == 0 ? "" : " for " + Money.format(soldCents()));
+                + (sold == 0 ? "" : " for " + money().format(soldCents()));
+    }
+
+    /** Returns the format of this sale's amounts. */
+    public MoneyFormat money() {
+        return new MoneyFormat(info.currency());
+    }
+
+    /** Sets the user's accepted bids, including those from earlier runs of the app. */
+    public void ownBids(List<OwnBid> oldestFirst) {
+        ownBids = oldestFirst;
+    }
+
+    List<OwnBid> ownBids() {
+        return ownBids;
+    }
+
+    boolean isClockStopped() {
+        return clockStopped || !info.state().equals("running");
+    }
+
+    /** Returns the number of bids on lots that are open or sold. */
+    public long bids() {
+        return info.lots().stream()
+                .filter(lot -> lot.isOpen() || lot.isSold())
+                .mapToLong(LotInfo::bids)
+                .sum();
+    }
+
+    /**
+     * Returns the total of the high bids on open and sold lots. Without such bids, it returns the lowest start price of
+     * the remaining lots, or -1 if none has one.
+     */
+    public long boardPriceCents() {
+        if (bids() > 0) {
+            return info.lots().stream()
+                    .filter(lot -> lot.bids() > 0 && (lot.isOpen() || lot.isSold()))
+                    .mapToLong(LotInfo::priceCents)
+                    .sum();
+        }
+        return info.lots().stream()
+                .filter(lot -> lot.isOpen() || lot.state().equals("waiting"))
+                .mapToLong(LotInfo::priceCents)
+                .filter(cents -> cents > 0)
+                .min()
+                .orElse(-1);
     }
 
     /** Returns the total price of all sold lots, without premiums. */

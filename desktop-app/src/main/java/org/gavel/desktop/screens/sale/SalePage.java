@@ -26,6 +26,8 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /** Shows a sale in place of the board: its title, the user's totals and its tabs. */
 public final class SalePage extends VBox {
@@ -49,9 +51,9 @@ public final class SalePage extends VBox {
 
     private final Desk desk;
     private final BiConsumer<String, String> lookAt;
-    private final Label title = Labels.of("", "sale-title");
+    private final Label title = Labels.of("", "headline");
     private final Label state = Labels.untruncated("");
-    private final Label mine = Labels.wrapping("", "my-lots");
+    private final Label mine = Labels.wrapping("", "subtle");
     private final Label delayMessage = Labels.of("", "trouble-line");
     private final Pictures pictures = new Pictures();
     /** The models whose marks have been restored from the preferences. */
@@ -99,7 +101,7 @@ public final class SalePage extends VBox {
     }
 
     private HBox head(Runnable onBack) {
-        Button back = new Button("‹ Auctions");
+        Button back = new Button("Auctions", new FontIcon(Feather.CHEVRON_LEFT));
         back.setId(Ids.Sale.BACK);
         back.setMinWidth(USE_PREF_SIZE);
         back.setOnAction(event -> onBack.run());
@@ -112,6 +114,9 @@ public final class SalePage extends VBox {
         head.setAlignment(Pos.CENTER_LEFT);
         head.getStyleClass().add("row");
         ToggleGroup group = new ToggleGroup();
+        HBox segments = new HBox();
+        segments.getStyleClass().add("segmented");
+        segments.setMinWidth(USE_PREF_SIZE);
         tabs.keySet().forEach(tab -> {
             ToggleButton button = new ToggleButton(tab.title);
             button.setId(Ids.Sale.part(tab.name().toLowerCase(Locale.ROOT)));
@@ -122,10 +127,10 @@ public final class SalePage extends VBox {
                 focus();
             });
             buttons.put(tab, button);
-            head.getChildren().add(button);
+            segments.getChildren().add(button);
         });
         menu = new SaleMenu(desk, pictures, () -> sale, this::toggleProjector);
-        head.getChildren().add(menu);
+        head.getChildren().addAll(segments, menu);
         ListReader.accept(this, this::updateLots);
         return head;
     }
@@ -226,8 +231,8 @@ public final class SalePage extends VBox {
         title.setText(ReadingOrder.leftToRight(sale.info().title()));
         state.setText(stateText());
         Visibility.show(!sale.info().state().equals("running"), state);
-        state.getStyleClass().setAll("label", "chip", sale.isOver() ? "stale" : "elect");
-        String own = sale.mine().summary();
+        state.getStyleClass().setAll("label", "chip", sale.isOver() ? "stale" : "warning");
+        String own = sale.mine().summary(sale.money());
         mine.setText((sale.myPaddle() == 0 ? "" : "You are paddle " + sale.myPaddle() + ". ")
                 + (own.isEmpty() ? sale.soldSummary() : own));
         tabs.get(selectedTab).show(sale);

@@ -1,0 +1,127 @@
+package org.gavel.desktop.screens.auctions;
+
+import java.util.List;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.GroupView;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.bidform.Badge;
+import org.gavel.desktop.screens.bidform.HistoryRow;
+import org.gavel.desktop.screens.bidform.ItemView;
+
+/** Turns the board's rows and books into what the cards and the detail panels show. */
+final class AuctionViews {
+    private AuctionViews() {}
+
+    static ItemView item(AuctionRow row) {
+        return new ItemView(
+                row.auctionId(),
+                new ItemView.About(
+                        row.terms().sale() ? "Sale" : row.auctionId(),
+                        row.title(),
+                        row.terms().description(),
+                        ""),
+                new ItemView.Price(priceCaption(row), row.price(), row.bids()),
+                clock(row),
+                badge(row),
+                status(row));
+    }
+
+    /** Returns what a recording knows of an auction. It has neither the time left nor the bidders. */
+    static ItemView recorded(GroupView group, ClusterView view) {
+        String price = MoneyFormat.of(view, group.auctionId()).format(group.priceCents());
+        return new ItemView(
+                group.auctionId(),
+                new ItemView.About("Recorded", group.auctionId(), "", ""),
+                new ItemView.Price(group.bids() == 0 ? "Start price" : "Current bid", price, group.bids()),
+                new ItemView.Clock(ItemView.Section.OPEN, -1, false),
+                Badge.NONE,
+                "This is a replay.");
+    }
+
+    static ItemView.Clock clock(AuctionRow row) {
+        return row.isOver()
+                ? ItemView.Clock.ENDED
+                : new ItemView.Clock(ItemView.Section.OPEN, row.leftMs(), row.paused());
+    }
+
+    private static String priceCaption(AuctionRow row) {
+        if (row.terms().sale()) {
+            return "All lots";
+        }
+        if (row.bids() == 0) {
+            return "Start price";
+        }
+        return row.isOver() ? "Final bid" : row.belowReserve() ? "Current bid · reserve not met" : "Current bid";
+    }
+
+    private static Badge badge(AuctionRow row) {
+        return switch (row.mine()) {
+            case LEADING -> Badge.WINNING;
+            case TOO_LOW -> Badge.BELOW_RESERVE;
+            case OUTBID -> Badge.OUTBID;
+            case WON -> Badge.WON;
+            case LOST -> Badge.LOST;
+            case SELLING -> Badge.SELLING;
+            default -> !row.isOver() || row.terms().sale()
+                    ? Badge.NONE
+                    : row.result().startsWith("sold") ? Badge.SOLD : Badge.NOT_SOLD;
+        };
+    }
+
+    private static String status(AuctionRow row) {
+        if (row.terms().sale()) {
+            return row.isOver() ? capitalised(row.result()) : "Open the sale to see its lots.";
+        }
+        if (row.isOver()) {
+            return row.mine() == AuctionRow.Mine.WON
+                    ? "You won it for " + row.price() + "."
+                    : capitalised(row.result());
+        }
+        String standing = row.bids() == 0
+                ? "No bids yet."
+                : row.leader().isEmpty() ? "Loading the high bidder…" : "High bidder: " + row.leader();
+        return switch (row.mine()) {
+            case LEADING -> "You are winning.";
+            case TOO_LOW -> "Your bid is below the reserve and can't win.";
+            case OUTBID -> "Outbid. " + row.leader() + " bid " + row.price() + ".";
+            case SELLING -> "Your item. " + standing;
+            default -> standing;
+        };
+    }
+
+    private static String capitalised(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    static List<HistoryRow> history(AuctionRow row, AuctionBook book) {
+        MoneyFormat money = row.terms().money();
+        return book.ladder().stream()
+                .map(bid -> new HistoryRow(
+                        bid.seq(),
+                        bid.timeMs(),
+                        bid.own() ? HistoryRow.YOU : bid.bidder(),
+                        money.format(bid.amountCents()),
+                        bid.accepted() && bid.amountCents() == row.priceCents(),
+                        bid.accepted() ? "" : bid.reason().isEmpty() ? "no reason given" : money.reformat(bid.reason())))
+                .toList();
+    }
+
+    /** Explains an empty history: bids may exist that the app has not received. */
+    static String noBids(AuctionRow row, AuctionBook book) {
+        if (row.bids() == 0) {
+            return "No bids yet";
+        }
+        if (row.isOver()) {
+            return "Bid history not available";
+        }
+        return book.isEmpty() ? "Loading bids…" : row.bids() + (row.bids() == 1 ? " earlier bid" : " earlier bids");
+    }
+
+    static String participants(AuctionRow row, AuctionBook book) {
+        List<String> names = book.participants().values().stream().sorted().toList();
+        if (names.isEmpty()) {
+            return row.isOver() ? "" : book.isEmpty() && row.bids() > 0 ? "Loading participants…" : "No participants yet";
+        }
+        return names.size() + (names.size() == 1 ? " participant: " : " participants: ") + String.join(", ", names);
+    }
+}

@@ -1,0 +1,150 @@
+package org.gavel.desktop.screens.auctions;
+
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.fxml.FXML;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.screens.bidform.ItemBrowser;
+import org.gavel.desktop.screens.bidform.Layouts;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Visibility;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/** All auctions as cards or a table, beside the panel for the selected one. */
+final class Board extends HBox {
+    private static final double SIDE_SHARE = 0.29;
+
+    private final Desk desk;
+    private final BoardTable table;
+    private final ItemBrowser<BoardTable.Choice> browser;
+    private final EmptyBoard empty;
+    private final Button newAuction = new Button("New auction", new FontIcon(Feather.PLUS));
+
+    @FXML
+    private Label trouble;
+
+    @FXML
+    private StackPane area;
+
+    @FXML
+    private HBox foot;
+
+    @FXML
+    private Label summary;
+
+    @FXML
+    private Button export;
+
+    @FXML
+    private VBox side;
+
+    @FXML
+    private ScrollPane scroll;
+
+    /** What the user can ask for on the board. */
+    record Actions(Consumer<String> select, Runnable changed, Runnable start, Runnable startSale, Runnable export) {}
+
+    Board(Desk desk, AuctionDetail detail, Actions actions) {
+        this.desk = desk;
+        Layouts.load(this, "auctions-board.fxml");
+        table = new BoardTable(actions.select());
+        browser = new ItemBrowser<>(
+                "auction", List.of(BoardTable.Choice.values()), table, actions.select(), actions.changed());
+        browser.search().setId(Ids.Auctions.FILTER);
+        browser.search().setAccessibleText("Search auctions");
+        empty = new EmptyBoard(desk, actions.start(), actions.startSale());
+        area.getChildren().addAll(browser, empty);
+        newAuction.setId(Ids.Auctions.NEW);
+        newAuction.setMinWidth(USE_PREF_SIZE);
+        newAuction.setOnAction(event -> actions.start().run());
+        if (!desk.readOnly()) {
+            browser.addAction(newAuction);
+        }
+        export.setOnAction(event -> actions.export().run());
+        side.prefWidthProperty().bind(widthProperty().multiply(SIDE_SHARE));
+        side.heightProperty()
+                .addListener((property, was, now) ->
+                        detail.fit(now.doubleValue() / desk.letters().get()));
+        desk.letters().addListener((property, was, now) -> table.dress(now.intValue()));
+        table.dress(desk.letters().get());
+    }
+
+    /** Returns the area on which a lot list can be dropped. */
+    Node dropArea() {
+        return area;
+    }
+
+    /** Returns the container of the cards or the table. */
+    Node listArea() {
+        return browser.area();
+    }
+
+    /** Returns whether there are auctions to show. */
+    boolean isFilled() {
+        return browser.isVisible();
+    }
+
+    /** Focuses the list, or the button of an empty board. In the search field, shortcut keys would be typed. */
+    void focus() {
+        (isFilled() ? browser.list() : empty.button() != null ? empty.button() : this).requestFocus();
+    }
+
+    void focusSearch() {
+        browser.search().requestFocus();
+    }
+
+    /** @param starting whether the form for a new auction is open */
+    void show(AuctionsModel model, String selected, boolean starting) {
+        ClusterView view = desk.view().get();
+        List<AuctionRow> rows = model.rows();
+        List<AuctionRow> matching = rows.stream()
+                .filter(row -> browser.filter().takes(row)
+                        && row.matches(browser.search().getText()))
+                .toList();
+        if (browser.arrange(
+                rows.size(), choice -> rows.stream().filter(choice::takes).count())) {
+            browser.showCards(matching.stream().map(AuctionViews::item).toList(), selected);
+        } else {
+            table.show(matching, selected);
+        }
+        browser.setVisible(!rows.isEmpty());
+        empty.setVisible(rows.isEmpty());
+        empty.show(view, starting);
+        Visibility.show(!rows.isEmpty(), foot);
+        summary.setText(model.summary());
+        export.setDisable(rows.stream().allMatch(row -> row.bids() == 0));
+        newAuction.setDisable(starting || view.isStale());
+        trouble.setText(trouble(view));
+        Visibility.show(!trouble.getText().isEmpty(), trouble);
+    }
+
+    private static String trouble(ClusterView view) {
+        if (view.power().isCut()) {
+            return ""; // The banner explains a power cut.
+        }
+        if (view.connection() == ClusterView.Connection.LOST) {
+            return "Connection lost. Showing the last known state.";
+        }
+        return view.connection() == ClusterView.Connection.HEARD
+                        && !view.market().trouble().isEmpty()
+                ? "The manager is not responding. This list may be a few seconds old."
+                : "";
+    }
+
+    /** Shows this panel beside the list, or none if it is null. */
+    void showBeside(Node panel) {
+        Visibility.show(panel != null, side);
+        if (panel != null) {
+            scroll.setContent(panel);
+        }
+    }
+}

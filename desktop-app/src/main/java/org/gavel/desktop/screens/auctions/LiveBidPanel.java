@@ -1,0 +1,137 @@
+package org.gavel.desktop.screens.auctions;
+
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import org.gavel.desktop.feed.FeedMode;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.bidform.BidForm;
+import org.gavel.desktop.ui.BidPanel;
+import org.gavel.desktop.ui.Desk;
+
+/** The card beside the ring. It shares its selection and its bid with the Auctions screen. */
+final class LiveBidPanel implements BidPanel {
+    private static final int BIDS_MAX = 50;
+
+    private final BidController bidding;
+    private final Consumer<String> onOpenSale;
+    private final Consumer<String> onStarted;
+    private Desk desk;
+    private BidCard card;
+    private BidForm form;
+    private StartController starting;
+    private AuctionsModel auctions;
+    private String auctionId = "";
+
+    /**
+     * @param onOpenSale receives the ID of a sale that the user wants to see
+     * @param onStarted receives the ID of an auction that was started from the card
+     */
+    LiveBidPanel(BidController bidding, Consumer<String> onOpenSale, Consumer<String> onStarted) {
+        this.bidding = bidding;
+        this.onOpenSale = onOpenSale;
+        this.onStarted = onStarted;
+    }
+
+    @Override
+    public Node build(Desk window) {
+        desk = window;
+        form = bidding.newForm();
+        card = new BidCard(form);
+        return card;
+    }
+
+    /** Starts again with a new model, after the feed or the bidder has changed. */
+    void begin(AuctionsModel fresh, StartController starter) {
+        auctions = fresh;
+        starting = starter;
+    }
+
+    /** Shows the selected auction, if the card has been built. */
+    void show(String selected) {
+        if (card == null) {
+            return;
+        }
+        if (desk.feed().mode() == FeedMode.REPLAY) {
+            auctionId = card.showRecording(desk);
+            return;
+        }
+        AuctionRow row = auctions.row(selected).orElse(null);
+        auctionId = row == null ? "" : selected;
+        if (row == null) {
+            card.showNothing(
+                    desk.readOnly()
+                            ? "This app is read-only. An auction appears here when somebody starts one."
+                            : "Start one to see nodes leave the idle pool and store its bids.");
+        } else {
+            card.show(
+                    AuctionViews.item(row),
+                    !row.isOver() && !row.terms().sale(),
+                    !desk.preferences().get().reducedMotion());
+        }
+        if (row != null && row.terms().sale()) {
+            card.offer("Open the sale", true, () -> onOpenSale.accept(selected));
+        } else if (desk.readOnly() || row != null && !row.isOver()) {
+            card.offer("", false, () -> {});
+        } else {
+            boolean waiting = starting.isSampleStarting();
+            boolean ready = desk.view().get().market().list() != null
+                    && !desk.view().get().isStale();
+            String text = row == null ? "Start an auction" : "Start another auction";
+            card.offer(waiting ? "Starting…" : text, ready && !waiting, this::startSample);
+        }
+    }
+
+    @Override
+    public String auctionId() {
+        return auctionId;
+    }
+
+    @Override
+    public Progress progress() {
+        return auctions == null
+                ? Progress.NONE
+                : new Progress(
+                        auctions.hasStarted(),
+                        starting.isSampleStarting(),
+                        auctions.rows().stream().anyMatch(row -> hasBid(row.auctionId())));
+    }
+
+    @Override
+    public List<Bid> bids(String id) {
+        if (auctions == null) {
+            return List.of();
+        }
+        MoneyFormat money = auctions.money(id);
+        return auctions.book(id).ladder().stream()
+                .filter(BidLine::accepted)
+                .limit(BIDS_MAX)
+                .map(bid -> new Bid(bid.seq(), bid.heardMs(), bid.bidder(), bid.own(), money.format(bid.amountCents())))
+                .toList();
+    }
+
+    @Override
+    public boolean hasBid(String id) {
+        return auctions != null && auctions.book(id).iBid();
+    }
+
+    @Override
+    public void startSample() {
+        starting.startSample(onStarted);
+    }
+
+    @Override
+    public void bidMinimum() {
+        bidding.bidMinimum(form);
+    }
+
+    @Override
+    public void compact(boolean low) {
+        card.compact(low);
+    }
+
+    @Override
+    public void focusAmount() {
+        form.focusAmount();
+    }
+}

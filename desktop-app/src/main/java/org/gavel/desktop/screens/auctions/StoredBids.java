@@ -1,0 +1,61 @@
+package org.gavel.desktop.screens.auctions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gavel.desktop.screens.bidform.OwnBid;
+
+/**
+ * Encodes the user's own bids for the preferences. The nodes tell a client that connects late only how an auction
+ * stands, so without this a restarted app would show none of them.
+ *
+ * <p>The text has one line per auction, newest last. A line holds the auction's key and its bids, separated by tabs.
+ */
+final class StoredBids {
+    /** Together with {@link #BIDS_MAX}, this keeps the preferences below 100 kB. */
+    static final int AUCTIONS_MAX = 20;
+
+    /** The number of bids kept for one auction or sale. */
+    static final int BIDS_MAX = 100;
+
+    private static final String TAB = "\t";
+    private static final Pattern BID = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (.*)");
+
+    private StoredBids() {}
+
+    /** Returns the key of a bidder's bids in an auction. A restarted cluster may reuse an ID, but not a group. */
+    static String key(String bidder, String auctionId, long group) {
+        return bidder + "/" + auctionId + "/" + group;
+    }
+
+    /** Returns the bids that are stored under a key. Damaged entries are skipped. */
+    static List<OwnBid> of(String stored, String key) {
+        return stored.lines()
+                .filter(line -> line.startsWith(key + TAB))
+                .flatMap(line -> Stream.of(line.split(TAB)))
+                .map(BID::matcher)
+                .filter(Matcher::matches)
+                .map(bid -> new OwnBid(
+                        Long.parseLong(bid.group(1)),
+                        Long.parseLong(bid.group(2)),
+                        Long.parseLong(bid.group(3)),
+                        Long.parseLong(bid.group(4)),
+                        bid.group(5)))
+                .toList();
+    }
+
+    /** Returns the stored text with the bids under this key replaced. */
+    static String with(String stored, String key, List<OwnBid> oldestFirst) {
+        List<String> lines = new ArrayList<>(
+                stored.lines().filter(line -> !line.startsWith(key + TAB)).toList());
+        lines.add(oldestFirst.stream()
+                .skip(Math.max(0, oldestFirst.size() - BIDS_MAX))
+                .map(bid -> bid.seq() + " " + bid.timeMs() + " " + bid.receivedMs() + " " + bid.amountCents() + " "
+                        + bid.lot())
+                .collect(Collectors.joining(TAB, key + TAB, "")));
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - AUCTIONS_MAX), lines.size()));
+    }
+}

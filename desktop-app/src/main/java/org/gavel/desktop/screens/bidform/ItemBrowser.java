@@ -1,0 +1,162 @@
+package org.gavel.desktop.screens.bidform;
+
+import atlantafx.base.controls.CustomTextField;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import javafx.fxml.FXML;
+import javafx.scene.Node;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.ui.KeyNames;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Visibility;
+
+/**
+ * A search field and filters above a list of items. A short list appears as cards, unless the user prefers the table.
+ *
+ * @param <F> the filters, whose {@code toString} is their label; the first one shows everything
+ */
+public final class ItemBrowser<F> extends VBox {
+    /** A longer list is quicker to scan and to draw as a table. */
+    public static final int CARDS_MAX = 24;
+
+    /** The filters move to a row of their own if the search field would be narrower than this. */
+    private static final double SEARCH_EM_MIN = 11;
+
+    private final Map<F, ToggleButton> buttons = new LinkedHashMap<>();
+    private final ItemGrid grid;
+    private final Node table;
+    private final Runnable changed;
+
+    @FXML
+    private HBox bar;
+
+    @FXML
+    private CustomTextField search;
+
+    @FXML
+    private HBox filters;
+
+    @FXML
+    private ToggleButton asTable;
+
+    @FXML
+    private StackPane area;
+
+    private F filter;
+
+    /**
+     * @param noun what an item is called, such as "lot"
+     * @param onSelect receives the key of the card that the user selects
+     * @param changed called when the search, the filter or the layout has changed
+     */
+    public ItemBrowser(String noun, List<F> choices, Node table, Consumer<String> onSelect, Runnable changed) {
+        Layouts.load(this, "item-browser.fxml");
+        this.table = table;
+        this.changed = changed;
+        grid = new ItemGrid(noun, onSelect);
+        grid.setId(noun + "-cards");
+        asTable.setId(noun + "-table-toggle");
+        asTable.setOnAction(event -> changed.run());
+        search.setPromptText("Search " + noun + "s");
+        search.setTooltip(new Tooltip(KeyNames.in("Search (Ctrl+F)")));
+        search.textProperty().addListener((property, was, now) -> changed.run());
+        for (F choice : choices) {
+            ToggleButton button = new ToggleButton(choice.toString(), Labels.untruncated("", "subtle"));
+            button.setContentDisplay(ContentDisplay.RIGHT);
+            button.setMinWidth(USE_PREF_SIZE);
+            button.setOnAction(event -> filter(choice));
+            buttons.put(choice, button);
+        }
+        filters.getChildren().setAll(buttons.values());
+        filter = choices.get(0);
+        buttons.get(filter).setSelected(true);
+        area.getChildren().setAll(grid);
+        widthProperty().addListener((property, was, now) -> placeFilters());
+        filters.widthProperty().addListener((property, was, now) -> placeFilters());
+    }
+
+    private void placeFilters() {
+        double others = bar.getChildren().stream()
+                .filter(part -> part != search && part != filters && part.isManaged())
+                .mapToDouble(part -> part.prefWidth(-1) + bar.getSpacing())
+                .sum();
+        boolean fits = getWidth() - others - filters.prefWidth(-1)
+                >= SEARCH_EM_MIN * search.getFont().getSize();
+        if (fits != (filters.getParent() == bar)) {
+            (fits ? bar : this).getChildren().add(1, filters);
+        }
+    }
+
+    /** Adds a control at the end of the search bar. */
+    public void addAction(Node control) {
+        bar.getChildren().add(control);
+    }
+
+    public TextField search() {
+        return search;
+    }
+
+    public F filter() {
+        return filter;
+    }
+
+    /** Selects a filter. */
+    public void filter(F choice) {
+        filter = choice;
+        buttons.forEach((each, button) -> button.setSelected(each.equals(choice)));
+        changed.run();
+    }
+
+    /**
+     * Updates the filters, and chooses between the cards and the table.
+     *
+     * @param count the number of items that a filter lets through; a filter that would change nothing is hidden
+     * @return whether the cards are shown
+     */
+    public boolean arrange(int total, ToLongFunction<F> count) {
+        boolean first = true;
+        for (Map.Entry<F, ToggleButton> each : buttons.entrySet()) {
+            long matching = count.applyAsLong(each.getKey());
+            ToggleButton button = each.getValue();
+            ((Label) button.getGraphic()).setText(Long.toString(matching));
+            button.setAccessibleText(button.getText() + ", " + matching);
+            Visibility.show(first || button.isSelected() || matching > 0 && matching < total, button);
+            first = false;
+        }
+        Visibility.show(total <= CARDS_MAX, asTable);
+        Node wanted = total <= CARDS_MAX && !asTable.isSelected() ? grid : table;
+        if (wanted != list()) {
+            boolean focused = list().isFocusWithin();
+            area.getChildren().setAll(wanted);
+            if (focused) {
+                wanted.requestFocus();
+            }
+        }
+        return wanted == grid;
+    }
+
+    /** Shows these items as cards. */
+    public void showCards(List<ItemView> items, String selectedKey) {
+        grid.show(items, selectedKey);
+    }
+
+    /** Returns the container of the cards or the table, for key and mouse handlers. */
+    public Node area() {
+        return area;
+    }
+
+    /** Returns the cards or the table, whichever is shown. */
+    public Node list() {
+        return area.getChildren().get(0);
+    }
+}

@@ -1,0 +1,71 @@
+package org.gavel.desktop.screens.bidform;
+
+import javafx.css.PseudoClass;
+import javafx.fxml.FXML;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/** One item in the grid: its picture, title, description, price, time and the user's status. */
+final class ItemCard extends VBox {
+    private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
+
+    @FXML
+    private ItemPicture picture;
+
+    @FXML
+    private Label title;
+
+    @FXML
+    private Label label;
+
+    @FXML
+    private Label badge;
+
+    @FXML
+    private FontIcon badgeIcon;
+
+    @FXML
+    private Label description;
+
+    @FXML
+    private Label price;
+
+    @FXML
+    private Label bids;
+
+    @FXML
+    private Label time;
+
+    private ItemView shown;
+
+    ItemCard() {
+        Layouts.load(this, "item-card.fxml");
+    }
+
+    ItemView item() {
+        return shown;
+    }
+
+    void show(ItemView item, boolean selected) {
+        pseudoClassStateChanged(SELECTED, selected);
+        if (item.equals(shown)) {
+            return;
+        }
+        shown = item;
+        picture.show(item.about());
+        title.setText(ReadingOrder.leftToRight(item.about().title()));
+        label.setText(item.about().label());
+        description.setText(item.about().description().replace('\n', ' '));
+        badge.setText(item.badge().label());
+        badge.setVisible(item.badge() != Badge.NONE);
+        badgeIcon.setIconCode(item.badge().icon());
+        Layouts.style(badge, "label", "chip", item.badge().tone(), item.badge() == Badge.WON ? "solid" : "tinted");
+        price.setText(item.price().amount());
+        bids.setText(item.price().bidsText());
+        time.setText(item.clock().phrase());
+        Layouts.style(time, "label", "item-time", item.clock().needsAttention() ? "soon" : "later");
+        setAccessibleText(item.spoken());
+    }
+}

@@ -1,0 +1,69 @@
+package org.gavel.desktop.screens.bidform;
+
+import java.util.Optional;
+import javafx.geometry.Bounds;
+import javafx.scene.Group;
+import javafx.scene.image.Image;
+import javafx.scene.image.ImageView;
+import javafx.scene.layout.Region;
+import javafx.scene.paint.Color;
+import javafx.scene.shape.Rectangle;
+import javafx.scene.transform.Scale;
+
+/** Shows an item's photo, or else its drawing, or else a parcel on a colour that depends on the title. */
+public final class ItemPicture extends Region {
+    private static final double PHOTO_PX = 480;
+    private static final double CORNER_PX = 14;
+    private static final int HUES = 12;
+
+    private final Rectangle ground = new Rectangle();
+    private final Group drawing = new Group();
+    private final Scale scale = new Scale();
+    private final ImageView photo = new ImageView();
+    private String title;
+    private String photoUrl;
+
+    public ItemPicture() {
+        getStyleClass().add("item-picture");
+        ground.setArcWidth(CORNER_PX);
+        ground.setArcHeight(CORNER_PX);
+        drawing.getTransforms().add(scale);
+        photo.setPreserveRatio(true);
+        getChildren().addAll(ground, drawing, photo);
+        getChildren().forEach(part -> part.setManaged(false));
+    }
+
+    void show(ItemView.About item) {
+        if (item.title().equals(title) && item.photoUrl().equals(photoUrl)) {
+            return;
+        }
+        title = item.title();
+        photoUrl = item.photoUrl();
+        Optional<Drawing> own = Drawing.of(title);
+        ground.setFill(own.map(Drawing::background)
+                .orElseGet(() -> Color.hsb(Math.floorMod(title.hashCode(), HUES) * 360.0 / HUES, 0.08, 0.94)));
+        drawing.getChildren().setAll(own.orElseGet(Drawing::placeholder).shapes());
+        photo.setImage(photoUrl.isEmpty() ? null : new Image(photoUrl, PHOTO_PX, PHOTO_PX, true, true, true));
+        if (photo.getImage() != null) {
+            photo.getImage().widthProperty().addListener((property, was, now) -> requestLayout());
+        }
+        requestLayout();
+    }
+
+    @Override
+    protected void layoutChildren() {
+        ground.setWidth(getWidth());
+        ground.setHeight(getHeight());
+        double factor = Math.min(getWidth() / Drawing.WIDTH, getHeight() / Drawing.HEIGHT);
+        scale.setX(factor);
+        scale.setY(factor);
+        drawing.setLayoutX((getWidth() - factor * Drawing.WIDTH) / 2);
+        drawing.setLayoutY((getHeight() - factor * Drawing.HEIGHT) / 2);
+        // The drawing stays while a photo loads, and if it cannot be read.
+        drawing.setVisible(photo.getImage() == null || photo.getImage().getWidth() == 0);
+        photo.setFitWidth(getWidth());
+        photo.setFitHeight(getHeight());
+        Bounds size = photo.getLayoutBounds();
+        photo.relocate((getWidth() - size.getWidth()) / 2, (getHeight() - size.getHeight()) / 2);
+    }
+}

@@ -1,0 +1,85 @@
+package org.gavel.desktop.screens.bidform;
+
+import org.gavel.node.text.Durations;
+
+/**
+ * An auction or a lot, as its card and its detail panel show it.
+ *
+ * @param key identifies the item among those on the screen
+ * @param status a short text on who is winning or how the item ended
+ */
+public record ItemView(String key, About about, Price price, Clock clock, Badge badge, String status) {
+    /** An item with less time left than this is ending soon. */
+    public static final long SOON_MS = 120_000;
+
+    /** The groups of cards, from top to bottom. */
+    public enum Section {
+        OPEN,
+        UPCOMING,
+        ENDED
+    }
+
+    /**
+     * What is being sold.
+     *
+     * @param label a lot number or an auction ID
+     * @param photoUrl the address of a local photo, or empty
+     */
+    public record About(String label, String title, String description, String photoUrl) {}
+
+    /**
+     * The price.
+     *
+     * @param caption what the amount is, such as "Current bid"
+     * @param bids the number of accepted bids
+     */
+    public record Price(String caption, String amount, long bids) {
+        String bidsText() {
+            return bids == 0 ? "No bids" : bids + (bids == 1 ? " bid" : " bids");
+        }
+    }
+
+    /**
+     * The item's time.
+     *
+     * @param leftMs the time left, or -1 if there is no closing time or it is unknown
+     * @param stopped whether the clock stands still
+     */
+    public record Clock(Section section, long leftMs, boolean stopped) {
+        public static final Clock ENDED = new Clock(Section.ENDED, -1, false);
+
+        /** Keeps whole seconds only, so that a view changes once a second. */
+        public Clock {
+            leftMs = leftMs < 0 ? -1 : leftMs / 1_000 * 1_000;
+        }
+
+        public boolean isEndingSoon() {
+            return section == Section.OPEN && leftMs >= 0 && leftMs < SOON_MS;
+        }
+
+        boolean needsAttention() {
+            return section == Section.OPEN && (stopped || isEndingSoon());
+        }
+
+        String caption() {
+            return section != Section.OPEN ? "" : stopped ? "Clock stopped" : leftMs < 0 ? "" : "Time left";
+        }
+
+        String figure() {
+            return switch (section) {
+                case OPEN -> leftMs >= 0 ? Durations.clock(leftMs) : stopped ? "Paused" : "Open";
+                case UPCOMING -> "Upcoming";
+                case ENDED -> "Ended";
+            };
+        }
+
+        String phrase() {
+            return section != Section.OPEN || leftMs < 0 ? figure() : figure() + (stopped ? " paused" : " left");
+        }
+    }
+
+    /** Returns the text for a screen reader. */
+    String spoken() {
+        return String.join(", ", about.title(), about.label(), price.amount(), clock.phrase(), status);
+    }
+}

@@ -1,0 +1,91 @@
+package org.gavel.desktop.screens.sale;
+
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.fxml.FXML;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.image.ImageView;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.screens.bidform.BidForm;
+import org.gavel.desktop.screens.bidform.BidFormModel;
+import org.gavel.desktop.screens.bidform.BidHistory;
+import org.gavel.desktop.screens.bidform.ItemSummary;
+import org.gavel.desktop.screens.bidform.ItemView;
+import org.gavel.desktop.screens.bidform.Layouts;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Visibility;
+
+/** The detail panel of one lot: its status, the bid control, its photo and its bids. */
+final class LotDetail extends VBox {
+    private static final double FULL_FROM_EM = 36;
+    private static final double LARGE_FROM_EM = 60;
+    private static final double PHOTO_SHARE = 0.25;
+
+    private final Desk desk;
+    private final LotBids bids;
+    private final Pictures pictures;
+    private final ItemSummary summary = new ItemSummary("lot");
+    private final ImageView photo = new ImageView();
+    private final BidForm form;
+
+    @FXML
+    private VBox body;
+
+    @FXML
+    private BidHistory history;
+
+    @FXML
+    private Label premium;
+
+    @FXML
+    private Button star;
+
+    private LotRow row;
+
+    /** @param onStar receives the number of the lot whose star the user toggles */
+    LotDetail(Desk desk, LotBids bids, Pictures pictures, Consumer<String> onStar) {
+        this.desk = desk;
+        this.bids = bids;
+        this.pictures = pictures;
+        Layouts.load(this, "lot-detail.fxml");
+        form = new BidForm(new BidFormModel(), () -> bids.submit(row), yes -> bids.answerQuestion(row, yes));
+        body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, photo) : List.of(summary, form, photo));
+        star.setOnAction(event -> onStar.accept(row.number()));
+        photo.setPreserveRatio(true);
+        photo.fitWidthProperty().bind(summary.widthProperty());
+        photo.fitHeightProperty().bind(heightProperty().multiply(PHOTO_SHARE));
+        heightProperty().addListener((property, was, now) -> {
+            double em = now.doubleValue() / desk.letters().get();
+            summary.brief(em < FULL_FROM_EM);
+            body.getStyleClass().setAll("detail-panel", em >= LARGE_FROM_EM ? "large-figures" : "usual-figures");
+        });
+    }
+
+    void show(SaleModel sale, LotRow now, ItemView item) {
+        row = now;
+        summary.show(item, !desk.preferences().get().reducedMotion());
+        photo.setImage(pictures.of(now.lot()));
+        Visibility.show(photo.getImage() != null, photo);
+        long total = now.lot().bids();
+        history.show(
+                LotViews.history(sale, now),
+                total,
+                total == 0 ? "No bids yet" : total + (total == 1 ? " earlier bid" : " earlier bids"));
+        int permille = sale.info().premiumPermille();
+        premium.setText(
+                permille == 0
+                        ? ""
+                        : "A " + permille / 10 + (permille % 10 == 0 ? "" : "." + permille % 10)
+                                + "% buyer's premium is added to the winning bid.");
+        star.setText(now.starred() ? "Remove star" : "Star");
+        Visibility.show(!sale.isOver(), form, star);
+        form.showBidder(desk.settings().name(), sale.myPaddle());
+        form.show(bids.form(now));
+    }
+
+    /** Moves the focus to the amount when the user presses B. */
+    void focusBid() {
+        form.focusAmount();
+    }
+}

@@ -1,0 +1,124 @@
+package org.gavel.desktop.screens.sale;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.gavel.desktop.screens.bidform.Badge;
+import org.gavel.desktop.screens.bidform.HistoryRow;
+import org.gavel.desktop.screens.bidform.ItemView;
+import org.gavel.desktop.screens.bidform.OwnBid;
+import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.LotInfo;
+
+/** Turns a sale's lots into what the cards and the detail panel show. */
+final class LotViews {
+    private LotViews() {}
+
+    /** @param photo the lot's picture file, or null */
+    static ItemView item(SaleModel sale, LotRow row, Path photo, long nowMs) {
+        LotInfo lot = row.lot();
+        return new ItemView(
+                row.number(),
+                new ItemView.About(
+                        "Lot " + row.number(),
+                        lot.title(),
+                        Objects.requireNonNullElse(lot.description(), ""),
+                        photo == null ? "" : photo.toUri().toString()),
+                new ItemView.Price(priceCaption(lot), sale.money().format(lot.priceCents()), lot.bids()),
+                clock(sale, row, nowMs),
+                badge(row),
+                status(sale, row));
+    }
+
+    static ItemView.Clock clock(SaleModel sale, LotRow row, long nowMs) {
+        if (row.lot().isOpen()) {
+            return new ItemView.Clock(ItemView.Section.OPEN, sale.leftMs(row.lot(), nowMs), sale.isClockStopped());
+        }
+        return isWaiting(row.lot()) ? new ItemView.Clock(ItemView.Section.UPCOMING, -1, false) : ItemView.Clock.ENDED;
+    }
+
+    private static boolean isWaiting(LotInfo lot) {
+        return lot.state().equals("waiting");
+    }
+
+    private static String priceCaption(LotInfo lot) {
+        if (lot.bids() == 0) {
+            return "Start price";
+        }
+        if (!lot.isOpen()) {
+            return "Final bid";
+        }
+        return Boolean.FALSE.equals(lot.reserveMet()) ? "Current bid · reserve not met" : "Current bid";
+    }
+
+    private static Badge badge(LotRow row) {
+        return switch (row.mine()) {
+            case LEADING -> Badge.WINNING;
+            case TOO_LOW -> Badge.BELOW_RESERVE;
+            case OUTBID -> Badge.OUTBID;
+            case WON -> Badge.WON;
+            case LOST -> Badge.LOST;
+            case NOTHING -> row.lot().isOpen() || isWaiting(row.lot())
+                    ? row.starred() ? Badge.STARRED : Badge.NONE
+                    : row.lot().isSold() ? Badge.SOLD : Badge.NOT_SOLD;
+        };
+    }
+
+    private static String status(SaleModel sale, LotRow row) {
+        LotInfo lot = row.lot();
+        String calls = LotText.calls(lot);
+        String standing =
+                switch (row.mine()) {
+                    case LEADING -> "You are winning.";
+                    case TOO_LOW -> "Your bid is below the reserve and can't win.";
+                    case OUTBID -> "Outbid. " + sale.highBidder(lot) + " bid "
+                            + sale.money().format(lot.priceCents()) + ".";
+                    case WON -> "You won it. To pay: " + sale.money().format(sale.toPay(lot));
+                    default -> othersStatus(sale, lot);
+                };
+        return calls.isEmpty() ? standing : "G" + calls.substring(1) + "! " + standing;
+    }
+
+    private static String othersStatus(SaleModel sale, LotInfo lot) {
+        if (lot.isOpen()) {
+            return lot.bids() == 0 ? "No bids yet." : "High bidder: " + sale.highBidder(lot);
+        }
+        if (isWaiting(lot)) {
+            return "Not open yet.";
+        }
+        return lot.isSold() ? "Sold to " + sale.highBidder(lot) : "Not sold: " + lot.state();
+    }
+
+    /** Returns the lot's recent bids and all known bids of the user, newest first. */
+    static List<HistoryRow> history(SaleModel sale, LotRow row) {
+        NavigableMap<Long, HistoryRow> rows = new TreeMap<>();
+        for (AuctionEvent event : sale.events()) {
+            if (event.type().equals("bid") && event.outcome().lot().equals(row.number())) {
+                String bidder = LotText.bidderLabel(event.outcome(), sale);
+                rows.put(
+                        event.seq(),
+                        row(sale, row, event.seq(), event.timeMs(), bidder, event.outcome().amountCents()));
+            }
+        }
+        for (OwnBid bid : sale.ownBids()) {
+            if (bid.lot().equals(row.number())) {
+                rows.put(bid.seq(), row(sale, row, bid.seq(), bid.timeMs(), HistoryRow.YOU, bid.amountCents()));
+            }
+        }
+        // After the clerk has undone a bid, the same amount may be bid again. Only the newer one is the high bid.
+        List<HistoryRow> newestFirst = new ArrayList<>();
+        for (HistoryRow bid : rows.descendingMap().values()) {
+            boolean highest = bid.highest() && newestFirst.stream().noneMatch(HistoryRow::highest);
+            newestFirst.add(new HistoryRow(bid.seq(), bid.timeMs(), bid.bidder(), bid.amount(), highest, ""));
+        }
+        return newestFirst;
+    }
+
+    private static HistoryRow row(SaleModel sale, LotRow row, long seq, long timeMs, String bidder, long cents) {
+        boolean highest = row.lot().bids() > 0 && cents == row.lot().priceCents();
+        return new HistoryRow(seq, timeMs, bidder, sale.money().format(cents), highest, "");
+    }
+}
