@@ -41,7 +41,7 @@ final class ClerkLine {
         String text = typed.strip();
         if (text.startsWith("#")) {
             String[] parts = text.substring(1).strip().split("\\s+", 2);
-            return ofLot(known(sale, parts[0]), parts.length > 1 ? parts[1].strip() : "", isSilent(sale));
+            return ofLot(known(sale, parts[0]), parts.length > 1 ? parts[1].strip() : "", sale);
         }
         if (isSilent(sale) && text.matches("\\d+(\\s+\\d.*)?")) {
             throw new IllegalArgumentException("All lots are open. Start with the lot number, for example #12 " + text);
@@ -49,7 +49,8 @@ final class ClerkLine {
         return bid(text, sale.info().front() == null ? "" : sale.info().front(), askingCents, sale.money());
     }
 
-    private static SaleWord ofLot(LotRow lot, String what, boolean silent) {
+    private static SaleWord ofLot(LotRow lot, String what, SaleModel sale) {
+        boolean silent = isSilent(sale);
         String[] words = what.split("\\s+", 2);
         String rest = words.length > 1 ? words[1] : "";
         if (words[0].equalsIgnoreCase("withdraw")) {
@@ -65,7 +66,7 @@ final class ClerkLine {
             throw new IllegalArgumentException(
                     "Add the paddle and the amount, for example #" + lot.number() + " 17 130");
         }
-        return bid(what, lot.number(), lot.lot().isOpen() ? lot.lot().minimumCents() : -1);
+        return bid(what, lot.number(), lot.lot().isOpen() ? lot.lot().minimumCents() : -1, sale.money());
     }
 
     private static LotRow known(SaleModel sale, String number) {

@@ -64,7 +64,7 @@ class AuctionsModelTest {
         model.tick(Auctions.view(2_000, Auctions.market(1_000, unreported)));
         model.tick(Auctions.view(4_000, Auctions.market(3_500, unreported)));
         assertThat(row().leftMs()).as("what the auction said last goes on").isEqualTo(48_000);
-        assertThat(model.lines(false).get(0).price() + ", " + model.lines(false).get(0).bids()).isEqualTo("50.00, 3 bids");
+        assertThat(model.lines(false).get(0).price() + ", " + model.lines(false).get(0).bids()).isEqualTo("€50, 3 bids");
     }
 
     @Test
@@ -82,9 +82,9 @@ class AuctionsModelTest {
     @Test
     void shouldCallTheTimeLeftEstimatedWhileNoActiveIsKnown() {
         tick(1_000);
-        assertThat(row().estimated()).isFalse();
+        assertThat(row().paused()).isFalse();
         model.tick(Auctions.view(2_000, Auctions.market(1_000, Auctions.info("lamp-1", "lamp", "electing", 4_000, null, 0, 60_000))));
-        assertThat(row().estimated()).isTrue();
+        assertThat(row().paused()).isTrue();
         assertThat(row().leftMs()).as("auction time stands still").isEqualTo(60_000);
     }
 
@@ -100,12 +100,12 @@ class AuctionsModelTest {
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 6_000));
         tick(3_000);
         assertThat(row().mine()).isEqualTo(Mine.OUTBID);
-        assertThat(model.happenings()).containsExactly(new Happening("lamp-1", "Outbid on Banker's lamp", "noa bid 60.00. Min bid is now 65.00", true));
+        assertThat(model.happenings()).containsExactly(new Happening("lamp-1", "Outbid on Banker's lamp", "noa bid €60. Min bid is now €65", true));
 
         listeners.get("lamp-1").onEvent(Auctions.closed("lamp-1", 5, Auctions.NOA, "noa", 6_000));
         tick(4_000);
         assertThat(row().mine()).isEqualTo(Mine.LOST);
-        assertThat(row().result()).isEqualTo("sold to noa for 60.00");
+        assertThat(row().result()).isEqualTo("sold to noa for €60");
         assertThat(model.happenings()).extracting(Happening::bidAgain).containsExactly(false);
         assertThat(model.happenings()).as("told once").isEmpty();
     }
@@ -174,7 +174,7 @@ class AuctionsModelTest {
         tick(2_000);
         assertThat(row().mine()).isEqualTo(Mine.LEADING);
         model.tick(Auctions.view(3_000, Auctions.market(3_000, Auctions.info("lamp-1", "lamp", "running", 7_000, "noa", 2, 50_000))));
-        assertThat(row().leader() + " leads at " + AuctionRow.money(row().priceCents())).isEqualTo("noa leads at 70.00");
+        assertThat(row().leader() + " leads at " + row().price()).isEqualTo("noa leads at €70");
         assertThat(row().mine()).isNotEqualTo(Mine.LEADING);
 
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 2, 2_500, Auctions.NOA, "noa", 7_000));
@@ -220,7 +220,7 @@ class AuctionsModelTest {
         tick(2_600);
         assertThat(row().priceCents()).isEqualTo(7_000);
         assertThat(row().mine()).isEqualTo(Mine.LEADING);
-        assertThat(model.lines(false).get(0).price()).as("in the middle of the ring, too").isEqualTo("70.00");
+        assertThat(model.lines(false).get(0).price()).as("in the middle of the ring, too").isEqualTo("€70");
         assertThat(model.happenings()).isEmpty();
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 5, 1_500, Auctions.ME, "mika", 7_000));
         tick(2_700);
@@ -293,7 +293,7 @@ class AuctionsModelTest {
         tick(2_000);
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 2, 2_000, Auctions.NOA, "noa", 6_000));
         model.tick(Auctions.view(3_000, Auctions.market(3_000, Auctions.info("lamp-1", "lamp", "running", 7_000, "zed", 3, 50_000))));
-        assertThat(model.happenings()).extracting(Happening::sentence).containsExactly("zed bid 70.00");
+        assertThat(model.happenings()).extracting(Happening::sentence).containsExactly("zed bid €70");
     }
 
     @Test

@@ -6,9 +6,9 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
-import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
@@ -58,7 +58,7 @@ class AuctionsScreenTest extends AuctionsWindow {
     @Test
     void shouldHideWhatCostsMoneyWhenReadOnly() {
         open(true, Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000));
-        TestWindow.await("a row", () -> !window.find(Ids.Auctions.BOARD, TableView.class).getItems().isEmpty());
+        TestWindow.await("a row", () -> !cards().items().isEmpty());
         for (String id : new String[] {Ids.Auctions.TICKET, Ids.Auctions.NEW, Ids.Auctions.EMPTY_START}) {
             assertThat(isThere(id)).as(id).isFalse();
         }
@@ -69,12 +69,12 @@ class AuctionsScreenTest extends AuctionsWindow {
     @Test
     void shouldLetTheKeyboardWalkTheBoardAndFilterIt() {
         open(false, Auctions.info("lamp-1", "lamp", "running", 4_000, "noa", 2, 60_000), Auctions.info("vase-2", "vase", "running", 9_000, null, 0, 30_000));
-        TestWindow.await("two rows", () -> window.find(Ids.Auctions.BOARD, TableView.class).getItems().size() == 2);
-        TestWindow.run(() -> window.find(Ids.Auctions.BOARD, TableView.class).requestFocus());
-        robot.type(KeyCode.DOWN);
-        TestWindow.await("the second is shown", () -> window.find(Ids.Auctions.DETAIL_ID, Label.class).getText().equals("vase-2"));
+        TestWindow.await("two rows", () -> cards().items().size() == 2);
+        TestWindow.run(() -> cards().requestFocus());
+        robot.type(KeyCode.LEFT);
+        TestWindow.await("the one that ends sooner is shown", () -> window.find(Ids.Auctions.DETAIL_TITLE, Label.class).getText().equals("Vase"));
         robot.press(KeyCode.CONTROL, KeyCode.F).release(KeyCode.F, KeyCode.CONTROL).write("noa");
-        TestWindow.await("one row fits", () -> window.find(Ids.Auctions.BOARD, TableView.class).getItems().size() == 1);
+        TestWindow.await("one row fits", () -> cards().items().size() == 1);
     }
 
     @Test
@@ -82,14 +82,14 @@ class AuctionsScreenTest extends AuctionsWindow {
         openOnLamp();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
         TestWindow.await("two lines", () -> window.find(Ids.Auctions.LADDER, ListView.class).getItems().size() == 2);
-        assertThat(((BidLine) window.find(Ids.Auctions.LADDER, ListView.class).getItems().get(0)).amountCents()).isEqualTo(6_000);
+        assertThat(((HistoryRow) window.find(Ids.Auctions.LADDER, ListView.class).getItems().get(0)).amount()).isEqualTo("€60");
     }
 
     @Test
     void shouldOfferToBidAgainWhenOutbid() {
         openOnLamp();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("winning", () -> message().equals("Min bid is 65.00"));
+        TestWindow.await("winning", () -> message().equals("Min bid is €65"));
         TestWindow.run(() -> window.window().open(ScreenId.TIMELINE));
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 5, 3_000, Auctions.NOA, "noa", 7_000));
         TestWindow.await("the notice", () -> robot.lookup("Bid again").tryQuery().isPresent());
@@ -97,7 +97,7 @@ class AuctionsScreenTest extends AuctionsWindow {
         assertThat(window.window().front().id()).as("keys are not the notice's").isEqualTo(ScreenId.TIMELINE);
         robot.clickOn("Bid again");
         TestWindow.await("the ticket holds the minimum", () -> window.window().front().id() == ScreenId.AUCTIONS
-            && window.find(Ids.Auctions.AMOUNT, TextField.class).getText().equals("75.00"));
+            && window.find(Ids.Auctions.AMOUNT, TextField.class).getText().equals("€75"));
         robot.press(KeyCode.CONTROL, KeyCode.ENTER).release(KeyCode.ENTER, KeyCode.CONTROL);
         TestWindow.await("the keyboard is at the ticket, not at the notice", () -> house.bids.size() == 1);
         assertThat(house.bids.get(0).amountCents()).isEqualTo(7_500);
@@ -108,7 +108,7 @@ class AuctionsScreenTest extends AuctionsWindow {
         openOnLamp();
         AuctionListener lamp = house.listeners.get("lamp-1");
         lamp.onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("winning", () -> message().equals("Min bid is 65.00"));
+        TestWindow.await("winning", () -> message().equals("Min bid is €65"));
         lamp.onEvent(Auctions.bid("lamp-1", 5, 3_000, Auctions.NOA, "noa", 7_000));
         TestWindow.await("the notice", () -> robot.lookup("Bid again").tryQuery().isPresent());
         lamp.onEvent(Auctions.bid("lamp-1", 6, 4_000, Auctions.ME, "mika", 8_000));

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.auctions;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
+import org.gavel.desktop.screens.bidform.ItemGrid;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
@@ -39,7 +40,7 @@ abstract class AuctionsWindow {
         open(false, Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000));
         TestWindow.await("the auction is followed", () -> house.listeners.containsKey("lamp-1"));
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.NOA, "noa", 5_000));
-        TestWindow.await("its minimum is shown", () -> message().equals("Min bid is 55.00"));
+        TestWindow.await("its minimum is shown", () -> message().equals("Min bid is €55"));
     }
 
     String message() {
@@ -79,5 +80,9 @@ abstract class AuctionsWindow {
     boolean isThereNow(String id) {
         Node node = window.window().scene().lookup("#" + id);
         return node != null && node.isVisible();
+    }
+
+    ItemGrid cards() {
+        return window.find("auction-cards", ItemGrid.class);
     }
 }

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gavel.desktop.model.MoneyFormat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class AwaitedBidsTest {
     @BeforeEach
     void bidWithoutAnAnswer() {
         book.absorb(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 6_000), 1_000);
-        awaited.add(new AwaitedBids.Bid("lamp-1", 2, "Lamp", 6_000, 3));
+        awaited.add(new AwaitedBids.Bid("lamp-1", 2, "Lamp", 6_000, 3, MoneyFormat.PLAIN));
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.testing.Statuses;
@@ -32,7 +31,7 @@ class BidFormTest extends AuctionsWindow {
         type("60");
         TestWindow.await(
                 "the button says what it does",
-                () -> window.find(Ids.Auctions.BID, Button.class).getText().equals("Bid 60.00 on Banker's lamp"));
+                () -> window.find(Ids.Auctions.BID, Button.class).getText().equals("Bid €60"));
         robot.doubleClickOn("#" + Ids.Auctions.BID);
         TestWindow.await("the bid is in flight", () -> message().startsWith("Sending"));
         assertThat(house.bids).extracting(FakeHouse.Bid::amountCents).containsExactly(6_000L);
@@ -40,7 +39,7 @@ class BidFormTest extends AuctionsWindow {
                 .isFalse();
 
         house.bids.get(0).answer().complete(answer(41, "accepted", 6_000, ""));
-        TestWindow.await("the answer", () -> message().equals("Bid #41 accepted: you are winning at 60.00"));
+        TestWindow.await("the answer", () -> message().equals("Bid #41 accepted: you are winning at €60"));
         assertThat(house.bids).hasSize(1);
     }
 
@@ -55,11 +54,9 @@ class BidFormTest extends AuctionsWindow {
         type("60");
         robot.clickOn("#" + Ids.Auctions.BID);
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
-        TestWindow.run(() -> window.find(Ids.Auctions.BOARD, TableView.class)
-                .getSelectionModel()
-                .select(1));
+        TestWindow.run(() -> window.window().selectedAuction().set("vase-2"));
         house.bids.get(0).answer().complete(answer(9, "rejected", 7_000, "bid at least 75.00"));
-        TestWindow.await("a notice shows the answer", () -> robot.lookup("Bid #9 rejected: bid at least 75.00")
+        TestWindow.await("a notice shows the answer", () -> robot.lookup("Bid #9 rejected: bid at least €75")
                 .tryQuery()
                 .isPresent());
     }
@@ -73,7 +70,7 @@ class BidFormTest extends AuctionsWindow {
         robot.clickOn("#" + Ids.Auctions.BID);
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         house.bids.get(0).answer().complete(answer(41, "accepted", 6_000, ""));
-        TestWindow.await("the answer", () -> message().equals("Bid #41 accepted: you are winning at 60.00"));
+        TestWindow.await("the answer", () -> message().equals("Bid #41 accepted: you are winning at €60"));
         feed.market(Auctions.market(
                 feed.nowMs(), Auctions.info("lamp-1", 4711, "lamp", "running", 4_000, null, 0, 60_000)));
         TestWindow.await("an empty bid form", () -> !message().contains("#41"));
@@ -82,11 +79,11 @@ class BidFormTest extends AuctionsWindow {
     @Test
     void shouldFocusTheAmountByShortcutAndThenTreatLettersAsText() {
         openOnLamp();
-        TestWindow.run(() -> window.find(Ids.Auctions.BOARD, TableView.class).requestFocus());
+        TestWindow.run(() -> cards().requestFocus());
         robot.type(KeyCode.B);
         TextField amount = window.find(Ids.Auctions.AMOUNT, TextField.class);
         assertThat(TestWindow.call(amount::isFocused)).isTrue();
-        assertThat(amount.getText()).isEmpty();
+        assertThat(amount.getSelectedText()).isEqualTo("€55");
         robot.type(KeyCode.N).type(KeyCode.B);
         assertThat(amount.getText()).isEqualTo("nb");
         assertThat(isThere(Ids.Auctions.START_FORM)).isFalse();
@@ -172,11 +169,11 @@ class BidFormTest extends AuctionsWindow {
         robot.clickOn("#" + Ids.Auctions.BID);
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         house.bids.get(0).answer().completeExceptionally(new NoAnswerException("no answer within 15000 ms"));
-        TestWindow.await("what is known", () -> message().startsWith("No answer yet to your bid of 60.00"));
+        TestWindow.await("what is known", () -> message().startsWith("No answer yet to your bid of €60"));
         assertThat(window.find(Ids.Auctions.BID, Button.class).isDisabled()).isTrue();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 7, 9_000, Auctions.ME, "mika", 6_000));
         TestWindow.await("the late answer", () -> message()
-                .equals("Your bid of 60.00 (#7) was accepted: you are winning at 60.00"));
+                .equals("Your bid of €60 (#7) was accepted: you are winning at €60"));
     }
 
     @Tag("full")
@@ -185,7 +182,7 @@ class BidFormTest extends AuctionsWindow {
         openOnLamp();
         type("55");
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 6_000));
-        TestWindow.await("the message is shown", () -> message().equals("Min bid is now 65.00"));
+        TestWindow.await("the message is shown", () -> message().equals("Min bid is now €65"));
         assertThat(window.find(Ids.Auctions.AMOUNT, TextField.class).getText()).isEqualTo("55");
         assertThat(window.find(Ids.Auctions.BID, Button.class).isDisabled()).isTrue();
     }
@@ -194,7 +191,7 @@ class BidFormTest extends AuctionsWindow {
     void shouldShowTheStatusOfTheUsersBidWithoutAQuorum() {
         openOnLamp();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("winning", () -> message().equals("Min bid is 65.00"));
+        TestWindow.await("winning", () -> message().equals("Min bid is €65"));
         for (int i = 0; i < 4; i++) {
             feed.lose(Statuses.member(i, 6), "its process has ended");
         }
@@ -203,7 +200,7 @@ class BidFormTest extends AuctionsWindow {
                 "the pause is explained",
                 () -> message()
                         .equals(
-                                "The auction is paused because too few of its computers are responding. The clock is stopped. Your bid of 60.00 is still the highest."));
+                                "The auction is paused because too few of its computers are responding. The clock is stopped. Your bid of €60 is still the highest."));
     }
 
     @Test
@@ -231,7 +228,7 @@ class BidFormTest extends AuctionsWindow {
                 .startsWith("Sending… Another computer is taking over the auction. The clock is stopped."));
         house.listeners.get("lamp-1").onNotice("resumed", "going on");
         house.bids.get(0).answer().complete(answer(9, "rejected", 7_000, "bid at least 75.00"));
-        TestWindow.await("the reason", () -> message().equals("Bid #9 rejected: bid at least 75.00"));
+        TestWindow.await("the reason", () -> message().equals("Bid #9 rejected: bid at least €75"));
     }
 
     @Test
@@ -244,8 +241,8 @@ class BidFormTest extends AuctionsWindow {
             {"1.234", "can mean"},
             {"9e3", "exponent"},
             {"90000000000000.01", "too large"},
-            {"1,250", "can mean"},
-            {"54.99", "Min bid is 55.00"}
+            {"1.250", "can mean"},
+            {"54.99", "Min bid is €55"}
         }) {
             TestWindow.run(() -> amount.setText(mistake[0]));
             assertThat(TestWindow.call(this::message)).as(mistake[0]).contains(mistake[1]);

@@ -34,7 +34,7 @@ class LittleRoomTest {
         TestWindow.run(() -> window.window().open(ScreenId.AUCTIONS));
         TestWindow.await("the auction is followed", () -> house.listeners.containsKey("lamp-1"));
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("winning", () -> ((Label) window.window().scene().lookup("#" + Ids.Auctions.TICKET_MESSAGE)).getText().equals("Min bid is 65.00"));
+        TestWindow.await("winning", () -> ((Label) window.window().scene().lookup("#" + Ids.Auctions.TICKET_MESSAGE)).getText().equals("Min bid is €65"));
         return window;
     }
 
@@ -64,7 +64,7 @@ class LittleRoomTest {
                 Node bar = root.lookup("#" + Ids.SCREEN_AREA);
                 double barsTop = bottom(bar);
                 assertThat(bottom(bar)).isLessThanOrEqualTo(height + 0.5);
-                for (String id : List.of(Ids.Auctions.TICKET, Ids.Auctions.BID, Ids.Auctions.TICKET_MESSAGE, Ids.Auctions.BOARD)) {
+                for (String id : List.of(Ids.Auctions.TICKET, Ids.Auctions.BID, Ids.Auctions.TICKET_MESSAGE, "auction-cards")) {
                     assertThat(bottom(root.lookup("#" + id))).as(id).isLessThanOrEqualTo(barsTop + 0.5);
                 }
                 window.window().newAuction();
@@ -94,7 +94,7 @@ class LittleRoomTest {
                 table.lookupAll(".text").stream().filter(Text.class::isInstance).forEach(text -> words.add(((Text) text).getText()));
                 assertColumnsInSight(table);
             });
-            assertThat(words).contains("winning", "60.00").filteredOn(text -> text.endsWith("...")).allMatch(text -> text.startsWith("Banker"));
+            assertThat(words).contains("winning", "€60").filteredOn(text -> text.endsWith("...")).allMatch(text -> text.startsWith("Banker"));
         }
     }
 

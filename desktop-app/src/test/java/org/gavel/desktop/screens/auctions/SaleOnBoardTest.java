@@ -53,7 +53,7 @@ class SaleOnBoardTest extends AuctionsWindow {
         open(false, running());
         TestWindow.await("the sale is followed", () -> house.listeners.containsKey("evening-1"));
         deliver(sale);
-        TestWindow.await("the only sale that runs opens by itself", () -> isThereNow(Ids.Sale.LOTS));
+        TestWindow.await("the only sale that runs opens by itself", () -> isThereNow(Ids.Sale.PAGE));
     }
 
     private void deliver(SaleInfo sale) {
@@ -68,8 +68,8 @@ class SaleOnBoardTest extends AuctionsWindow {
         feed.pass(1_000);
         TestWindow.await(
                 "the button says what it does",
-                () -> window.find(Ids.Sale.NEXT_BID, Button.class).getText().equals("Bid 21.00"));
-        robot.clickOn("#" + Ids.Sale.NEXT_BID);
+                () -> window.find(Ids.Auctions.BID, Button.class).getText().equals("Bid 21.00"));
+        robot.clickOn("#" + Ids.Auctions.BID);
         TestWindow.await("it was sent", () -> house.said.size() == 1);
         assertThat(house.said.get(0).word()).isEqualTo(SaleWord.bid("1", 2_100, 0));
 
@@ -103,7 +103,7 @@ class SaleOnBoardTest extends AuctionsWindow {
                             .lookup("#" + Ids.Sale.LOTS)
                             .lookupAll(".table-row-cell")
                             .isEmpty();
-            boolean alone = !isThereNow(Ids.Auctions.BOARD) && !isThereNow(Ids.Auctions.START_FORM);
+            boolean alone = !isThereNow("auction-cards") && !isThereNow(Ids.Auctions.START_FORM);
             window.window().open(ScreenId.CLUSTER);
             return made && alone;
         });
@@ -119,11 +119,11 @@ class SaleOnBoardTest extends AuctionsWindow {
         deliver(lots.end(1, "sold").open(2).info());
         TestWindow.await(
                 "lot 2 is open",
-                () -> window.find(Ids.Sale.LOT_TITLE, Label.class).getText().startsWith("Lot 2"));
-        robot.clickOn("#" + Ids.Sale.NEXT_BID);
+                () -> window.find(Ids.Sale.LOT_TITLE, Label.class).getText().startsWith("Thing 2"));
+        robot.clickOn("#" + Ids.Auctions.BID);
         feed.pass(1_000);
         TestWindow.await("time has passed", () -> window.window().view().get().nowMs() == feed.nowMs());
-        robot.clickOn("#" + Ids.Sale.NEXT_BID);
+        robot.clickOn("#" + Ids.Auctions.BID);
         TestWindow.await("it was sent", () -> house.said.size() == 1);
         assertThat(house.said).extracting(said -> said.word().lot()).containsExactly("2");
     }
@@ -136,13 +136,13 @@ class SaleOnBoardTest extends AuctionsWindow {
         robot.push(KeyCode.DIGIT2).push(KeyCode.DIGIT7).push(KeyCode.ENTER);
         TestWindow.await(
                 "lot 27 is chosen",
-                () -> window.find(Ids.Sale.LOT_TITLE, Label.class).getText().startsWith("Lot 27"));
+                () -> window.find(Ids.Sale.LOT_TITLE, Label.class).getText().startsWith("Thing 27"));
         assertThat(window.find(Ids.Sale.LOTS, TableView.class).getItems().size())
                 .isEqualTo(1);
         robot.push(KeyCode.S);
         TestWindow.await("its star is set", () -> message().endsWith("You will be notified when it opens."));
         robot.clickOn("#" + Ids.Sale.BACK);
-        TestWindow.await("the board", () -> focused().equals(Ids.Auctions.BOARD));
+        TestWindow.await("the board", () -> focused().equals("auction-cards"));
         robot.push(KeyCode.ENTER);
         TestWindow.await("the sale again", () -> focused().equals(Ids.Sale.LOTS));
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.controlsfx.control.SearchableComboBox;
@@ -65,7 +64,7 @@ class StartFormTest extends AuctionsWindow {
             house.starts.clear();
             // Move the focus out of the text fields, so that N acts as a shortcut.
             TestWindow.run(
-                    () -> window.find(Ids.Auctions.BOARD, TableView.class).requestFocus());
+                    () -> cards().requestFocus());
             robot.type(KeyCode.N);
             TestWindow.await("the form", () -> isThere(Ids.Auctions.START_FORM));
             TestWindow.run(() -> {
@@ -75,7 +74,7 @@ class StartFormTest extends AuctionsWindow {
                 window.find(Ids.Auctions.START_BUTTON, Button.class).fire();
             });
             TestWindow.run(
-                    () -> window.find(Ids.Auctions.BOARD, TableView.class).requestFocus());
+                    () -> cards().requestFocus());
             robot.type(KeyCode.B);
             TestWindow.await("the bid form has the focus", () -> window.find(Ids.Auctions.AMOUNT, TextField.class)
                     .isFocused());
@@ -123,7 +122,7 @@ class StartFormTest extends AuctionsWindow {
         robot.type(KeyCode.N);
         TextField price = window.find(Ids.Auctions.START_PRICE, TextField.class);
         TestWindow.run(() -> price.setText("75"));
-        TestWindow.run(() -> window.find(Ids.Auctions.BOARD, TableView.class).requestFocus());
+        TestWindow.run(() -> cards().requestFocus());
         robot.type(KeyCode.B);
         assertThat(isThere(Ids.Auctions.START_FORM)).isFalse();
         TestWindow.run(() -> window.find(Ids.Auctions.NEW, Button.class).fire());

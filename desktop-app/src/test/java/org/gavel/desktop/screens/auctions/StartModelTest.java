@@ -54,12 +54,12 @@ class StartModelTest {
         assertThat(form.durationUnderstood()).isEqualTo("30:00, ends at 21:00");
         form.duration("2 min");
         assertThat(form.durationUnderstood()).isEqualTo("2:00, ends at 20:32");
-        assertThat(form.startPriceUnderstood()).isEqualTo("40.00 (from the catalogue)");
+        assertThat(form.startPriceUnderstood()).isEqualTo("€40 (from the catalogue)");
         form.startPrice("50,5 €");
         assertThat(form.startPriceUnderstood()).isEqualTo("50.50");
         assertThat(form.reserveUnderstood()).isEqualTo("None");
         form.reserve("60");
-        assertThat(form.reserveUnderstood()).isEqualTo("Not sold below 60.00");
+        assertThat(form.reserveUnderstood()).isEqualTo("Not sold below €60");
     }
 
     /** Bidders may look on. */
@@ -72,7 +72,7 @@ class StartModelTest {
     @Test
     void shouldRefuseAReserveBelowTheStartPrice() {
         form.reserve("39.99");
-        assertThat(form.reserveComplaint()).contains("at least the start price of 40.00");
+        assertThat(form.reserveComplaint()).contains("at least the start price of €40");
         form.startPrice("20");
         assertThat(form.reserveComplaint()).isEmpty();
     }

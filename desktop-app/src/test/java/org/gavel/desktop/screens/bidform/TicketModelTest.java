@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.bidform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidFormModel.Phase;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Outcome;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TicketModelTest {
     private final BidFormModel ticket = new BidFormModel();
+    private long nowMs;
 
     @BeforeEach
     void choose() {
@@ -22,15 +24,15 @@ class TicketModelTest {
 
     /** At this price, with increments of 5.00. */
     private void market(long priceCents, boolean leads) {
-        ticket.market(new BidStanding(priceCents, priceCents + 500, 500, leads, false, "", ""));
+        ticket.market(new BidStanding(priceCents, priceCents + 500, 500, leads, false, "", "", MoneyFormat.PLAIN), nowMs);
     }
 
     private void waiting(String words) {
-        ticket.market(new BidStanding(12_000, 12_500, 500, false, false, "", words));
+        ticket.market(new BidStanding(12_000, 12_500, 500, false, false, "", words, MoneyFormat.PLAIN), nowMs);
     }
 
     private void closed(String why) {
-        ticket.market(new BidStanding(14_000, -1, 500, false, false, why, ""));
+        ticket.market(new BidStanding(14_000, -1, 500, false, false, why, "", MoneyFormat.PLAIN), nowMs);
     }
 
     private static BidResult result(long seq, String outcome) {
@@ -59,15 +61,17 @@ class TicketModelTest {
 
     @Test
     void shouldSayOnTheButtonWhatItDoes() {
+        ticket.type("");
         assertThat(ticket.buttonText()).isEqualTo("Bid");
         assertThat(ticket.canSubmit()).isFalse();
+
         ticket.type("125");
-        assertThat(ticket.buttonText()).isEqualTo("Bid 125.00 on Lamp");
+        assertThat(ticket.buttonText()).isEqualTo("Bid 125.00");
         assertThat(ticket.canSubmit()).isTrue();
     }
 
     @ParameterizedTest
-    @CsvSource({"abc, not a number", "-5, negative", "1.2345, decimals", "9e3, exponent", "90000000000000.01, too large", "'1,250', can mean",
+    @CsvSource({"abc, not a number", "-5, negative", "1.2345, decimals", "9e3, exponent", "90000000000000.01, too large", "1.250, can mean",
         "124.99, Min bid is 125.00"})
     void shouldNameEachMistake(String text, String words) {
         ticket.type(text);
@@ -81,7 +85,7 @@ class TicketModelTest {
     @ValueSource(strings = {"125,50", "125.5 €", " 125.50", "€125.50"})
     void shouldReadAnAmountAsPeopleWriteIt(String text) {
         ticket.type(text);
-        assertThat(ticket.buttonText()).isEqualTo("Bid 125.50 on Lamp");
+        assertThat(ticket.buttonText()).isEqualTo("Bid 125.50");
         assertThat(ticket.submit()).contains(12_550L);
     }
 
@@ -149,14 +153,40 @@ class TicketModelTest {
     }
 
     @Test
-    void shouldRaiseByWhatTheButtonSaysAboveWhatWasTypedOrAboveThePrice() {
-        ticket.raise(500);
+    void shouldStepByTheIncrementAndNeverBelowTheMinimum() {
+        assertThat(ticket.canStep(-1)).isFalse();
+        ticket.step(1);
+        assertThat(ticket.text()).isEqualTo("130.00");
+        ticket.type("127");
+        ticket.step(-1);
         assertThat(ticket.text()).isEqualTo("125.00");
-        ticket.raise(100);
-        assertThat(ticket.text()).isEqualTo("126.00");
         ticket.type("3");
-        ticket.raise(2_500);
-        assertThat(ticket.text()).isEqualTo("145.00");
+        ticket.step(1);
+        assertThat(ticket.text()).isEqualTo("125.00");
+    }
+
+    @Test
+    void shouldFollowTheMinimumButNotSendAnAmountThatHasJustChanged() {
+        assertThat(ticket.text()).isEqualTo("125.00");
+
+        market(30_000, false);
+        assertThat(ticket.text()).isEqualTo("305.00");
+        assertThat(ticket.submit()).isEmpty();
+        assertThat(ticket.message()).startsWith("No bid was sent");
+
+        nowMs += BidFormModel.READ_MS;
+        market(30_000, false);
+        assertThat(ticket.submit()).contains(30_500L);
+    }
+
+    @Test
+    void shouldNotBidTheNextAmountOnTheSecondHalfOfADoubleClick() {
+        ticket.submit();
+        ticket.answered(accepted(41, 12_500));
+        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN), nowMs);
+
+        assertThat(ticket.submit()).isEmpty();
+        assertThat(ticket.message()).startsWith("Bid #41 accepted");
     }
 
     @Test
@@ -179,7 +209,7 @@ class TicketModelTest {
     void shouldAskBeforeFarMoreThanTheAskedPrice() {
         ticket.type("99999999");
         assertThat(ticket.submit()).isEmpty();
-        assertThat(ticket.question().question()).contains("99999999.00");
+        assertThat(ticket.question().question()).contains("99,999,999.00");
         ticket.type("125");
         assertThat(ticket.question()).as("it was a slip").isNull();
         assertThat(ticket.submit()).contains(12_500L);
@@ -213,7 +243,7 @@ class TicketModelTest {
         ticket.type("125");
         ticket.submit();
         ticket.answered(accepted(41, 12_500));
-        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", ""));
+        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN), nowMs);
         assertThat(ticket.message()).isEqualTo("Bid #41 accepted: you are the high bidder at 125.00, but the reserve is not met");
         assertThat(ticket.isGood()).isFalse();
         ticket.type("140");
@@ -229,13 +259,11 @@ class TicketModelTest {
     }
 
     @Test
-    void shouldFillTheMinimumOnlyOnThePersonsWord() {
+    void shouldOfferTheNextMinimumAfterAnAcceptedBid() {
         ticket.type("125");
         ticket.submit();
         ticket.answered(accepted(7, 12_500));
         market(13_500, false);
-        assertThat(ticket.text()).isEqualTo("125");
-        ticket.fillMinimum();
         assertThat(ticket.text()).isEqualTo("140.00");
         assertThat(ticket.canSubmit()).isTrue();
     }

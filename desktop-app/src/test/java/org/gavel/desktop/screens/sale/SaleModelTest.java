@@ -36,7 +36,7 @@ class SaleModelTest {
         update(lots.end(1, "sold"));
         assertThat(notifications())
                 .containsExactly("You won lot 1, Thing 1: Sold to you for 30.00 (33.00 with the premium)");
-        assertThat(sale.mine().summary()).isEqualTo("Won 1, to pay 33.00");
+        assertThat(sale.mine().summary(sale.money())).isEqualTo("Won 1, to pay 33.00");
     }
 
     @Test
@@ -48,7 +48,7 @@ class SaleModelTest {
         update(lots);
         update(lots.bid(2, SampleSale.NOA, 2_100).bid(4, SampleSale.NOA, 2_100));
         assertThat(notifications()).containsExactly("Outbid on 2 lots: 2, 4");
-        assertThat(sale.mine().summary()).isEqualTo("Winning 3 for 60.00 · outbid on 2");
+        assertThat(sale.mine().summary(sale.money())).isEqualTo("Winning 3 for 60.00 · outbid on 2");
     }
 
     /** The user's bid and a higher one may both arrive between two updates. */
