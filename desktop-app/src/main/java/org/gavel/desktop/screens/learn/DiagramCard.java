@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.learn;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import javafx.fxml.FXML;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyEvent;
@@ -31,6 +30,7 @@ final class DiagramCard {
     private final VBox root;
     private DiagramPlayback playback;
     private Diagram shown;
+    private boolean shownTall;
 
     @FXML
     private Label title;
@@ -76,9 +76,10 @@ final class DiagramCard {
     /**
      * Shows the playback's current frame.
      *
+     * @param tall whether the card is beside the ring, where the tables below a message diagram each get a line
      * @param amounts rewrites the amounts in a text in the auction's currency
      */
-    void show(DiagramPlayback current, UnaryOperator<String> amounts) {
+    void show(DiagramPlayback current, boolean tall, UnaryOperator<String> amounts) {
         playback = current;
         controls.setVisible(playback.canStepBack() || playback.canStepForward());
         back.setDisable(!playback.canStepBack());
@@ -86,18 +87,23 @@ final class DiagramCard {
         play.setText(playback.isPlaying() ? "Pause" : playback.canStepForward() ? "Play" : "Replay");
         playIcon.setIconCode(playback.isPlaying() ? Feather.PAUSE : Feather.PLAY);
         Diagram diagram = playback.current();
-        if (diagram.equals(shown)) {
+        if (diagram.equals(shown) && tall == shownTall) {
             return;
         }
+        shownTall = tall;
         shown = diagram;
         title.setText(diagram.title());
         caption.setText(diagram.caption());
         Visibility.show(!diagram.lanes().isEmpty(), lanes);
         lanes.show(diagram, amounts);
-        tables.getChildren()
-                .setAll(diagram.tables().stream()
-                        .map(table -> grid(table, amounts))
-                        .toList());
+        tables.getChildren().clear();
+        for (Table table : diagram.tables()) {
+            Region box = grid(table, amounts);
+            if (tall && !diagram.lanes().isEmpty()) {
+                box.prefWidthProperty().bind(tables.widthProperty());
+            }
+            tables.getChildren().add(box);
+        }
     }
 
     /** Handles the same keys as an election's step bar, and returns whether the key was one of them. */
@@ -116,7 +122,7 @@ final class DiagramCard {
         return true;
     }
 
-    private static Node grid(Table table, UnaryOperator<String> amounts) {
+    private static Region grid(Table table, UnaryOperator<String> amounts) {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("diagram-table");
         for (Row row : table.rows()) {

@@ -2,10 +2,12 @@ package org.gavel.desktop.screens.learn;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.learn.lesson.Choice;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
+import org.gavel.desktop.screens.learn.lesson.LessonAuction;
 import org.gavel.desktop.screens.learn.lesson.LessonView;
 import org.gavel.desktop.screens.learn.lesson.LessonView.State;
 
@@ -85,6 +87,10 @@ final class LearnModel implements AutoCloseable {
     /** Returns the page to show. */
     LessonView view() {
         return back == 0 ? current : visited.get(visited.size() - 1 - back);
+    }
+
+    Optional<LessonAuction> auction() {
+        return run.auction();
     }
 
     DiagramPlayback playback() {

@@ -79,6 +79,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
         list = new LessonsCard(LessonLibrary.topics(), lessons, this::begin, this::chooseFile);
         stage = new LessonStage(desk, ring);
         playing.setCenter(stage);
+        rule.attach(desk);
         add(list.root());
         add(new RulesCard(this::breakRule));
         applyPreferences(desk.preferences().get());
@@ -218,7 +219,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     }
 
     private void show() {
-        stage.showRing(model.tick());
+        stage.showRing(model.tick(), model.auction().stream().toList());
         model.update(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), stage.isPresentingElection());
         stage.showCards(model.playback());
         if (page.show(ring.money()::reformat)
@@ -263,7 +264,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     @Override
     public boolean onKey(KeyEvent event) {
         if (!model.isOpen()) {
-            return false;
+            return rule.onKey(event);
         }
         boolean onButton = root.getScene().getFocusOwner() instanceof Button;
         switch (event.getCode()) {

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.learn;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.FeedFrame;
@@ -10,6 +11,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.learn.lesson.Choice;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
+import org.gavel.desktop.screens.learn.lesson.LessonAuction;
 import org.gavel.desktop.screens.learn.lesson.LessonPlayer;
 import org.gavel.desktop.screens.learn.lesson.LessonView;
 import org.gavel.node.verification.simulation.World;
@@ -79,6 +81,10 @@ final class LessonRun implements AutoCloseable {
 
     LessonView view() {
         return player.view();
+    }
+
+    Optional<LessonAuction> auction() {
+        return player.auction();
     }
 
     /** Returns the current state of the ring, which is empty until the ring has formed. */

@@ -1,13 +1,17 @@
 package org.gavel.desktop.screens.learn;
 
+import java.util.List;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.election.ElectionPanel;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
+import org.gavel.desktop.screens.learn.lesson.LessonAuction;
+import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
 
 /** Arranges the pictures of a lesson: the ring, the steps of an election above it, and a diagram beside or below it. */
@@ -33,12 +37,20 @@ final class LessonStage extends BorderPane {
         desk.letters().addListener(change -> diagram.setFontSize(desk.letters().get()));
     }
 
-    /** Shows the ring as the election panel presents it. */
-    void showRing(Tick tick) {
+    /** Shows the ring as the election panel presents it, with these auctions in its centre. */
+    void showRing(Tick tick, List<LessonAuction> auctions) {
         if (tick.reset()) {
             election.reset();
         }
-        ring.show(tick, election.present(tick.view()));
+        List<BoardLine> board = auctions.stream()
+                .map(one -> BoardLine.of(
+                        one.auctionId(),
+                        one.title(),
+                        one.priceCents(),
+                        one.bids(),
+                        MoneyFormat.of(tick.view(), one.auctionId())))
+                .toList();
+        ring.show(tick, election.present(tick.view()), board);
     }
 
     boolean isPresentingElection() {
@@ -51,7 +63,7 @@ final class LessonStage extends BorderPane {
         double gap = PageCard.GAP_EM * em;
         boolean wide = getWidth() >= WIDE_EM * em;
         boolean drawn = !election.isPresenting() && !playback.current().equals(Diagram.NONE);
-        diagram.show(playback, ring.money()::reformat);
+        diagram.show(playback, wide, ring.money()::reformat);
         Region beside = drawn ? diagram.root() : election.wantsSide() ? election.side() : null;
         Region below = drawn && !wide ? diagram.root() : null;
         if (getBottom() != below) {

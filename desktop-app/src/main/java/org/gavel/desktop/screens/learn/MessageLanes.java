@@ -19,7 +19,7 @@ import org.gavel.desktop.ui.Labels;
 final class MessageLanes extends Pane {
     private static final double HEAD_EM = 2.5;
     private static final double ROW_MIN_EM = 1.75;
-    private static final double ROW_MAX_EM = 2.8;
+    private static final double ROW_MAX_EM = 3.4;
     private static final double TIP_EM = 0.6;
     /** The rows that it asks for. It shows more if it gets more room. */
     private static final int ROWS = 4;

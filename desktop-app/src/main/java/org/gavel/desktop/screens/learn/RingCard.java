@@ -1,12 +1,12 @@
 package org.gavel.desktop.screens.learn;
 
+import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
@@ -25,6 +25,7 @@ final class RingCard extends VBox {
     private final Label chosen = Labels.wrapping("", "caption", "card-footer");
     private Uid selected = Uid.NOBODY;
     private ClusterView view = ClusterView.EMPTY;
+    private List<BoardLine> board = List.of();
 
     RingCard() {
         getStyleClass().addAll("card", "flush", "lesson-ring");
@@ -45,21 +46,16 @@ final class RingCard extends VBox {
     }
 
     /** Shows the presented view, and lets the tick's bids travel. */
-    void show(Tick tick, ClusterView presented) {
+    void show(Tick tick, ClusterView presented, List<BoardLine> auctions) {
         ring.absorb(tick);
-        show(presented);
+        show(presented, auctions);
     }
 
-    void show(ClusterView now) {
+    private void show(ClusterView now, List<BoardLine> auctions) {
         view = now;
+        board = auctions;
         ring.setVisible(!now.nodes().isEmpty());
-        ring.show(
-                now,
-                "",
-                now.groups().stream()
-                        .filter(group -> group.priceCents() >= 0)
-                        .map(this::line)
-                        .toList());
+        ring.show(now, "", board);
         chosen.setText(now.node(selected).map(RingCard::sentence).orElse(""));
         Visibility.show(!chosen.getText().isEmpty(), chosen);
     }
@@ -71,15 +67,7 @@ final class RingCard extends VBox {
 
     /** Returns the format of the amounts in the cluster's auction. */
     MoneyFormat money() {
-        return view.groups().stream()
-                .filter(group -> group.priceCents() >= 0)
-                .findFirst()
-                .map(group -> MoneyFormat.of(view, group.auctionId()))
-                .orElse(MoneyFormat.PLAIN);
-    }
-
-    private BoardLine line(GroupView group) {
-        return BoardLine.of(group.auctionId(), group.auctionId(), group.priceCents(), group.bids(), money());
+        return board.isEmpty() ? MoneyFormat.PLAIN : board.get(0).money();
     }
 
     private static String sentence(NodeView node) {
@@ -90,7 +78,7 @@ final class RingCard extends VBox {
     private void select(Uid uid) {
         selected = uid;
         ring.select(uid);
-        show(view);
+        show(view, board);
     }
 
     /** Moves the selection by this many nodes around the ring. */

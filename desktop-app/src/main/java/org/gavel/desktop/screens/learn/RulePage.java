@@ -6,13 +6,17 @@ import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.replay.ReplayFeed;
+import org.gavel.desktop.screens.learn.lesson.LessonAuction;
+import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
@@ -24,6 +28,7 @@ import org.gavel.node.verification.mutation.BrokenRule;
  */
 final class RulePage extends BorderPane {
     private final RingCard ring = new RingCard();
+    private final DiagramPlayback noDiagram = new DiagramPlayback();
     private final Label title = Labels.of("", "headline");
     private final VBox card = new VBox();
     private final VBox lines = new VBox();
@@ -32,6 +37,7 @@ final class RulePage extends BorderPane {
     private final Button keep = new Button();
     private final Button timeline = new Button("Timeline");
     private List<StyledLine> shown = List.of();
+    private LessonStage stage;
     private RuleRun run;
 
     /** One line of text and its style class. */
@@ -73,9 +79,19 @@ final class RulePage extends BorderPane {
         foot.getStyleClass().add("lesson-buttons");
         card.getChildren().addAll(title, page, foot);
         card.getStyleClass().addAll("card", "lesson-card");
-        setCenter(ring);
         setLeft(card);
         setVisible(false);
+    }
+
+    /** Builds the pictures, which need the window. */
+    void attach(Desk desk) {
+        stage = new LessonStage(desk, ring);
+        setCenter(stage);
+    }
+
+    /** Passes a key to the election's step bar, and returns whether it was used. */
+    boolean onKey(KeyEvent event) {
+        return isOpen() && stage.onKey(event);
     }
 
     /** Returns the card beside the ring. */
@@ -123,7 +139,16 @@ final class RulePage extends BorderPane {
     // ---------------------------------------------------------------- text
 
     void show() {
-        ring.show(run.cluster());
+        Tick tick = run.tick();
+        stage.showRing(
+                tick,
+                tick.view().groups().stream()
+                        .filter(group -> group.priceCents() >= 0)
+                        .map(group -> new LessonAuction(
+                                group.auctionId(), group.auctionId(), group.priceCents(), group.bids()))
+                        .toList());
+        stage.showCards(noDiagram);
+        run.pause(stage.isPresentingElection());
         boolean waits = !run.progress().isEmpty();
         List.of(again, keep, timeline).forEach(button -> button.setDisable(waits));
         keep.setText(run.isKept() ? "Without the rule" : "With the rule");

@@ -2,8 +2,10 @@ package org.gavel.desktop.screens.learn;
 
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.node.verification.mutation.BrokenRule;
 import org.gavel.node.verification.mutation.Finding;
@@ -26,6 +28,8 @@ final class RuleRun implements AutoCloseable {
     private ClusterModel model = new ClusterModel();
     private ReplayFeed replay;
     private boolean kept;
+    private boolean restarted;
+    private boolean paused;
 
     RuleRun(BrokenRule rule) {
         this.rule = rule;
@@ -75,6 +79,8 @@ final class RuleRun implements AutoCloseable {
     void restart() {
         model = new ClusterModel();
         replay = recording();
+        restarted = true;
+        paused = false;
         replay.speed(Math.min(1, (replay.endMs() - replay.beginMs()) / MIN_DURATION_MS));
     }
 
@@ -89,14 +95,17 @@ final class RuleRun implements AutoCloseable {
     }
 
     /** Returns the current state of the ring, which is empty until a scenario is found. */
-    ClusterView cluster() {
+    Tick tick() {
         if (found == null) {
-            return ClusterView.EMPTY;
+            return new Tick(ClusterView.EMPTY, List.of(), List.of(), true);
         }
         if (replay == null) {
             restart();
         }
-        return model.absorb(replay.take());
+        FeedFrame frame = replay.take();
+        boolean reset = restarted;
+        restarted = false;
+        return new Tick(model.absorb(frame), frame.events(), List.of(), reset);
     }
 
     /** Returns the steps up to the replay's position. */
@@ -109,7 +118,7 @@ final class RuleRun implements AutoCloseable {
     }
 
     boolean isOver() {
-        return replay != null && !replay.playing();
+        return replay != null && !paused && !replay.playing();
     }
 
     /** Returns the violation once the replay has reached it, and an empty string otherwise. */
@@ -130,8 +139,9 @@ final class RuleRun implements AutoCloseable {
         return found.control();
     }
 
-    void pause(boolean paused) {
-        if (replay != null && !isOver()) {
+    void pause(boolean pause) {
+        if (replay != null && !isOver() && pause != paused) {
+            paused = pause;
             replay.play(!paused);
         }
     }

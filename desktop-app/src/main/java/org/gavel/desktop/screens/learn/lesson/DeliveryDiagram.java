@@ -2,8 +2,10 @@ package org.gavel.desktop.screens.learn.lesson;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.desktop.screens.learn.lesson.Deliveries.Ordered;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
@@ -38,6 +40,7 @@ final class DeliveryDiagram implements DiagramSource {
         /** The bids in each datagram to this client, by the datagram's sequence number. */
         private final Map<Long, List<Ordered>> sent = new HashMap<>();
 
+        private final Set<Ordered> waited = new HashSet<>();
         private List<Ordered> heldBack = List.of();
         private int delivered;
     }
@@ -141,6 +144,15 @@ final class DeliveryDiagram implements DiagramSource {
             caption = datagram.from() + " holds back " + numbers(held) + ", because " + missing + " is missing.";
         }
         receiver.heldBack = held;
+        receiver.waited.addAll(held);
+    }
+
+    private String describe(String client, List<Ordered> delivered) {
+        Map<Boolean, List<Ordered>> byWaiting =
+                delivered.stream().collect(Collectors.partitioningBy(receiver(client).waited::contains));
+        List<Ordered> released = byWaiting.get(true);
+        return client + " delivers " + numbers(byWaiting.get(false))
+                + (released.isEmpty() ? "." : ", and then " + numbers(released) + " from the hold-back queue.");
     }
 
     private static String numbers(List<Ordered> bids) {
@@ -156,8 +168,7 @@ final class DeliveryDiagram implements DiagramSource {
             Receiver receiver = receiver(client);
             List<Ordered> delivered = cluster.deliveries().of(client);
             if (delivered.size() > receiver.delivered) {
-                caption = client + " delivers " + numbers(delivered.subList(receiver.delivered, delivered.size()))
-                        + " to the application.";
+                caption = describe(client, delivered.subList(receiver.delivered, delivered.size()));
                 receiver.delivered = delivered.size();
             }
             lanes.add(new Lane(client, "client"));

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.screens.learn.lesson.Lesson.Page;
@@ -24,7 +25,7 @@ import org.gavel.protocol.monitor.TraceEvent;
 
 /**
  * Plays one lesson on a simulated cluster. Simulated time is paused while the student reads or thinks, so the seed
- * alone determines the run. All methods except {@link #view} must be called on the simulation's thread.
+ * alone determines the run. All methods except {@link #view} and {@link #auction} must be called on the simulation's thread.
  */
 public final class LessonPlayer {
     /** A waiting step gives up after this much simulated time. */
@@ -54,6 +55,7 @@ public final class LessonPlayer {
     private final DiagramRecorder diagrams = new DiagramRecorder();
     private final List<Line> lines = new ArrayList<>();
     private volatile LessonView view = LessonView.PREPARING;
+    private volatile LessonAuction auction;
     private LessonCluster cluster;
     private State state = State.PREPARING;
     private int page;
@@ -80,6 +82,7 @@ public final class LessonPlayer {
     }
 
     private void formRing(World world) {
+        auction = null;
         cluster = new LessonCluster(world, seed, diagrams);
         world.network().afterStep(this::afterStep);
         List<Uid> ring = lesson.pages().get(page).ring();
@@ -102,6 +105,11 @@ public final class LessonPlayer {
 
     public LessonView view() {
         return view;
+    }
+
+    /** Returns the lesson's auction, if it has one. */
+    public Optional<LessonAuction> auction() {
+        return Optional.ofNullable(auction);
     }
 
     // ---------------------------------------------------------------- the student's input
@@ -142,6 +150,12 @@ public final class LessonPlayer {
         }
         long before = doneMs;
         boolean drawn = diagrams.record();
+        cluster.auction()
+                .ifPresent(state -> auction = new LessonAuction(
+                        cluster.auctionId(),
+                        cluster.world().settings().items().get(0).title(),
+                        state.standing().priceCents(),
+                        state.standing().bids()));
         if (isStepOver()) {
             advance();
         } else if (drawn || doneMs != before) {

@@ -1,0 +1,33 @@
+package org.gavel.desktop.screens.learn.lesson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.gavel.desktop.screens.learn.lesson.LessonView.Kind;
+import org.gavel.desktop.screens.learn.lesson.LessonView.Line;
+import org.gavel.desktop.screens.learn.lesson.LessonView.State;
+import org.junit.jupiter.api.Test;
+
+class LessonViewTest {
+    private static final Line QUESTION = new Line(Kind.QUESTION, "Who?");
+    private static final Line STEP = new Line(Kind.STEP, "kill the manager");
+    private static final Line ANSWER = new Line(Kind.RIGHT, "It was birch.");
+
+    private static LessonView view(State state, Line... lines) {
+        return new LessonView(0, 1, "", List.of(lines), List.of(), state, List.of());
+    }
+
+    @Test
+    void shouldWithholdTheAnswerButNotTheStepsWhileAPictureIsPlaying() {
+        LessonView answered = view(State.READING, QUESTION, STEP, ANSWER);
+        LessonView shown = answered.withheld(view(State.ASKING, QUESTION));
+        assertThat(shown).isEqualTo(view(State.PLAYING, QUESTION, STEP));
+        assertThat(answered.withheld(shown)).isEqualTo(shown);
+    }
+
+    @Test
+    void shouldKeepAnAnswerThatIsAlreadyOnShowDuringAReplay() {
+        LessonView answered = view(State.READING, QUESTION, STEP, ANSWER);
+        assertThat(answered.withheld(answered)).isEqualTo(answered);
+    }
+}
