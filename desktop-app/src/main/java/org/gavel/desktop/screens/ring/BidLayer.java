@@ -1,10 +1,14 @@
 package org.gavel.desktop.screens.ring;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javafx.geometry.BoundingBox;
+import javafx.geometry.Bounds;
 import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.shape.Polyline;
@@ -20,20 +24,27 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.text.PlainText;
 
-/** Draws the journeys of bids. The bidder appears in the lower corner that is nearer to the auctioneer. */
+/** Draws the journeys of bids. The bidder appears at an edge, where it has a clear way to the auctioneer. */
 final class BidLayer extends Group {
-    private static final double ROW_EM = 2.3;
+    /** The spacing in pixels of the points at which a line is tested for obstacles. */
+    private static final double STEP = 6;
     private static final int NAME_MAX = 16;
 
     private final BidJourneys journeys = new BidJourneys();
     private final Map<BidJourneys.Entry, Figure> figures = new HashMap<>();
     private ClusterView view = ClusterView.EMPTY;
     private List<BoardLine> board = List.of();
+    private List<Bounds> taken = List.of();
     private Seating seating;
     private boolean still;
 
     void absorb(List<TraceEvent> events, long clockMs) {
         journeys.absorb(events, clockMs);
+    }
+
+    /** Sets the labels and controls that a bidder and its line should not cover. */
+    void avoid(List<Bounds> boxes) {
+        taken = boxes;
     }
 
     void show(ClusterView newView, List<BoardLine> newBoard, Seating newSeating, boolean calm, Set<Mark> marks) {
@@ -58,7 +69,7 @@ final class BidLayer extends Group {
             if (seating.has(journey.auctioneer()) && !journey.hops().isEmpty()) {
                 present.add(journey.entry());
                 if (!figures.containsKey(journey.entry())) {
-                    figures.put(journey.entry(), new Figure(journey, freeRow()));
+                    figures.put(journey.entry(), new Figure(journey));
                 }
                 figures.get(journey.entry()).show(journey);
             }
@@ -78,8 +89,43 @@ final class BidLayer extends Group {
         getChildren().clear();
     }
 
-    private int freeRow() {
-        return figures.values().stream().anyMatch(figure -> figure.row == 0) ? figures.size() : 0;
+    private Bounds placeForBidder(double width, double height, int auctioneer) {
+        RingLayout layout = seating.layout();
+        List<Bounds> obstacles = new ArrayList<>(taken);
+        figures.values().forEach(figure -> obstacles.add(figure.place));
+        double radius = layout.nodeRadius();
+        for (int seat = 0; seat < layout.count(); seat++) {
+            if (seat != auctioneer) {
+                obstacles.add(new BoundingBox(
+                        layout.seatX(seat) - radius, layout.seatY(seat) - radius, 2 * radius, 2 * radius));
+            }
+        }
+        double middle = layout.freeRadius() * 0.7;
+        obstacles.add(new BoundingBox(layout.centreX() - middle, layout.centreY() - middle, 2 * middle, 2 * middle));
+        List<Bounds> places = new ArrayList<>();
+        double y = layout.height() - height - STEP;
+        do {
+            places.add(new BoundingBox(layout.width() - width - layout.em(), y, width, height));
+            places.add(new BoundingBox(layout.em(), y, width, height));
+            y -= height / 2 + STEP;
+        } while (y > 0);
+        return places.stream()
+                .min(Comparator.comparingDouble(place -> cost(place, auctioneer, obstacles)))
+                .orElseThrow();
+    }
+
+    /** Returns the length of the line from a bidder's place, plus a penalty for everything that is covered. */
+    private double cost(Bounds place, int auctioneer, List<Bounds> obstacles) {
+        RingLayout layout = seating.layout();
+        Route line = Route.straight(
+                place.getCenterX(), place.getCenterY(), layout.seatX(auctioneer), layout.seatY(auctioneer));
+        double cost = line.length() + (obstacles.stream().anyMatch(place::intersects) ? 10 * layout.width() : 0);
+        for (double along = 0; along < line.length(); along += STEP) {
+            double x = line.x(along / line.length());
+            double y = line.y(along / line.length());
+            cost += obstacles.stream().anyMatch(obstacle -> obstacle.contains(x, y)) ? 20 * STEP : 0;
+        }
+        return cost;
     }
 
     private MoneyFormat money(Uid auctioneer) {
@@ -100,12 +146,11 @@ final class BidLayer extends Group {
         private final Uid auctioneer;
         private final MoneyFormat money;
         private final Route fromBidder;
-        private final int row;
+        private final Bounds place;
         private long cents = -1;
         private String amount = "Command";
 
-        Figure(Journey journey, int row) {
-            this.row = row;
+        Figure(Journey journey) {
             auctioneer = journey.auctioneer();
             money = money(auctioneer);
             RingLayout layout = seating.layout();
@@ -117,9 +162,9 @@ final class BidLayer extends Group {
             String name = PlainText.line(journey.bidder());
             bidder.dress(name.length() > NAME_MAX ? name.substring(0, NAME_MAX - 1) + "…" : name, "bidder");
             int seat = seating.seat(auctioneer);
-            double inset = bidder.getWidth() / 2 + layout.em();
-            double x = layout.seatX(seat) < layout.centreX() - 1 ? inset : layout.width() - inset;
-            double y = layout.height() - (row + 0.7) * ROW_EM * layout.em();
+            place = placeForBidder(bidder.getWidth(), bidder.getHeight(), seat);
+            double x = place.getCenterX();
+            double y = place.getCenterY();
             bidder.centreAt(x, y);
             fromBidder = Route.straight(x, y, layout.seatX(seat), layout.seatY(seat))
                     .trimmed(0, layout.nodeRadius() * 1.1);

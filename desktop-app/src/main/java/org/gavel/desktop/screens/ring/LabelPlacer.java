@@ -22,13 +22,17 @@ final class LabelPlacer {
         this.obstacles = obstacles;
     }
 
-    /** @param labels in the order of their seats; each is positioned relative to the middle of its node */
-    void place(List<NodeLabel> labels) {
+    /**
+     * Places the labels relative to the middles of their nodes, and returns the room that the horizontal ones take.
+     *
+     * @param labels in the order of their seats
+     */
+    List<Bounds> place(List<NodeLabel> labels) {
         if (!layout.levelLabels()) {
             for (int seat = 0; seat < labels.size(); seat++) {
                 placeRay(labels.get(seat), seat);
             }
-            return;
+            return List.of();
         }
         // Every name gets its room first, so that no note can take it. Labels with a button choose next.
         List<Bounds> boxes = new ArrayList<>();
@@ -50,6 +54,7 @@ final class LabelPlacer {
                     Math.rint(boxes.get(seat).getMinX()) - Math.rint(layout.seatX(seat)),
                     Math.rint(boxes.get(seat).getMinY()) - Math.rint(layout.seatY(seat)));
         }
+        return boxes;
     }
 
     private Bounds box(NodeLabel label, int seat, Form form) {

@@ -25,6 +25,8 @@ final class NodeLabel extends GridPane {
         TWO_LINES,
         STATE_AND_BUTTON,
         STATE,
+        /** The state follows the name, which suits the top and the bottom of a low pane. */
+        ONE_LINE,
         NAME
     }
 
@@ -49,6 +51,7 @@ final class NodeLabel extends GridPane {
         cells.getStyleClass().add("cells");
         cells.setMaxWidth(Region.USE_PREF_SIZE);
         addColumn(1, name, note, cells);
+        setFillWidth(name, false);
     }
 
     /** Shows this content, and returns whether the label must be placed again. */
@@ -93,6 +96,8 @@ final class NodeLabel extends GridPane {
      */
     void shape(Form form, HPos alignment, double nameWidth) {
         name.setMaxWidth(nameWidth);
+        setConstraints(note, form == Form.ONE_LINE ? 2 : 1, form == Form.ONE_LINE ? 0 : 1);
+        setMargin(note, form == Form.ONE_LINE ? new Insets(0, 0, 0, 6) : Insets.EMPTY);
         note.setText(
                 switch (form) {
                     case WIDE, BUTTON_BELOW -> content.note().joined(" · ");
@@ -101,12 +106,13 @@ final class NodeLabel extends GridPane {
                 });
         note.setTextAlignment(TextAlignment.valueOf(alignment.name()));
         Visibility.show(form != Form.NAME, note);
-        Visibility.show(form != Form.NAME && !content.cells().isEmpty(), cells);
+        Visibility.show(form.compareTo(Form.ONE_LINE) < 0 && !content.cells().isEmpty(), cells);
         if (restart != null) {
-            Visibility.show(content.restartable() && form != Form.STATE && form != Form.NAME, restart);
+            Visibility.show(content.restartable() && form.compareTo(Form.STATE) < 0, restart);
             boolean beside = form == Form.WIDE || alignment == HPos.CENTER;
             setConstraints(restart, !beside ? 1 : alignment == HPos.RIGHT ? 0 : 2, beside ? 0 : 3, 1, beside ? 3 : 1);
-            setMargin(restart, beside ? new Insets(0, 10, 0, 10) : new Insets(4, 0, 0, 0));
+            boolean left = alignment == HPos.RIGHT;
+            setMargin(restart, beside ? new Insets(0, left ? 10 : 0, 0, left ? 0 : 10) : new Insets(4, 0, 0, 0));
         }
         getChildren().forEach(child -> setHalignment(child, alignment));
         autosize();

@@ -29,6 +29,7 @@ final class RingCentre extends VBox {
         getStyleClass().add("ring-centre");
         state.setWrapText(true);
         getChildren().addAll(title, price, clock, state, others);
+        setFillWidth(false);
         setMouseTransparent(true);
         setManaged(false);
     }
@@ -59,6 +60,7 @@ final class RingCentre extends VBox {
         setStyle("-fx-font-size: " + font + "px;");
         price.setStyle("-fx-font-size: " + Math.floor(Math.min(PRICE_EM * font, 0.9 * width / digits)) + "px;");
         title.setMaxWidth(0.85 * width);
+        state.setMaxWidth(width);
         List<Label> lines = List.of(others, title, clock, state, price);
         lines.forEach(line -> Visibility.show(!line.getText().isEmpty(), line));
         applyCss();

@@ -12,15 +12,22 @@ public final class RingLayout {
     private static final double HALO = 1.3;
     /** The largest node radius, as a share of the ring's radius. */
     private static final double NODE_SHARE = 0.205;
-    /** The ring's radius, in font sizes, from which the text grows with the ring. */
-    private static final double GROWTH_FROM_EM = 17;
+    /** A pane lower than this, in font sizes, gives more of its room to the nodes and less to their labels. */
+    private static final double LOW_BELOW_EM = 31;
+
+    private static final double LOW_NODE_SHARE = 0.225;
+    private static final double LOW_FONT_SHARE = 0.92;
+    /** The room, in font sizes, from which the text grows with the ring. */
+    private static final double GROWTH_FROM_EM = 46;
 
     private static final double GROWTH_MAX = 1.3;
     private static final double SIDE_LABEL_EM = 5.6;
-    private static final double LABEL_HEIGHT_EM = 2.7;
+    private static final double LABEL_HEIGHT_EM = 2.55;
+    private static final double LINE_HEIGHT_EM = 1.3;
     private static final double LOG_HEIGHT_EM = 1;
     private static final double RAY_LABEL_EM = 4.6;
     private static final double RAY_FONT_MIN = 8;
+    private static final double MESSAGE_FONT_MIN = 11;
     private static final double RADIUS_MIN = 40;
     private static final double MARGIN = 6;
     /** Fonts up to this size are used as they are. Larger ones are limited by the room. */
@@ -49,16 +56,18 @@ public final class RingLayout {
         this.height = height;
         double room = Math.min(width, height - top);
         double wanted = Math.min(fontPx, Math.max(UNLIMITED_FONT_MAX, room / LINES_MIN));
-        double share = Math.min(NODE_SHARE, Math.PI / this.count * (levelLabels() ? 0.54 : 0.62));
+        boolean low = height < LOW_BELOW_EM * wanted;
+        double share = Math.min(low ? LOW_NODE_SHARE : NODE_SHARE, Math.PI / this.count * 0.6);
         double outer = 1 + share * HALO;
         double above;
         double below;
         double beside;
         if (levelLabels()) {
-            em = Math.rint(wanted * Math.max(1, Math.min(GROWTH_MAX, room / 2.7 / (GROWTH_FROM_EM * wanted))));
-            above = (LABEL_HEIGHT_EM + (logs ? LOG_HEIGHT_EM : 0)) * em + MARGIN;
+            double growth = Math.max(1, Math.min(GROWTH_MAX, room / (GROWTH_FROM_EM * wanted)));
+            em = Math.rint(wanted * (low ? LOW_FONT_SHARE : growth));
+            above = (LABEL_HEIGHT_EM + (logs && !low ? LOG_HEIGHT_EM : 0)) * em + MARGIN;
             // With an odd number of seats, none is at the bottom, and the lowest labels fit beside their nodes.
-            below = this.count % 2 == 0 ? above : MARGIN;
+            below = this.count % 2 != 0 ? MARGIN : low ? LINE_HEIGHT_EM * em + MARGIN : above;
             beside = SIDE_LABEL_EM * em + MARGIN;
         } else {
             em = Math.floor(Math.max(RAY_FONT_MIN, Math.min(wanted, Math.PI * room * 0.68 / this.count)));
@@ -87,6 +96,11 @@ public final class RingLayout {
     /** Returns the font size of the ring's text. */
     double em() {
         return em;
+    }
+
+    /** Returns the font size of messages, which shrink with a small ring so that they fit between its nodes. */
+    double messageEm() {
+        return Math.max(MESSAGE_FONT_MIN, Math.min(em, Math.rint(radius / 12)));
     }
 
     double radius() {

@@ -12,7 +12,9 @@ import javafx.animation.AnimationTimer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
+import javafx.geometry.Insets;
 import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.layout.Pane;
@@ -35,7 +37,7 @@ public final class RingPane extends Pane {
     static final String STYLE_SHEET = RingPane.class.getResource("ring.css").toExternalForm();
 
     /** The half width, in font sizes, that the label of the top node needs between the controls. */
-    private static final double TOP_LABEL_EM = 4;
+    private static final double TOP_LABEL_EM = 2.3;
 
     private static final long NS_PER_MS = 1_000_000;
 
@@ -189,10 +191,11 @@ public final class RingPane extends Pane {
         if (labelsStale) {
             labelsStale = false;
             figureLayer.applyCss();
-            new LabelPlacer(seating.layout(), room.obstacles())
-                    .place(seating.order().stream()
-                            .map(uid -> figures.get(uid).label())
-                            .toList());
+            List<NodeLabel> labels =
+                    seating.order().stream().map(uid -> figures.get(uid).label()).toList();
+            List<Bounds> taken = new ArrayList<>(room.obstacles());
+            taken.addAll(new LabelPlacer(seating.layout(), room.obstacles()).place(labels));
+            bids.avoid(taken);
         }
         placeCentre();
     }
@@ -227,7 +230,7 @@ public final class RingPane extends Pane {
         bands.show(view, chosen, seating, marks);
         links.show(view, seating, marks);
         pulses.show(view, seating, still, clockMs(), marks);
-        tokens.show(view.tokens(), seating, centre.getBoundsInParent(), still, marks);
+        tokens.show(view, seating, centre.getBoundsInParent(), still, marks);
         bids.show(view, board, seating, still, marks);
         move();
         onShow.set(new OnShow(kinds, marks));
@@ -260,8 +263,19 @@ public final class RingPane extends Pane {
     private List<Bounds> obstacles() {
         return controls.stream()
                 .filter(Visibility::isVisible)
-                .map(control -> sceneToLocal(control.localToScene(control.getLayoutBounds())))
+                .map(control -> sceneToLocal(control.localToScene(content(control))))
                 .toList();
+    }
+
+    /** Returns the bounds of a control without its padding. */
+    private static Bounds content(Node control) {
+        Bounds whole = control.getLayoutBounds();
+        Insets padding = control instanceof Pane pane ? pane.getInsets() : Insets.EMPTY;
+        return new BoundingBox(
+                whole.getMinX() + padding.getLeft(),
+                whole.getMinY() + padding.getTop(),
+                whole.getWidth() - padding.getLeft() - padding.getRight(),
+                whole.getHeight() - padding.getTop() - padding.getBottom());
     }
 
     private void seat() {
@@ -277,6 +291,7 @@ public final class RingPane extends Pane {
         }
         seating = new Seating(layoutBelow(top), room.order());
         setStyle("-fx-font-size: " + seating.layout().em() + "px;");
+        List.of(tokens, bids).forEach(layer -> layer.setStyle("-fx-font-size: " + seating.layout().messageEm() + "px;"));
         // Figures that stay are not touched, so that they keep the focus.
         figures.entrySet()
                 .removeIf(each ->

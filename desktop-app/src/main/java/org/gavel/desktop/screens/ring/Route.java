@@ -42,29 +42,28 @@ final class Route {
         return new Route(new double[] {fromX, toX}, new double[] {fromY, toY});
     }
 
-    /**
-     * Returns the route of a link of the ring. It follows the circle to the next seat, and passes other seats on the
-     * inside. It runs clockwise unless the other way is much shorter.
-     */
+    /** Returns the route of a link of the ring: the circle to the next seat, and a curve inside it to any other. */
     static Route link(RingLayout layout, int from, int to) {
-        int steps = steps(layout, from, to);
-        if (steps == 1) {
-            return polar(layout, from, steps, t -> 0);
-        }
-        double seat = 2 * Math.PI * layout.radius() / layout.count();
-        double length = Math.abs(steps) * seat;
-        // Longer links run deeper, so that links which share a stretch can be told apart.
-        double deepest = layout.radius() - layout.freeRadius();
-        double lane = layout.laneDepth()
-                + (deepest - layout.laneDepth()) * Math.min(1, Math.max(0, Math.abs(steps) - 2) * 2.5 / layout.count());
-        double depth = Math.min(lane, length * 0.4);
-        double ramp = Math.min(0.5, Math.max(seat, 1.5 * depth) / length);
-        return polar(layout, from, steps, t -> depth * Math.sin(Math.PI / 2 * Math.min(1, Math.min(t, 1 - t) / ramp)));
+        return layout.clockwise(from, to) == 1 ? polar(layout, from, 1, t -> 0) : direct(layout, from, to);
     }
 
-    /** Returns a route beside the seats, on the inside, for a message that does not fit between two nodes. */
+    /** Returns a route that goes clockwise however far that is, and passes other seats on the inside. */
+    static Route around(RingLayout layout, int from, int to) {
+        int steps = from == to ? layout.count() : layout.clockwise(from, to);
+        if (steps == 1 || 2 * steps < layout.count()) {
+            return link(layout, from, to);
+        }
+        double seat = 2 * Math.PI * layout.radius() / layout.count();
+        double ramp = Math.min(0.5, Math.max(seat, 2 * layout.laneDepth()) / (steps * seat));
+        return polar(layout, from, steps, t -> {
+            double left = 1 - Math.min(1, Math.min(t, 1 - t) / ramp);
+            return layout.laneDepth() * (1 - left * left);
+        });
+    }
+
+    /** Returns a clockwise route beside the seats, for a message that does not fit between two nodes. */
     static Route lane(RingLayout layout, int from, int to) {
-        return polar(layout, from, steps(layout, from, to), t -> layout.laneDepth());
+        return polar(layout, from, from == to ? layout.count() : layout.clockwise(from, to), t -> layout.laneDepth());
     }
 
     /** Returns the route of a message that is sent directly: the shorter way, curved around the middle. */
@@ -72,14 +71,23 @@ final class Route {
         int clockwise = layout.clockwise(from, to);
         boolean forward = 2 * clockwise < layout.count() || 2 * clockwise == layout.count() && from < to;
         int steps = forward ? clockwise : clockwise - layout.count();
-        double chord = layout.radius() * (1 - Math.cos(Math.PI * steps / layout.count()));
-        double depth = Math.min(layout.radius() - layout.freeRadius(), chord + layout.nodeRadius() * 0.7);
-        return polar(layout, from, steps, t -> depth * (1 - Math.pow(Math.abs(2 * t - 1), 2.4)));
-    }
-
-    private static int steps(RingLayout layout, int from, int to) {
-        int clockwise = from == to ? layout.count() : layout.clockwise(from, to);
-        return from != to && clockwise > 0.7 * layout.count() ? clockwise - layout.count() : clockwise;
+        double chord = layout.radius() * Math.cos(Math.PI * steps / layout.count());
+        double bow = layout.nodeRadius() * (Math.abs(steps) == 1 ? 0.7 : 1.75);
+        double apex = Math.max(
+                layout.freeRadius(),
+                Math.min(chord * 0.9, (Math.abs(steps) == 1 ? chord : layout.radius()) - bow));
+        // The control point of the quadratic curve that has its apex at that distance from the centre.
+        double angle = layout.angle(from + steps / 2.0);
+        double controlX = layout.x(angle, 2 * apex - chord);
+        double controlY = layout.y(angle, 2 * apex - chord);
+        double[] xs = new double[SAMPLES + 1];
+        double[] ys = new double[SAMPLES + 1];
+        for (int i = 0; i <= SAMPLES; i++) {
+            double t = i / (double) SAMPLES;
+            xs[i] = (1 - t) * (1 - t) * layout.seatX(from) + 2 * t * (1 - t) * controlX + t * t * layout.seatX(to);
+            ys[i] = (1 - t) * (1 - t) * layout.seatY(from) + 2 * t * (1 - t) * controlY + t * t * layout.seatY(to);
+        }
+        return new Route(xs, ys);
     }
 
     private static Route polar(RingLayout layout, int from, int steps, DoubleUnaryOperator depth) {

@@ -15,7 +15,7 @@ final class TokenFigure {
     /** After a rest, the first frame must not cover the whole distance. */
     private static final long FRAME_MAX_MS = 25;
 
-    private static final double PILL_REACH_EM = 1.9;
+    private static final double PILL_REACH_EM = 1.7;
 
     private final Pill pill = new Pill();
     private final Polyline trail = new Polyline();
@@ -29,7 +29,8 @@ final class TokenFigure {
     private double target;
     private double shown;
 
-    TokenFigure(TokenView token, Seating seating, Group trails, Group pills, Group callouts) {
+    /** @param toSuccessor whether the message travels along a link that is drawn as an arrow */
+    TokenFigure(TokenView token, boolean toSuccessor, Seating seating, Group trails, Group pills, Group callouts) {
         this.trails = trails;
         this.pills = pills;
         this.callouts = callouts;
@@ -37,9 +38,11 @@ final class TokenFigure {
         int from = seating.seat(token.from());
         int to = seating.seat(token.to());
         boolean direct = from != to && (token.kind() == Flight.Kind.REQUEST || token.kind() == Flight.Kind.PROMISE);
-        Route whole = direct ? Route.direct(layout, from, to) : Route.link(layout, from, to);
-        double clearance = layout.nodeRadius() * 1.15 + PILL_REACH_EM * layout.em();
-        if (layout.levelLabels() && whole.length() >= 2 * clearance) {
+        Route whole = direct
+                ? Route.direct(layout, from, to)
+                : toSuccessor ? Route.link(layout, from, to) : Route.around(layout, from, to);
+        double clearance = layout.nodeRadius() * 1.1 + PILL_REACH_EM * layout.messageEm();
+        if (whole.length() >= 2 * clearance || layout.clockwise(from, to) != 1) {
             way = whole.trimmed(layout.nodeRadius() * 1.24, layout.nodeRadius() * 1.4);
             route = whole.trimmed(clearance, clearance);
         } else {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import javafx.geometry.Bounds;
 import javafx.scene.Group;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.TokenView;
 import org.gavel.desktop.model.election.Flight;
 
@@ -30,11 +31,12 @@ final class TokenLayer extends Group {
     }
 
     /** @param centre the text in the middle of the ring, which callouts avoid */
-    void show(List<TokenView> tokens, Seating newSeating, Bounds centre, boolean still, Set<Mark> marks) {
+    void show(ClusterView view, Seating newSeating, Bounds centre, boolean still, Set<Mark> marks) {
         if (newSeating != seating) {
             seating = newSeating;
             clear();
         }
+        List<TokenView> tokens = view.tokens();
         Set<Long> present = new HashSet<>();
         int explained = 0;
         for (TokenView token : tokens) {
@@ -43,7 +45,7 @@ final class TokenLayer extends Group {
                 boolean decided = token.fate() != Flight.Fate.PASSED
                         || !token.comparison().isEmpty();
                 boolean callout = decided && explained++ < CALLOUTS_MAX;
-                figures.computeIfAbsent(token.id(), id -> new TokenFigure(token, seating, trails, pills, callouts))
+                figures.computeIfAbsent(token.id(), id -> figure(token, view))
                         .show(token, callout || tokens.size() <= LABELLED_MAX, callout ? centre : null, still);
                 marks.add(TokenFigure.mark(token));
             }
@@ -55,6 +57,12 @@ final class TokenLayer extends Group {
             }
             return gone;
         });
+    }
+
+    private TokenFigure figure(TokenView token, ClusterView view) {
+        String successor = view.nodes().get(seating.seat(token.from())).status().successor();
+        boolean toSuccessor = !token.from().equals(token.to()) && token.to().toString().equals(successor);
+        return new TokenFigure(token, toSuccessor, seating, trails, pills, callouts);
     }
 
     /** Moves the messages towards their places, and returns whether any has not reached its place. */
