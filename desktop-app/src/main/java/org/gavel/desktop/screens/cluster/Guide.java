@@ -5,6 +5,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.protocol.identity.Uid;
 
 /** Connects the first-minute guide to the bid panel, the node actions and the preferences. */
 final class Guide {
@@ -35,6 +36,10 @@ final class Guide {
                 .orElse(null);
         model.update(presented, line, bids.progress(), bids.hasBid(auctionId));
         card.show();
+    }
+
+    void onKilled(Uid uid) {
+        model.onKilled(uid);
     }
 
     boolean isPossible() {

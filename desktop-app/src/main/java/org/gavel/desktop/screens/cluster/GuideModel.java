@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
@@ -10,6 +12,7 @@ import org.gavel.desktop.model.Role;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * The view model of the first-minute guide. A step is ticked by what the cluster reports, never by a click, so it makes
@@ -47,6 +50,7 @@ final class GuideModel {
     record Step(Task task, State state, String detail) {}
 
     private final Function<NodeView, Optional<String>> whyNoKill;
+    private final Set<Uid> killed = new HashSet<>();
     private List<Step> steps = List.of();
     private NodeView auctioneer;
     private boolean possible;
@@ -70,6 +74,12 @@ final class GuideModel {
         bid = false;
         sinceMs = null;
         failover = null;
+        killed.clear();
+    }
+
+    /** Records that this app has killed the node. */
+    void onKilled(Uid uid) {
+        killed.add(uid);
     }
 
     /**
@@ -111,7 +121,8 @@ final class GuideModel {
 
     private boolean isFailover(Election election) {
         return !election.account().isOfRing()
-                && election.account().cause() == ElectionAccount.Cause.ENDED
+                && (election.account().cause() == ElectionAccount.Cause.ENDED
+                        || killed.contains(election.account().former()))
                 && election.atMs() >= sinceMs;
     }
 

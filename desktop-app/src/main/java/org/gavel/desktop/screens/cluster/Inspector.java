@@ -10,12 +10,14 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.scene.shape.SVGPath;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.Glyphs;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.RoleMark;
@@ -29,6 +31,7 @@ final class Inspector {
     private final NodeActions actions;
     private final Node root;
     private final RoleMark mark = new RoleMark(RoleMark.Kind.IDLE);
+    private final SVGPath glyph = Glyphs.shape("", "inspector-glyph");
     private final InspectorRows summary = new InspectorRows(false);
     private final Map<InspectorSection, SectionPane> sections = new EnumMap<>(InspectorSection.class);
     private final Map<NodeAction, Button> buttons = new EnumMap<>(NodeAction.class);
@@ -68,7 +71,7 @@ final class Inspector {
         this.desk = desk;
         this.actions = actions;
         root = Fxml.load(this, "inspector.fxml");
-        badge.getChildren().add(mark);
+        badge.getChildren().addAll(mark, glyph);
         close.setOnAction(event -> onClose.run());
         body.getChildren().add(summary);
         for (InspectorSection section : InspectorSection.values()) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import javafx.beans.value.ChangeListener;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.CustomMenuItem;
@@ -24,8 +25,11 @@ import org.gavel.protocol.identity.Uid;
 final class NodeActions {
     private final Desk desk;
     private final Questions questions;
+    private final Consumer<Uid> onKilled;
 
-    NodeActions(Desk desk) {
+    /** @param onKilled receives each node that this app has killed */
+    NodeActions(Desk desk, Consumer<Uid> onKilled) {
+        this.onKilled = onKilled;
         this.desk = desk;
         this.questions = new Questions(desk);
     }
@@ -84,10 +88,13 @@ final class NodeActions {
         desk.view().addListener(watch);
         commands.kill(node.uid()).whenCompleteAsync((nothing, failure) -> {
             desk.view().removeListener(watch);
-            if (failure != null && !killed.isDone()) {
+            if (failure == null) {
+                killed.complete(null);
+            } else {
                 killed.completeExceptionally(failure);
             }
         }, desk.ui());
+        killed.thenRun(() -> onKilled.accept(node.uid()));
         report(NodeAction.KILL, node, killed);
     }
 
