@@ -6,14 +6,13 @@ import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.application.Platform;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.util.Duration;
 import org.gavel.desktop.launch.SecondProcess;
-import org.gavel.desktop.ui.Ids;
 
 /**
  * Runs the real app and prints what a user would see before pressing the next key, whenever that changes. It only
@@ -24,6 +23,8 @@ public final class ObservedDesktop {
     public static final String PREFIX = "observed\t";
 
     private static final Duration INTERVAL = Duration.millis(40);
+    private static final List<PseudoClass> NEXT_STEP =
+            List.of(PseudoClass.getPseudoClass("current"), PseudoClass.getPseudoClass("offered"));
 
     private String printed = "";
 
@@ -56,20 +57,18 @@ public final class ObservedDesktop {
                 .findFirst()
                 .map(stage -> stage.getScene().getFocusOwner())
                 .orElse(null);
-        Node items = main.getScene().lookup("#" + Ids.Auctions.START_ITEM);
-        Node ticket = main.getScene().lookup("#" + Ids.Auctions.TICKET_MESSAGE);
+        Node step = main.getScene().getRoot().lookupAll(".guide-step").stream()
+                .filter(button -> button.getPseudoClassStates().containsAll(NEXT_STEP))
+                .findFirst()
+                .orElse(null);
+        Node result = main.getScene().lookup("#election-result-headline");
         String line = PREFIX
                 + String.join(
                         "\t",
                         "maximised=" + main.isMaximized(),
                         "focus=" + (focus == null ? "" : focus.getId() == null ? focus.toString() : focus.getId()),
-                        "hasItems="
-                                + (items instanceof ComboBox<?> box
-                                        && !box.getItems().isEmpty()),
-                        "ticket="
-                                + (ticket instanceof Label label
-                                        ? label.getText().replace('\n', ' ')
-                                        : ""));
+                        "guide=" + (step == null ? "" : step.getId()),
+                        "result=" + (result instanceof Label label ? label.getText() : ""));
         if (!line.equals(printed)) {
             printed = line;
             System.out.println(line);

@@ -13,11 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gavel.desktop.ObservedDesktop;
 import org.gavel.desktop.feed.DemoCluster;
+import org.gavel.desktop.feed.RivalBidder;
+import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.OwnProcess;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.tools.processes.WatchedCluster;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
@@ -37,9 +39,6 @@ class ReadmeTourIT {
     private static final int NODES = 7;
     /** Seven JVMs start at once, which takes long on an overloaded machine. */
     private static final long RING_MS = 180_000;
-
-    private static final int STEPS_MAX = 15;
-    private static final String MINIMUM = "Min bid is ";
 
     @TempDir
     Path home;
@@ -68,19 +67,28 @@ class ReadmeTourIT {
                 assertThat(cluster.await(nodes -> nodes.isSettled(NODES), RING_MS))
                         .as("the nodes form a ring; they report %s", cluster.statuses())
                         .isTrue();
-                startAuction();
-                String minimum = bidTheMinimum();
-                awaitBids(client, 1, minimum);
+                doStep(ClusterIds.GUIDE_START);
+                bidWithAName();
+                awaitAuction(
+                        client,
+                        "the rival bids back",
+                        auction -> auction.bids() == 2 && RivalBidder.NAME.equals(auction.leader()));
 
                 await("the auction has an auctioneer", () -> auctioneer(cluster).isPresent());
                 String killed = auctioneer(cluster).orElseThrow();
-                kill(killed);
+                doStep(ClusterIds.GUIDE_KILL);
+                awaitFocus(Ids.no(Ids.Cluster.QUESTION));
+                display.press("Tab", "Return");
                 await(
                         "another node takes over",
                         () -> cluster.status(killed).isEmpty()
                                 && auctioneer(cluster).isPresent());
-                raiseOwnBid("9000.00");
-                awaitBids(client, 2, "9000.00");
+                await("the result card appears", () -> observed("result").contains("crashed"));
+                bidBesideTheRing("9000");
+                awaitAuction(
+                        client,
+                        "the new auctioneer adds the bid to the earlier two",
+                        auction -> auction.bids() >= 3 && auction.priceCents() >= 900_000);
             }
             assertThat(app.output().substring(maximisedFrom)).doesNotContain("maximised=false");
 
@@ -131,59 +139,40 @@ class ReadmeTourIT {
                 .findFirst();
     }
 
-    private void startAuction() throws Exception {
-        display.press("n");
-        awaitFocus(Ids.Auctions.START_ITEM);
-        await("the form offers items", () -> observed("hasItems").equals("true"));
-        display.press("Down");
-        moveFocus("Tab", Ids.Auctions.START_DURATION);
-        display.press("ctrl+a");
-        display.type("30m");
-        moveFocus("Tab", Ids.Auctions.START_BUTTON);
+    /** Goes to the guide, waits until this step is offered, and presses it. */
+    private void doStep(String id) throws Exception {
+        await("the guide offers " + id, () -> observed("guide").equals(id));
+        display.press("g");
+        awaitFocus(id);
+        display.press("Return");
+    }
 
-        display.press("space");
+    /** The first bid asks for a name. The question is cancelled once, to close a dialog with each key. */
+    private void bidWithAName() throws Exception {
+        doStep(ClusterIds.GUIDE_BID);
         awaitFocus(Ids.NAME_FIELD);
         display.press("Escape");
-        awaitFocus(Ids.Auctions.START_BUTTON);
-
-        display.press("space");
+        awaitFocus(ClusterIds.GUIDE_BID);
+        display.press("Return");
         awaitFocus(Ids.NAME_FIELD);
         display.type("mika");
         display.press("Return");
     }
 
-    private String bidTheMinimum() throws Exception {
-        await(
-                "the bid form shows the minimum",
-                () -> observed("ticket").startsWith(MINIMUM)
-                        && !observed("focus").equals(Ids.Auctions.START_BUTTON));
-        String minimum = observed("ticket").substring(MINIMUM.length());
-        sendBid(minimum);
-        return minimum;
-    }
-
-    private void raiseOwnBid(String amount) throws Exception {
-        sendBid(amount);
-        awaitFocus(Ids.Auctions.BID_NO);
-        display.press("Tab", "space");
-    }
-
-    private void sendBid(String amount) throws Exception {
+    /** The amount is far above the asking price, so the form asks before it sends the bid. */
+    private void bidBesideTheRing(String amount) throws Exception {
         display.press("b");
         awaitFocus(Ids.Auctions.AMOUNT);
         display.press("ctrl+a");
         display.type(amount);
         display.press("ctrl+Return");
+        awaitFocus(Ids.Auctions.BID_NO);
+        display.press("Tab", "space");
     }
 
-    private void awaitBids(GavelClient client, int bids, String price) {
-        await("the bid form confirms the bid", () -> observed("ticket").contains("you are winning at " + price));
-        long cents = Long.parseLong(price.replace(".", ""));
-        await("the cluster lists the bid", () -> client.list()
-                .thenApply(list -> list.auctions().stream()
-                        .anyMatch(auction -> auction.bids() == bids
-                                && auction.priceCents() == cents
-                                && "mika".equals(auction.leader())))
+    private void awaitAuction(GavelClient client, String what, Predicate<AuctionInfo> wanted) {
+        await(what, () -> client.list()
+                .thenApply(list -> list.auctions().stream().anyMatch(wanted))
                 .exceptionally(unanswered -> false)
                 .join());
     }
@@ -195,30 +184,8 @@ class ReadmeTourIT {
                 .findFirst();
     }
 
-    private void kill(String uid) throws Exception {
-        display.press("ctrl+1");
-        awaitFocus(focus -> focus.equals(Ids.screen(ScreenId.CLUSTER)) || focus.startsWith("node-"));
-        moveFocus("Right", Ids.Cluster.node(Uid.parseHex(uid)));
-        display.press("k");
-        awaitFocus(Ids.no(Ids.Cluster.QUESTION));
-        display.press("Tab", "Return");
-    }
-
-    private void moveFocus(String key, String id) throws Exception {
-        for (int step = 0; step < STEPS_MAX && !observed("focus").equals(id); step++) {
-            String before = observed("focus");
-            display.press(key);
-            awaitFocus(focus -> !focus.equals(before));
-        }
-        assertThat(observed("focus")).as("the control that %s leads to", key).isEqualTo(id);
-    }
-
     private void awaitFocus(String id) {
         await("the focus is on " + id, () -> observed("focus").equals(id));
-    }
-
-    private void awaitFocus(Predicate<String> wanted) {
-        await("the focus moves", () -> wanted.test(observed("focus")));
     }
 
     private void await(String what, BooleanSupplier condition) {

@@ -112,6 +112,14 @@ final class Inspector {
         shown = node.uid();
         NodeSummary model = new NodeSummary(node, view);
         mark.setKind(RoleMark.Kind.of(node, view));
+        glyph.setContent(
+                switch (mark.kind()) {
+                    case MANAGER -> Glyphs.CROWN_OUTLINE;
+                    case AUCTIONEER -> Glyphs.GAVEL_OUTLINE;
+                    case FOLLOWER -> Glyphs.COPIES;
+                    case CANDIDATE -> Glyphs.FLAG;
+                    default -> "";
+                });
         name.setText(node.name());
         uid.setText("ID " + node.shortUid());
         duty.setText(ReadingOrder.leftToRight(model.duty(desk.board().get())));

@@ -115,6 +115,8 @@ class FirstMinuteTest {
         robot.push(KeyCode.TAB).push(KeyCode.ENTER);
         TestWindow.await("the election replaces the guide", () -> !shows(ClusterIds.GUIDE));
         assertThat(ringBounds()).isEqualTo(ring);
+        TestWindow.await("the steps have begun", () -> shows("election-skip"));
+        press("election-skip");
 
         TestWindow.await("the guide is done", () -> progress.getText().equals("3 of 3 steps done"));
         awaitActivity(auctioneer.name() + " crashed");
@@ -144,7 +146,9 @@ class FirstMinuteTest {
         awaitStep(ClusterIds.GUIDE_BID, "done");
         awaitActivity("Robin (automatic) bid ");
         TestWindow.await("the cluster has both bids", () -> auction().bids() == 2);
-        TestWindow.await("the card says so", () -> robot.from(side).lookup("Outbid").tryQuery().isPresent());
+        TestWindow.await("the card says so", () -> robot.from(side)
+                .lookup((Node node) -> node instanceof Label label && label.getText().startsWith("Outbid"))
+                .tryQuery().isPresent());
         assertThat(TestWindow.call(() -> window.window().front().id())).isEqualTo(ScreenId.CLUSTER);
     }
 
