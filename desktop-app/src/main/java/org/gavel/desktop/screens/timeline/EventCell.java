@@ -8,62 +8,66 @@ import javafx.scene.layout.Priority;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.TimeOfDay;
-import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.monitor.RecordingLines;
 
-/** One line of the log; what it has no room for is in its tip. */
+/** One line of the log. Its tooltip has the whole text. */
 final class EventCell extends ListCell<TimelineEntry> {
-    private static final double PROTOCOL_FROM_WIDTH = 500;
     private static final double TIP_WIDTH_MAX = 560;
+
+    private final Wording wording;
     private final Tooltip whole = new Tooltip();
-    private final Label at = Labels.of("", "at", "mono");
-    private final Label where = Labels.of("", "where");
-    private final Label protocol = Labels.of("", "protocol");
+    private final Label at = Labels.of("", "at", "subtle");
+    private final Label where = Labels.of("", "where", "strong");
+    private final Label protocol = Labels.of("", "protocol", "subtle");
     private final Label what = Labels.of("", "what");
     private final HBox line = new HBox(at, where, protocol, what);
 
-    EventCell() {
-        super();
-        // As wide as the list: a long sentence ends in dots.
+    EventCell(Wording wording) {
+        this.wording = wording;
+        // The cell is as wide as the list, so a long sentence ends in an ellipsis.
         setPrefWidth(0);
         whole.setWrapText(true);
         whole.setMaxWidth(TIP_WIDTH_MAX);
         HBox.setHgrow(what, Priority.ALWAYS);
-        what.setMaxWidth(Double.MAX_VALUE);
-        line.getStyleClass().add("row");
-        // What happened says more than which protocol it was, which the sentence tells anyway.
-        widthProperty().addListener((property, was, now) -> showProtocol());
-    }
-
-    private void showProtocol() {
-        Visibility.show(getWidth() >= PROTOCOL_FROM_WIDTH && where.isVisible(), protocol);
+        line.getStyleClass().add("log-line");
     }
 
     @Override
     protected void updateItem(TimelineEntry entry, boolean empty) {
         super.updateItem(entry, empty);
-        getStyleClass().removeAll("grave", "leads", "told");
-        setGraphic(empty || entry == null ? null : line);
+        getStyleClass().removeAll("grave", "result");
         if (empty || entry == null) {
+            setGraphic(null);
             setTooltip(null);
             setAccessibleText(null);
             return;
         }
-        at.setText(TimeOfDay.of(entry.event().atMs()));
-        where.setText(entry.node());
+        at.setText(TimeOfDay.of(entry.atMs()));
+        where.setText(ReadingOrder.leftToRight(wording.place(entry)));
         protocol.setText(entry.event().protocol());
-        what.setText(ReadingOrder.leftToRight(entry.sentence()));
-        setAccessibleText(entry.line());
-        boolean told = entry.election() != null;
-        Visibility.show(!told, where);
-        showProtocol();
-        whole.setText(entry.line() + (told ? "\nPress Enter or click again to replay it." : ""));
+        what.setText(ReadingOrder.leftToRight(wording.sentence(entry)));
+        setGraphic(line);
+        setAccessibleText(wording.line(entry));
+        whole.setText(wording.line(entry) + remark(entry));
         setTooltip(whole);
-        switch (entry.event().kind()) {
-            case "dead", "suspected", "take-over-failed", "corruption", "fenced", RecordingLines.BID_LOST -> getStyleClass().add("grave");
-            case "told" -> getStyleClass().add("told");
-            case "elected", "serving", "nominated" -> getStyleClass().add("leads");
-            default -> { }
+        switch (entry.kind()) {
+            case Outages.CRASHED, Outages.SILENT, "take-over-failed", "corruption", RecordingLines.BID_LOST ->
+                getStyleClass().add("grave");
+            case "result" -> getStyleClass().add("result");
+            default -> {}
         }
+    }
+
+    private static String remark(TimelineEntry entry) {
+        if (entry.election() != null) {
+            return "\nPress Enter or double-click to replay it.";
+        } else if (Outages.isEnd(entry)) {
+            return "\nThe time is when this was first noticed.";
+        } else if (entry.isClient()) {
+            return "\nClients send no events, so the time is the auctioneer's.";
+        } else if (entry.atMs() != entry.event().atMs()) {
+            return "\nThe node's clock showed " + TimeOfDay.of(entry.event().atMs()) + ", which is before the cause.";
+        }
+        return "";
     }
 }

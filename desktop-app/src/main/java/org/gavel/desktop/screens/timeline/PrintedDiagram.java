@@ -1,40 +1,67 @@
 package org.gavel.desktop.screens.timeline;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import javafx.scene.layout.Region;
-import org.gavel.protocol.explain.CausalOrder;
-import org.gavel.protocol.identity.Uid;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.Tick;
 import org.gavel.protocol.monitor.TraceEvent;
 
 /**
- * A complete space-time diagram of a few events, for printing.
+ * A space-time diagram for printing. One that is too wide for the page continues in further rows.
  *
  * @param leftOut the number of early events that did not fit
  */
 public record PrintedDiagram(Region picture, int leftOut) {
-    /** The number of rows on a page. If there are more events, the last ones are drawn. */
-    public static final int ROWS_MAX = 100;
+    /** Further rows would fill more than two pages. If there are more events, the last ones are drawn. */
+    private static final int ROWS_MAX = 4;
 
-    private static final double FONT_PX = 11;
+    private static final double HEIGHT_MAX = 2_200;
+    /** Below this zoom the labels of the phases do not fit. */
+    private static final double ZOOM_MIN = 0.78;
+    /** Printed text may be smaller than text on a screen. */
+    private static final double UNIT = 0.75;
+
+    private static final double LANE_HEIGHT = 46;
+    private static final int FEW_LANES = 12;
+    private static final double DENSE_LANE_HEIGHT = 24;
 
     /**
-     * @param names the names of all known nodes
+     * Lays out a diagram.
+     *
+     * @param election the election to draw, or null for all events
+     * @param view supplies the names and roles of the nodes
+     * @param width the width on the page, in pixels
      * @param scale the number of pixels drawn per pixel of the page
      */
-    public static PrintedDiagram of(List<TraceEvent> events, Map<Uid, String> names, double scale) {
+    public static PrintedDiagram of(List<TraceEvent> events, Election election, ClusterView view, double width, double scale) {
         TimelineModel model = new TimelineModel();
-        CausalOrder.of(new ArrayList<>(events)).forEach(event -> model.add(event, names));
-        List<TimelineEntry> drawn = model.drawn();
-        SpaceTimePane pane = new SpaceTimePane(number -> {});
-        pane.font(FONT_PX);
-        pane.forPaper(scale);
-        int leftOut = Math.max(0, drawn.size() - ROWS_MAX);
-        pane.show(drawn.subList(leftOut, drawn.size()), names);
-        double height = pane.wholeHeight();
-        pane.setMinHeight(height);
-        pane.setPrefHeight(height);
-        return new PrintedDiagram(pane, leftOut);
+        model.absorb(new Tick(view, events, List.of(), false));
+        model.update();
+        Diagram diagram = election == null ? model.diagram() : model.diagramOf(election);
+        int lanes = diagram.lanes().size();
+        double height = UNIT * (Plot.LANES_TOP + Plot.BOTTOM + lanes * (lanes <= FEW_LANES ? LANE_HEIGHT : DENSE_LANE_HEIGHT));
+        double plotWidth = (width - 2) / UNIT - SpaceTimePane.HEADERS_WIDTH;
+        int rowsMax = (int) Math.max(1, Math.min(ROWS_MAX, HEIGHT_MAX / height));
+        int rows = (int) Math.max(1, Math.min(rowsMax, Math.ceil(diagram.width() * ZOOM_MIN / plotWidth)));
+        double zoom = Math.max(ZOOM_MIN, Math.min(1.5, rows * plotWidth / Math.max(1, diagram.width())));
+        double firstX = Math.max(0, diagram.width() - rows * plotWidth / zoom);
+        VBox picture = new VBox();
+        for (int row = 0; row < rows; row++) {
+            SpaceTimePane pane = new SpaceTimePane(scale, null);
+            pane.setMinHeight(height);
+            pane.setPrefSize(0, height);
+            pane.show(diagram, view, "");
+            pane.viewport().resize(plotWidth);
+            pane.viewport().zoom(zoom, 0);
+            pane.viewport().moveTo(firstX + row * plotWidth / zoom);
+            picture.getChildren().add(pane);
+        }
+        picture.getChildren().add(new DiagramLegend(scale));
+        picture.getStyleClass().add("printed-diagram");
+        picture.setStyle("-fx-font-size: " + UNIT + "em;");
+        picture.getStylesheets().add(PrintedDiagram.class.getResource("timeline.css").toExternalForm());
+        return new PrintedDiagram(picture, (int) diagram.marks().stream().filter(mark -> mark.x() < firstX).count());
     }
 }

@@ -17,24 +17,24 @@ final class ShiVizLog {
 
     private ShiVizLog() { }
 
-    static String of(List<TimelineEntry> entries) {
-        Map<Uid, String> hosts = hosts(entries);
+    static String of(List<TimelineEntry> entries, Wording wording) {
+        Map<Uid, String> hosts = hosts(entries, wording);
         StringBuilder log = new StringBuilder(EXPRESSION).append("\n\n");
         new HappenedBefore(entries).vectorClocks().forEach((entry, clock) -> {
             JsonObject json = new JsonObject();
             clock.forEach((uid, count) -> json.addProperty(hosts.get(uid), count));
-            log.append(oneLine(entry.event().protocol() + " " + entry.event().kind() + ": " + entry.sentence())).append('\n')
+            log.append(oneLine(entry.event().protocol() + " " + entry.event().kind() + ": " + wording.traced(entry))).append('\n')
                 .append(hosts.get(entry.event().node())).append(' ').append(json).append('\n');
         });
         return log.toString();
     }
 
     /** Hosts there are names without white space; two nodes of one name must differ. */
-    private static Map<Uid, String> hosts(List<TimelineEntry> entries) {
+    private static Map<Uid, String> hosts(List<TimelineEntry> entries, Wording wording) {
         Map<Uid, String> hosts = new HashMap<>();
         for (TimelineEntry entry : entries) {
             hosts.computeIfAbsent(entry.event().node(), uid -> {
-                String plain = entry.node().replaceAll("[^A-Za-z0-9_.-]", "_");
+                String plain = wording.place(entry).replaceAll("[^A-Za-z0-9_.-]", "_");
                 return hosts.containsValue(plain) || plain.isEmpty() ? plain + "-" + uid : plain;
             });
         }

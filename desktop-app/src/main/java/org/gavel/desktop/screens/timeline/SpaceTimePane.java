@@ -2,380 +2,262 @@ package org.gavel.desktop.screens.timeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.geometry.Orientation;
-import javafx.geometry.VPos;
+import javafx.geometry.Pos;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollBar;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Pane;
-import javafx.scene.paint.Color;
-import javafx.scene.paint.Paint;
-import javafx.scene.shape.Rectangle;
-import javafx.scene.text.Font;
-import javafx.scene.text.TextAlignment;
 import javafx.scene.transform.Scale;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.desktop.ui.Visibility;
-import org.gavel.protocol.identity.Uid;
+import org.gavel.desktop.ui.Labels;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
 
-/**
- * The space-time diagram: a line per node, time downwards, a row per event, messages as arrows. Only what is in sight is drawn. Choosing an event lights up
- * what happened before it.
- */
+/** Shows a diagram on a canvas, with lane headers, scroll bars, and a replay button on each election. */
 final class SpaceTimePane extends Pane {
-    private static final double ROW = 22;
-    private static final double HEAD = 30;
-    /** Of rows and head in larger letters, in font sizes. */
-    private static final double ROW_EM = 1.2;
-    private static final double HEAD_EM = 1.7;
-    private static final double COLUMN_MIN = 64;
-    /** Beyond the last column, in font sizes: words stand at the right of its line, too. */
-    private static final double TAIL_EM = 1.5;
-    private static final double DOT = 4.5;
-    private static final double FAINT = 0.22;
-    /** Where in its column a node's line stands: words stand at its right. */
-    private static final double LINE_AT = 0.36;
-    private static final double[] DASHES = {4, 3};
-    private static final String NOTHING = "Messages of the next bid or election\nwill appear here as arrows.";
+    static final double HEADERS_WIDTH = 172;
 
+    private static final double BAR = 9;
+    /** The replay button shows its text if the part of its box that is in view is this wide. */
+    private static final double BUTTON_TEXT_FROM = 420;
+
+    private static final double BUTTON_FROM = 170;
+    /** Graphics cards limit the size of a canvas. */
+    private static final double CANVAS_MAX = 4_000;
+
+    private final Viewport viewport = new Viewport();
+    private final Palette palette = new Palette(this::requestLayout);
     private final Canvas canvas = new Canvas();
-    private final ScrollBar down = new ScrollBar();
+    private final Scale shrink = new Scale();
+    private final LaneHeaders headers = new LaneHeaders();
     private final ScrollBar across = new ScrollBar();
-    private final Map<String, Rectangle> probes = new HashMap<>();
-    private final LongConsumer onChosen;
-    private List<TimelineEntry> entries = List.of();
-    private List<HappenedBefore.Arrow> arrows = List.of();
-    private List<Uid> nodes = List.of();
-    private Map<Uid, String> names = Map.of();
-    private Map<Uid, String> clients = Map.of();
-    /** Whose line an event stands on. */
-    private Map<Uid, Uid> columns = Map.of();
-    private Map<Long, Integer> rows = Map.of();
+    private final ScrollBar down = new ScrollBar();
+    private final Label empty = Labels.wrapping("The messages of the next bid or election will appear here.", "subtle");
+    private final List<Button> replayButtons = new ArrayList<>();
+    private final double sharpness;
+    private final Consumer<Election> onReplay;
+    private Runnable onMoved = () -> {};
+    private Diagram diagram = Diagram.EMPTY;
+    private Plot plot;
+    private TimelineEntry selected;
     private Set<Long> lit = Set.of();
-    private long chosen;
-    private double fontPx = 12;
-    private boolean following = true;
-    private double sharpness = 1;
-    private double leastRow = ROW;
-    private final ColumnNames heads = new ColumnNames();
+    private boolean arranging;
 
-    SpaceTimePane(LongConsumer onChosen) {
-        super();
-        this.onChosen = onChosen;
+    /**
+     * Creates an empty pane.
+     *
+     * @param sharpness the number of pixels drawn per pixel of the layout
+     * @param onReplay replays an election; null for a diagram on paper, which has no controls
+     */
+    SpaceTimePane(double sharpness, Consumer<Election> onReplay) {
+        this.sharpness = sharpness;
+        this.onReplay = onReplay;
         setId(Ids.Timeline.DIAGRAM);
         getStyleClass().add("space-time");
-        setFocusTraversable(true);
+        setMinSize(0, 0);
+        canvas.getTransforms().add(shrink);
         down.setOrientation(Orientation.VERTICAL);
-        down.valueProperty().addListener((property, was, now) -> draw());
-        across.valueProperty().addListener((property, was, now) -> draw());
-        // Style sheets name the colours; these invisible shapes tell the canvas what they are in the present theme.
-        for (String colour : List.of("lead", "follow", "elect", "good", "bad", "line", "text", "muted", "ground")) {
-            Rectangle probe = new Rectangle();
-            probe.getStyleClass().add("probe-" + colour);
-            Visibility.show(false, probe);
-            probe.fillProperty().addListener((property, was, now) -> draw());
-            probes.put(colour, probe);
-            getChildren().add(probe);
-        }
-        getChildren().addAll(canvas, down, across);
-        setOnScroll(event -> {
-            down.setValue(Math.max(0, Math.min(down.getMax(), down.getValue() - event.getDeltaY())));
-            following = down.getValue() >= down.getMax() - rowHeight();
+        empty.setAlignment(Pos.CENTER);
+        empty.setMouseTransparent(true);
+        across.valueProperty().addListener((property, before, x) -> {
+            if (!arranging) {
+                move(view -> view.moveTo(x.doubleValue()));
+            }
         });
-        canvas.setOnMouseClicked(event -> choose(event.getX(), event.getY()));
-        setOnKeyPressed(event -> {
-            switch (event.getCode()) {
-                case DOWN -> step(1);
-                case UP -> step(-1);
-                default -> {
-                    return;
-                }
+        down.valueProperty().addListener((property, before, y) -> requestLayout());
+        getChildren().addAll(palette, canvas, headers, empty, across, down);
+        getChildren().forEach(child -> child.setManaged(false));
+    }
+
+    void show(Diagram next, ClusterView view, String user) {
+        if (next != diagram) {
+            diagram = next;
+            viewport.show(next);
+            setAccessibleText(next.summary());
+            requestLayout();
+        }
+        if (headers.show(next.lanes(), view, user)) {
+            requestLayout();
+        }
+    }
+
+    /** Marks an entry, or none if it is null, and dims everything outside its past. */
+    void select(TimelineEntry entry, Set<Long> past) {
+        selected = entry;
+        lit = past;
+        requestLayout();
+    }
+
+    /** Scrolls to an entry. The summary of an election brings the whole election into view. */
+    void reveal(TimelineEntry entry) {
+        if (entry.election() != null) {
+            diagram.box(entry).ifPresent(box -> move(view -> view.fit(box)));
+        }
+        diagram.place(entry).ifPresent(mark -> {
+            move(view -> view.reveal(mark.x()));
+            if (plot != null && mark.lane() < plot.rows().count() && !plot.showsLane(mark.lane())) {
+                scrollLanes(plot.y(mark.lane()) - (Plot.LANES_TOP + plot.height()) / 2);
             }
-            event.consume();
         });
-        setMinSize(200, 160);
     }
 
-    void font(double px) {
-        fontPx = px;
+    /** Changes the part that is in view. */
+    void move(Consumer<Viewport> change) {
+        change.accept(viewport);
         requestLayout();
+        onMoved.run();
     }
 
-    /** @param newEntries the rows, the oldest first */
-    void show(List<TimelineEntry> newEntries, Map<Uid, String> nodeNames) {
-        entries = newEntries;
-        names = nodeNames;
-        HappenedBefore relation = new HappenedBefore(entries);
-        arrows = relation.arrows();
-        rows = new HashMap<>();
-        clients = new HashMap<>();
-        for (int i = 0; i < entries.size(); i++) {
-            rows.put(entries.get(i).number(), i);
-            if (entries.get(i).client()) {
-                clients.put(entries.get(i).event().node(), entries.get(i).node());
-            }
-        }
-        // Somebody who bids from a terminal is a client of its own with each bid, and still the same person.
-        Map<String, Uid> people = new TreeMap<>();
-        columns = new HashMap<>();
-        relation.nodes().forEach(node -> columns.put(node, clients.containsKey(node) ? people.computeIfAbsent(clients.get(node), name -> node) : node));
-        nodes = new ArrayList<>(new LinkedHashSet<>(columns.values()));
-        heads.clear();
-        // Clients stand at the left, where a bid begins.
-        nodes.sort(Comparator.comparing((Uid node) -> !clients.containsKey(node)).thenComparing(this::name));
-        lit = rows.containsKey(chosen) ? relation.past(chosen) : Set.of();
-        setAccessibleText("Space-time diagram: " + (nodes.size() - people.size()) + " nodes, " + entries.size() + " events, " + arrows.size() + " messages"
-            + (people.isEmpty() ? "" : "; clients reported by auctioneers: " + String.join(", ", people.keySet())));
-        requestLayout();
+    void onMoved(Runnable listener) {
+        onMoved = listener;
     }
 
-    /** Lights up the past of this event; 0 for none. */
-    void choose(long number) {
-        if (chosen != number) {
-            chosen = number;
-            lit = rows.containsKey(number) ? new HappenedBefore(entries).past(number) : Set.of();
-            Integer row = rows.get(number);
-            if (row != null) {
-                following = false;
-                double y = row * rowHeight();
-                double height = height();
-                if (y < down.getValue() || y > down.getValue() + height - rowHeight()) {
-                    down.setValue(Math.max(0, Math.min(down.getMax(), y - height / 2)));
-                }
-            }
-            draw();
-        }
-    }
-
-    /** Numbers lit up. */
-    Set<Long> lit() {
-        return lit;
-    }
-
-    List<HappenedBefore.Arrow> arrows() {
-        return arrows;
-    }
-
-    private void step(int by) {
-        Integer row = rows.get(chosen);
-        int next = row == null ? entries.size() - 1 : row + by;
-        if (next >= 0 && next < entries.size()) {
-            onChosen.accept(entries.get(next).number());
-        }
-    }
-
-    private void choose(double x, double y) {
-        requestFocus();
-        int row = (int) ((y - headHeight() + down.getValue()) / rowHeight());
-        if (y > headHeight() && row >= 0 && row < entries.size()) {
-            onChosen.accept(entries.get(row).number());
-        }
-    }
-
-    private double height() {
-        return Math.max(0, getHeight() - headHeight() - (across.isVisible() ? across.prefHeight(-1) : 0));
-    }
-
-    private double columnWidth() {
-        double width = getWidth() - down.prefWidth(-1);
-        return nodes.isEmpty() ? width : Math.max(COLUMN_MIN * fontPx / 12, (width - tail()) / nodes.size());
-    }
-
-    /** Rows as near as the letters let them be. @param factor pixels drawn for each of the pane's */
-    void forPaper(double factor) {
-        sharpness = factor;
-        leastRow = 0;
-        canvas.getTransforms().setAll(new Scale(1 / factor, 1 / factor));
-        requestLayout();
-    }
-
-    /** With all rows in sight. */
-    double wholeHeight() {
-        return headHeight() + entries.size() * rowHeight() + 1;
-    }
-
-    private double drawnWidth() {
-        return canvas.getWidth() / sharpness;
-    }
-
-    private double drawnHeight() {
-        return canvas.getHeight() / sharpness;
-    }
-
-    private double rowHeight() {
-        return Math.max(leastRow, ROW_EM * fontPx);
-    }
-
-    private double headHeight() {
-        return Math.max(HEAD, HEAD_EM * fontPx);
-    }
-
-    private double tail() {
-        return TAIL_EM * fontPx;
+    void scrollLanes(double distance) {
+        down.setValue(Math.max(0, Math.min(down.getMax(), down.getValue() + distance)));
     }
 
     @Override
     protected void layoutChildren() {
-        double bar = down.prefWidth(-1);
-        double width = Math.max(0, getWidth() - bar);
-        double all = columnWidth() * nodes.size() + tail();
-        across.setVisible(all > width + 1);
-        double low = across.isVisible() ? across.prefHeight(-1) : 0;
-        canvas.setWidth(width * sharpness);
-        canvas.setHeight(Math.max(0, getHeight() - low) * sharpness);
-        down.resizeRelocate(width, 0, bar, Math.max(0, getHeight() - low));
-        across.resizeRelocate(0, getHeight() - low, width, low);
-        across.setMax(Math.max(0, all - width));
-        across.setVisibleAmount(all <= 0 ? 0 : across.getMax() * width / all);
-        double content = entries.size() * rowHeight();
-        double most = Math.max(0, content - height());
-        down.setVisibleAmount(content <= 0 ? 0 : most * height() / content);
-        down.setMax(most);
-        down.setVisible(most > 0);
-        if (following || down.getValue() > most) {
-            down.setValue(most);
-        }
-        draw();
+        double unit = palette.unit();
+        double left = Math.round(HEADERS_WIDTH * unit);
+        double width = Math.max(1, getWidth() - left) / unit;
+        double height = Math.max(1, getHeight()) / unit;
+        double lanesHeight = Math.max(1, height - Plot.LANES_TOP - Plot.BOTTOM);
+        LaneRows rows = new LaneRows(diagram.lanes(), lanesHeight);
+        viewport.resize(width);
+        arranging = true;
+        adjust(across, viewport.lastFromX(), viewport.span(), viewport.fromX());
+        adjust(down, Math.max(0, rows.totalHeight() - lanesHeight), lanesHeight, down.getValue());
+        arranging = false;
+        plot = new Plot(viewport, rows, down.getValue(), width, height);
+        across.resizeRelocate(left, getHeight() - BAR, getWidth() - left - BAR, BAR);
+        down.resizeRelocate(getWidth() - BAR, Plot.LANES_TOP * unit, BAR, Math.max(0, lanesHeight * unit));
+        headers.resizeRelocate(0, 0, left, getHeight());
+        headers.arrange(plot, unit);
+        empty.setVisible(diagram.marks().isEmpty() && onReplay != null);
+        empty.resizeRelocate(left, Plot.BOX_TOP * unit, width * unit, (Plot.LANES_TOP - Plot.BOX_TOP) * unit);
+        paint(left, unit, placeReplayButtons(left, unit));
     }
 
-    private Paint paint(String name) {
-        Paint fill = probes.get(name).getFill();
-        return fill == null ? Color.GREY : fill;
+    private void adjust(ScrollBar bar, double max, double inView, double value) {
+        bar.setVisible(max > 1 && onReplay != null);
+        bar.setMax(max);
+        bar.setVisibleAmount(max * inView / (max + inView));
+        bar.setUnitIncrement(inView / 10);
+        bar.setBlockIncrement(inView);
+        bar.setValue(Math.min(max, value));
     }
 
-    private double x(Uid node) {
-        double width = columnWidth();
-        return nodes.indexOf(columns.get(node)) * width + width * LINE_AT - (across.isVisible() ? across.getValue() : 0);
+    private void paint(double left, double unit, List<Rectangle2D> covered) {
+        double scale = Math.min(sharpness, Math.max(1, CANVAS_MAX / (plot.height() * unit)));
+        shrink.setX(1 / scale);
+        shrink.setY(1 / scale);
+        canvas.setLayoutX(left);
+        canvas.setWidth(plot.width() * unit * scale);
+        canvas.setHeight(plot.height() * unit * scale);
+        GraphicsContext graphics = canvas.getGraphicsContext2D();
+        graphics.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
+        graphics.save();
+        graphics.scale(unit * scale, unit * scale);
+        Diagram.Mark mark = selected == null ? null : diagram.place(selected).orElse(null);
+        new DiagramPainter(graphics, palette, diagram, plot, lit).paint(mark, covered);
+        graphics.restore();
     }
 
-    private double y(int row) {
-        return headHeight() + row * rowHeight() + rowHeight() / 2 - down.getValue();
-    }
-
-    private void draw() {
-        GraphicsContext g = canvas.getGraphicsContext2D();
-        g.setTransform(sharpness, 0, 0, sharpness, 0, 0);
-        g.setGlobalAlpha(1);
-        g.clearRect(0, 0, drawnWidth(), drawnHeight());
-        int first = (int) Math.max(0, down.getValue() / rowHeight() - 1);
-        int last = (int) Math.min(entries.size() - 1L, (down.getValue() + height()) / rowHeight() + 1);
-        g.setLineWidth(1);
-        g.setStroke(paint("line"));
-        for (Uid node : nodes) {
-            g.setLineDashes(clients.containsKey(node) ? DASHES : null);
-            g.strokeLine(x(node), headHeight(), x(node), drawnHeight());
-        }
-        g.setLineDashes((double[]) null);
-        drawArrows(g, first, last);
-        for (int row = first; row <= last; row++) {
-            drawDot(g, entries.get(row), row);
-        }
-        drawHead(g);
-    }
-
-    private void drawArrows(GraphicsContext g, int first, int last) {
-        for (HappenedBefore.Arrow arrow : arrows) {
-            Integer from = rows.get(arrow.sent().number());
-            Integer to = rows.get(arrow.received().number());
-            if (from == null || to == null || Math.max(from, to) < first || Math.min(from, to) > last) {
+    /** Puts a button at the right end of each election's heading, and returns the places that the buttons cover. */
+    private List<Rectangle2D> placeReplayButtons(double left, double unit) {
+        List<Rectangle2D> covered = new ArrayList<>();
+        for (Diagram.Box box : diagram.boxes()) {
+            double endX = Math.min(plot.width(), plot.x(box.toX()));
+            double room = endX - Math.max(0, plot.x(box.fromX()));
+            if (onReplay == null || box.episode().election() == null || room < BUTTON_FROM) {
                 continue;
             }
-            boolean bright = lit.isEmpty() || lit.contains(arrow.sent().number()) && lit.contains(arrow.received().number());
-            g.setGlobalAlpha(bright ? 1 : FAINT);
-            String colour = EventLook.arrow(arrow.sent().event());
-            g.setStroke(paint(colour));
-            g.setFill(paint(colour));
-            g.setLineWidth(bright && !lit.isEmpty() ? 2 : 1.2);
-            g.setLineDashes(Way.of(arrow.sent().event()) == Way.HELD ? DASHES : null);
-            arrow(g, x(arrow.sent().event().node()), y(from), x(arrow.received().event().node()), y(to));
+            Button button = replayButton(covered.size());
+            button.setText(room < BUTTON_TEXT_FROM ? "" : "Replay on the ring");
+            button.setAccessibleText("Replay on the ring: " + box.episode().election().sentence());
+            button.setOnAction(event -> onReplay.accept(box.episode().election()));
+            button.autosize();
+            double width = button.getWidth() / unit;
+            Rectangle2D place = new Rectangle2D(endX - width - 5, Plot.BOX_TOP, width, Plot.TITLE_HEIGHT);
+            if (covered.stream().noneMatch(place::intersects)) {
+                double top = (Plot.BOX_TOP + Plot.TITLE_HEIGHT / 2) * unit - button.getHeight() / 2;
+                button.relocate(Math.round(left + place.getMinX() * unit), Math.round(top));
+                covered.add(place);
+            }
         }
-        g.setLineDashes((double[]) null);
-        g.setGlobalAlpha(1);
-    }
-
-    private static void arrow(GraphicsContext g, double x1, double y1, double x2, double y2) {
-        double angle = Math.atan2(y2 - y1, x2 - x1);
-        double tipX = x2 - DOT * Math.cos(angle);
-        double tipY = y2 - DOT * Math.sin(angle);
-        g.strokeLine(x1, y1, tipX, tipY);
-        double wing = 7;
-        g.fillPolygon(new double[] {tipX, tipX - wing * Math.cos(angle - 0.4), tipX - wing * Math.cos(angle + 0.4)},
-            new double[] {tipY, tipY - wing * Math.sin(angle - 0.4), tipY - wing * Math.sin(angle + 0.4)}, 3);
-    }
-
-    private void drawDot(GraphicsContext g, TimelineEntry entry, int row) {
-        double x = x(entry.event().node());
-        double y = y(row);
-        boolean bright = lit.isEmpty() || lit.contains(entry.number());
-        g.setGlobalAlpha(bright ? 1 : FAINT);
-        g.setFill(paint(entry.client() ? "ground" : EventLook.dot(entry.event())));
-        g.fillOval(x - DOT, y - DOT, 2 * DOT, 2 * DOT);
-        if (entry.client()) {
-            // Hollow: nobody saw it there, the active says so.
-            g.setStroke(paint(EventLook.dot(entry.event())));
-            g.setLineWidth(1.5);
-            g.strokeOval(x - DOT, y - DOT, 2 * DOT, 2 * DOT);
+        for (int i = 0; i < replayButtons.size(); i++) {
+            replayButtons.get(i).setVisible(i < covered.size());
         }
-        if (entry.number() == chosen) {
-            g.setStroke(paint("text"));
-            g.setLineWidth(2);
-            g.strokeOval(x - DOT - 3, y - DOT - 3, 2 * DOT + 6, 2 * DOT + 6);
+        return covered;
+    }
+
+    private Button replayButton(int index) {
+        if (index == replayButtons.size()) {
+            Button button = new Button("", new FontIcon(Feather.ROTATE_CCW));
+            button.getStyleClass().add("replay-election");
+            button.setTooltip(new Tooltip("Replay this election on the ring"));
+            button.setManaged(false);
+            replayButtons.add(button);
+            getChildren().add(button);
+            button.applyCss();
         }
-        drawWord(g, entry, x + DOT + 4, y, bright);
-        g.setGlobalAlpha(1);
+        return replayButtons.get(index);
     }
 
-    /** On a ground of its own, so that arrows pass behind it. */
-    private void drawWord(GraphicsContext g, TimelineEntry entry, double x, double y, boolean bright) {
-        String word = EventLook.label(entry.event());
-        double px = fontPx * 0.8;
-        boolean last = columns.get(entry.event().node()).equals(nodes.get(nodes.size() - 1));
-        double room = Math.max(10, columnWidth() * (last ? 1 - LINE_AT : 1) + (last ? tail() : 0) - DOT - 10);
-        double width = Math.min(room, word.length() * px * 0.58 + 2);
-        g.setGlobalAlpha(bright ? 0.8 : FAINT);
-        g.setFill(paint("ground"));
-        g.fillRect(x, y - px * 0.6, width, px * 1.2);
-        g.setGlobalAlpha(bright ? 1 : FAINT);
-        g.setFill(paint("text"));
-        g.setTextAlign(TextAlignment.LEFT);
-        g.setTextBaseline(VPos.CENTER);
-        g.setFont(Font.font(px));
-        g.fillText(word, x, y, room);
-    }
-
-    private void drawHead(GraphicsContext g) {
-        g.setTextAlign(TextAlignment.CENTER);
-        g.setTextBaseline(VPos.CENTER);
-        g.setFont(Font.font(fontPx));
-        if (nodes.isEmpty()) {
-            g.setFill(paint("muted"));
-            g.fillText(NOTHING, drawnWidth() / 2, drawnHeight() / 2);
-            return;
+    /** Returns the mark nearest to a point of this pane, if one is within reach. */
+    Optional<Diagram.Mark> markAt(double paneX, double paneY) {
+        if (plot == null || plot.rows().count() != diagram.lanes().size() || plotX(paneX) < 0) {
+            return Optional.empty();
         }
-        // The pane's own ground and frame show through.
-        g.clearRect(0, 0, drawnWidth(), headHeight());
-        g.setFill(paint("text"));
-        for (Uid node : nodes) {
-            g.fillText(head(node), x(node), headHeight() / 2);
-        }
-        g.setStroke(paint("line"));
-        g.setLineWidth(1);
-        g.strokeLine(0, headHeight(), drawnWidth(), headHeight());
+        Function<Diagram.Mark, Double> distance =
+                mark -> Math.hypot(plot.x(mark.x()) - plotX(paneX), plot.y(mark.lane()) - paneY / unit());
+        return diagram.marks().stream()
+                .filter(mark -> plot.showsLane(mark.lane()) && distance.apply(mark) <= Pen.SYMBOL_RADIUS + 4)
+                .min(Comparator.comparing(distance));
     }
 
-    /** What stands above a node's line: its name, or as much of it as its column has room for. */
-    String head(Uid node) {
-        return heads.fitting(name(node), columnWidth() * LINE_AT * 2 - 6, fontPx);
+    /** Returns the box that covers a horizontal position of this pane. */
+    Optional<Diagram.Box> boxAt(double paneX) {
+        double x = viewport.fromX() + plotX(paneX) / viewport.zoom();
+        return diagram.boxes().stream().filter(box -> box.fromX() <= x && x <= box.toX()).reduce((first, second) -> second);
     }
 
-    private String name(Uid node) {
-        return clients.containsKey(node) ? clients.get(node) : names.getOrDefault(node, node.shortForm());
+    /** Converts a position of this pane into one of the plot. */
+    double plotX(double paneX) {
+        return paneX / unit() - HEADERS_WIDTH;
+    }
+
+    double unit() {
+        return palette.unit();
+    }
+
+    Viewport viewport() {
+        return viewport;
+    }
+
+    Diagram diagram() {
+        return diagram;
+    }
+
+    /** Returns the selected entry, or null. */
+    TimelineEntry selected() {
+        return selected;
+    }
+
+    Set<Long> lit() {
+        return lit;
     }
 }

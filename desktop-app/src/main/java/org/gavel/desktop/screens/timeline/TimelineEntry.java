@@ -1,33 +1,60 @@
 package org.gavel.desktop.screens.timeline;
 
 import org.gavel.desktop.model.Election;
-import org.gavel.desktop.ui.TimeOfDay;
+import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 
 /**
- * One line of the log.
+ * One line of the log, and possibly one mark in the diagram.
  *
- * @param number in the order of arrival, from 1
- * @param event  what happened
- * @param node   the name of where
- * @param sentence with names in place of uids
- * @param client it happened at a client, and is told on the word of the active that it spoke with
- * @param election what all those lines came to, or null
+ * @param number identifies the entry; it says nothing about the order
+ * @param atMs the event's time, corrected so that no receipt precedes its sending
+ * @param client the name of the client at which the event happened, or empty for a node's event
+ * @param election the election that this entry summarises, or null
  */
-record TimelineEntry(long number, TraceEvent event, String node, String sentence, boolean client, Election election) {
-    TimelineEntry(long number, TraceEvent event, String node, String sentence, boolean client) {
-        this(number, event, node, sentence, client, null);
+record TimelineEntry(long number, long atMs, TraceEvent event, String client, Election election) {
+    /** The protocol of entries that the app concludes, such as crashes. No node traces them. */
+    static final String CONCLUDED = "node";
+
+    TimelineEntry(long number, TraceEvent event, String client) {
+        this(number, event.atMs(), event, client, null);
     }
 
-    /** How an election ended. */
-    static TimelineEntry of(long number, Election election) {
-        TraceEvent event = new TraceEvent(election.atMs(), election.account().leader(), "election", "told", election.account().group(), Uid.NOBODY, election.sentence());
-        return new TimelineEntry(number, event, "", election.sentence(), false, election);
+    /** Creates the summary of an election. */
+    static TimelineEntry of(Election election) {
+        ElectionAccount account = election.account();
+        TraceEvent event = new TraceEvent(
+                election.atMs(), account.leader(), "election", "result", account.group(), Uid.NOBODY, election.sentence());
+        return new TimelineEntry(numberOf(event), event.atMs(), event, "", election);
     }
 
-    /** '14:03:07.250 amber election: passed f25c on, hop 2'. */
-    String line() {
-        return TimeOfDay.of(event.atMs()) + (node.isEmpty() ? "" : " ") + node + " " + event.protocol() + ": " + sentence;
+    /** Creates an entry that the app concludes about a node. */
+    static TimelineEntry concluded(long atMs, Uid node, String kind, String sentence) {
+        TraceEvent event = new TraceEvent(atMs, node, CONCLUDED, kind, Links.NODE_GROUP, node, sentence);
+        return new TimelineEntry(numberOf(event), event, "");
+    }
+
+    /** Derived entries are created again and again, so their negative number follows from their content. */
+    private static long numberOf(TraceEvent event) {
+        return Long.MIN_VALUE | event.atMs() << Short.SIZE ^ event.node().value() ^ event.group() ^ event.kind().hashCode();
+    }
+
+    TimelineEntry at(long correctedMs) {
+        return correctedMs == atMs ? this : new TimelineEntry(number, correctedMs, event, client, election);
+    }
+
+    boolean isClient() {
+        return !client.isEmpty();
+    }
+
+    String kind() {
+        return event.kind();
+    }
+
+    /** Returns the key of the entry's lane. A terminal opens a new client for each bid, so clients go by name. */
+    Object lane() {
+        return isClient() ? client : event.node();
     }
 }

@@ -1,247 +1,212 @@
 package org.gavel.desktop.screens.timeline;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.EnumSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Sentences;
-import org.gavel.protocol.explain.CausalOrder;
+import org.gavel.desktop.model.Tick;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 
-/** The event log: what happened, what of it the filter lets through. Knows no control. */
+/** Collects the events of a feed, and provides the log and the diagram for the chosen filters. It knows no control. */
 final class TimelineModel {
-    /** Events remembered; the oldest give way. */
-    static final int ENTRIES_MAX = 20_000;
-    /** Events shown, the newest of those that fit. */
-    static final int SHOWN_MAX = 2_000;
+    /** The most lines in the log. The newest that match are shown. */
+    static final int SHOWN_MAX = DiagramLayout.MARKS_MAX;
+    /** While the screen is hidden, events are sorted in batches of this size. */
+    private static final int UNSORTED_MAX = 1_000;
 
-    /** Batches of several nodes cross on their way here: events wait for so many ticks, and are told in the order of their clocks. */
-    static final int SETTLE_TICKS = 6;
-
-    /** The memories of several nodes come one after the other. */
-    static final int RECALL_TICKS = 20;
-
-    private record Heard(TraceEvent event, long tick) { }
-
-    private final List<Heard> waiting = new ArrayList<>();
-    private long ticks;
-    private final Deque<TimelineEntry> entries = new ArrayDeque<>();
-    private final Deque<TimelineEntry> fitting = new ArrayDeque<>();
-    private final Deque<TimelineEntry> drawn = new ArrayDeque<>();
-    private final Set<Way> withdrawn = EnumSet.noneOf(Way.class);
+    private final EventOrder order = new EventOrder();
+    private final List<TraceEvent> unsorted = new ArrayList<>();
+    private final Outages outages = new Outages();
+    private final Wording wording = new Wording();
     private final Set<String> protocols = new TreeSet<>();
-    private final Set<String> hidden = new TreeSet<>();
-    private final Set<Election> told = new HashSet<>();
-    /** The same list is not gone through again at each tick. */
-    private List<Election> seen;
-    private final List<TraceEvent> remembered = new ArrayList<>();
-    private long rememberedTick;
-    private String words = "";
+    private final Set<String> hiddenProtocols = new HashSet<>();
+    private List<Election> elections = List.of();
+    private List<Uid> nodes = List.of();
+    private Topic topic = Topic.ALL;
     private boolean routine;
-    private long last;
-    private long changes;
+    private List<String> words = List.of();
+    private boolean hasNews;
 
-    /**
-     * Takes in what a tick brought, and tells what has waited long enough.
-     *
-     * @param names of all nodes known
-     */
-    void tick(List<TraceEvent> events, Map<Uid, String> names) {
-        ticks++;
-        events.forEach(event -> waiting.add(new Heard(event, ticks)));
-        // Who has waited long enough takes along whatever happened before, though it came later.
-        long until = waiting.stream().filter(heard -> heard.tick <= ticks - SETTLE_TICKS).mapToLong(heard -> heard.event.atMs()).max().orElse(Long.MIN_VALUE);
-        boolean full = waiting.size() > ENTRIES_MAX;
-        List<TraceEvent> due = new ArrayList<>();
-        waiting.removeIf(heard -> (full || heard.event.atMs() <= until) && due.add(heard.event));
-        CausalOrder.of(due).forEach(event -> add(event, names));
+    private List<TimelineEntry> entries = List.of();
+    private Diagram diagram = Diagram.EMPTY;
+    private HappenedBefore relation;
+
+    /** Takes in a tick. The log and the diagram stay as they are until {@link #update}. */
+    void absorb(Tick tick) {
+        if (tick.reset()) {
+            clear();
+        }
+        ClusterView view = tick.view();
+        for (NodeView node : view.nodes()) {
+            hasNews |= wording.name(node.uid(), node.name());
+        }
+        if (view.market().list() != null) {
+            view.market().list().auctions()
+                    .forEach(auction -> hasNews |= wording.currency(auction.group(), MoneyFormat.of(view, auction.auctionId())));
+        }
+        hasNews |= outages.observe(view);
+        know(view.nodes().stream().map(NodeView::uid).toList(), view.elections().all());
+        add(tick.remembered());
+        add(tick.events());
     }
 
-    /** What nodes tell of the time before they were heard: it is put in its place once all have told. */
-    void remember(List<TraceEvent> earlier, Map<Uid, String> names) {
-        if (!earlier.isEmpty()) {
-            earlier.stream().filter(event -> !event.isForgetting()).forEach(remembered::add);
-            rememberedTick = ticks;
-        } else if (!remembered.isEmpty() && ticks > rememberedTick + RECALL_TICKS) {
-            entries.stream().filter(entry -> !entry.client() && entry.election() == null).map(TimelineEntry::event).forEach(remembered::add);
-            List<TraceEvent> all = CausalOrder.of(remembered);
-            remembered.clear();
-            entries.clear();
-            told.clear();
-            seen = null;
-            all.subList(Math.max(0, all.size() - ENTRIES_MAX), all.size()).forEach(event -> add(event, names));
-            refilter();
-        }
+    /** Sets the nodes, in ring order, and the finished elections. */
+    void know(List<Uid> ring, List<Election> finished) {
+        hasNews |= !ring.equals(nodes) || !finished.equals(elections);
+        nodes = ring;
+        elections = finished;
     }
 
-    /** How elections ended stands behind what led to it. */
-    void tell(List<Election> elections) {
-        if (elections == seen) {
-            return;
-        }
-        boolean any = false;
-        boolean all = true;
-        for (Election election : elections) {
-            boolean settled = waiting.stream().noneMatch(heard -> heard.event.atMs() <= election.atMs());
-            all &= settled;
-            if (settled && told.add(election)) {
-                any = true;
-                Deque<TimelineEntry> later = new ArrayDeque<>();
-                while (!entries.isEmpty() && entries.getLast().event().atMs() > election.atMs()) {
-                    later.push(entries.removeLast());
-                }
-                bounded(entries, ENTRIES_MAX, TimelineEntry.of(++last, election));
-                entries.addAll(later);
+    void add(List<TraceEvent> events) {
+        for (TraceEvent event : events) {
+            if (!event.isForgetting()) {
+                unsorted.add(event);
+                protocols.add(event.protocol());
+                hasNews = true;
             }
         }
-        seen = all ? elections : null;
-        if (any) {
-            refilter();
+        if (unsorted.size() > UNSORTED_MAX) {
+            sort();
         }
     }
 
-    /** @param names of all nodes known */
-    void add(TraceEvent event, Map<Uid, String> names) {
-        protocols.add(event.protocol());
-        for (TraceEvent each : ClientEnds.with(event)) {
-            boolean client = each != event;
-            String node = client ? event.peerName() : names.getOrDefault(each.node(), each.node().shortForm());
-            remember(new TimelineEntry(++last, each, node, Sentences.withNames(each.sentence(), names), client));
+    private void sort() {
+        if (!unsorted.isEmpty()) {
+            order.addAll(unsorted);
+            unsorted.clear();
         }
     }
 
-    private void remember(TimelineEntry entry) {
-        bounded(entries, ENTRIES_MAX, entry);
-        if (fits(entry)) {
-            bounded(fitting, SHOWN_MAX, entry);
-            changes++;
+    private void clear() {
+        order.clear();
+        unsorted.clear();
+        outages.clear();
+        wording.clear();
+        hasNews = true;
+    }
+
+    /** Brings the log and the diagram up to date, and returns whether anything had changed. */
+    boolean update() {
+        if (!hasNews) {
+            return false;
         }
-        if (isDrawn(entry)) {
-            bounded(drawn, SHOWN_MAX, entry);
-            changes++;
-        }
+        hasNews = false;
+        sort();
+        // The sort is stable: a crash precedes the suspicions of its millisecond, and a summary follows its election.
+        List<TimelineEntry> merged = new ArrayList<>(outages.conclude(order.entries()));
+        merged.addAll(order.entries());
+        elections.forEach(election -> merged.add(TimelineEntry.of(election)));
+        merged.sort(Comparator.comparingLong(TimelineEntry::atMs));
+        entries = merged;
+        relation = null;
+        lay();
+        return true;
     }
 
-    private static void bounded(Deque<TimelineEntry> all, int max, TimelineEntry next) {
-        if (all.size() >= max) {
-            all.poll();
-        }
-        all.add(next);
+    private void lay() {
+        diagram = DiagramLayout.of(entries, elections, nodes, topic, routine, wording);
     }
 
-    void clear() {
-        waiting.clear();
-        told.clear();
-        seen = null;
-        remembered.clear();
-        entries.clear();
-        fitting.clear();
-        drawn.clear();
-        changes++;
+    void topic(Topic chosen) {
+        topic = chosen;
+        lay();
     }
 
-    /** @param text words that all must be in the line */
-    void words(String text) {
-        words = text.strip().toLowerCase(Locale.ROOT);
-        refilter();
-    }
-
-    /** Heartbeats and other routine are hidden by default: they would drown everything else. */
     void routine(boolean shown) {
         routine = shown;
-        refilter();
+        lay();
+    }
+
+    /** Limits the log to the lines that contain all of these words. */
+    void words(String text) {
+        words = text.isBlank() ? List.of() : List.of(text.strip().toLowerCase(Locale.ROOT).split("\\s+"));
     }
 
     void protocol(String protocol, boolean shown) {
-        if (shown ? hidden.remove(protocol) : hidden.add(protocol)) {
-            refilter();
+        if (shown) {
+            hiddenProtocols.remove(protocol);
+        } else {
+            hiddenProtocols.add(protocol);
         }
     }
 
-    /** Messages of this way are drawn or not; without bids the log tells of no commits either. */
-    void way(Way way, boolean shown) {
-        if (shown ? withdrawn.remove(way) : withdrawn.add(way)) {
-            refilter();
-        }
+    Diagram diagram() {
+        return diagram;
     }
 
-    private void refilter() {
-        fitting.clear();
-        drawn.clear();
-        for (var each = entries.descendingIterator(); each.hasNext() && (fitting.size() < SHOWN_MAX || drawn.size() < SHOWN_MAX);) {
-            TimelineEntry entry = each.next();
-            if (fitting.size() < SHOWN_MAX && fits(entry)) {
-                fitting.addFirst(entry);
+    /** Returns a diagram of one election, with lanes only for the nodes that took part. */
+    Diagram diagramOf(Election election) {
+        List<TimelineEntry> own = ElectionEpisodes.find(entries, List.of(election), wording).stream()
+                .flatMap(episode -> episode.entries().stream())
+                .toList();
+        Set<Object> lanes = own.stream().map(TimelineEntry::lane).collect(Collectors.toSet());
+        List<Uid> parties = nodes.stream().filter(lanes::contains).toList();
+        return DiagramLayout.of(own, List.of(election), parties, Topic.ELECTIONS, false, wording);
+    }
+
+    /** Returns the lines of the log, oldest first. Unless it is filtered, it has a line for each mark. */
+    List<TimelineEntry> log() {
+        Set<Long> drawn = diagram.marks().stream().map(mark -> mark.entry().number()).collect(Collectors.toSet());
+        List<TimelineEntry> lines = new ArrayList<>();
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            TimelineEntry entry = entries.get(i);
+            boolean isWanted = drawn.contains(entry.number())
+                    || lines.size() < SHOWN_MAX && (routine || Sentences.isNews(entry.event())) && topic.includes(entry);
+            if (isWanted && matches(entry)) {
+                lines.add(entry);
             }
-            if (drawn.size() < SHOWN_MAX && isDrawn(entry)) {
-                drawn.addFirst(entry);
-            }
         }
-        changes++;
+        Collections.reverse(lines);
+        return lines;
     }
 
-    private boolean fits(TimelineEntry entry) {
-        boolean news = Sentences.isNews(entry.event()) || Sentences.isCommit(entry.event()) && !withdrawn.contains(Way.BID);
-        return (routine || news) && isAsked(entry);
-    }
-
-    /** The diagram is there for messages: it draws them although the log counts them as routine. */
-    private boolean isDrawn(TimelineEntry entry) {
-        Way way = Way.of(entry.event());
-        return entry.election() == null && (routine || way != Way.NONE || Sentences.isNews(entry.event())) && !withdrawn.contains(way.whole()) && isAsked(entry);
-    }
-
-    private boolean isAsked(TimelineEntry entry) {
+    private boolean matches(TimelineEntry entry) {
         TraceEvent event = entry.event();
-        if (hidden.contains(event.protocol())) {
+        if (hiddenProtocols.contains(event.protocol())) {
             return false;
         }
         if (words.isEmpty()) {
             return true;
         }
-        String line = (entry.node() + " " + event.protocol() + " " + event.kind() + " " + entry.sentence()).toLowerCase(Locale.ROOT);
-        for (String word : words.split("\\s+")) {
-            if (!line.contains(word)) {
-                return false;
-            }
+        String line = wording.place(entry) + " " + event.protocol() + " " + event.kind() + " " + wording.sentence(entry);
+        return words.stream().allMatch(line.toLowerCase(Locale.ROOT)::contains);
+    }
+
+    /** Returns the numbers of the entry and of all that happened before it, also through events that are not drawn. */
+    Set<Long> past(TimelineEntry entry) {
+        if (relation == null) {
+            relation = new HappenedBefore(entries);
         }
-        return true;
+        return relation.past(entry.number());
     }
 
-    /** What fits the filter, the oldest first. */
-    List<TimelineEntry> shown() {
-        return new ArrayList<>(fitting);
+    /** Returns all traced events, oldest first, without what the app concludes from them. */
+    List<TimelineEntry> traced() {
+        sort();
+        return List.copyOf(order.entries());
     }
 
-    /** What the diagram draws of it, the oldest first. */
-    List<TimelineEntry> drawn() {
-        return new ArrayList<>(drawn);
+    /** Returns the number of entries, including those that the filters hide. */
+    int total() {
+        return entries.size();
     }
 
-    /** All events remembered, the oldest first. */
-    List<TimelineEntry> all() {
-        return entries.stream().filter(entry -> entry.election() == null).toList();
-    }
-
-    /** Protocols seen so far. */
     Set<String> protocols() {
-        return new TreeSet<>(protocols);
+        return Collections.unmodifiableSet(protocols);
     }
 
-    /** Grows whenever {@link #shown} may have changed. */
-    long changes() {
-        return changes;
-    }
-
-    long total() {
-        return last;
+    Wording wording() {
+        return wording;
     }
 }

@@ -1,7 +1,11 @@
 /**
- * The Timeline screen: the event log, and the space-time diagram with messages as arrows.
- * <p>Source: docs/reference/desktop-app.md; Lamport, 'Time, clocks, and the ordering of events' (1978), for what happened before what; Fidge (1988) and Mattern (1989) for the vector clocks
- * of the ShiViz export. {@code TimelineModel}, {@code HappenedBefore} and {@code ShiVizLog} know no control.
- * <p>Limits: {@code TimelineModel.ENTRIES_MAX}, {@code TimelineModel.SHOWN_MAX}. Tested in {@code TimelineModelTest}, {@code HappenedBeforeTest}, {@code TimelineScreenTest}.
+ * The Timeline screen: a space-time diagram with messages as arrows, and the event log.
+ *
+ * <p>{@code TimelineModel} collects events. {@code EventOrder} sorts them, {@code Outages} concludes crashes, {@code
+ * BidEpisodes} and {@code ElectionEpisodes} group them, and {@code DiagramLayout} places them on a {@code TimeAxis}.
+ * These classes know no control. {@code SpaceTimePane} shows the result through a {@code Viewport}.
+ *
+ * <p>Sources: Lamport, "Time, clocks, and the ordering of events" (1978), for happened-before; Fidge (1988) and Mattern
+ * (1989) for the vector clocks of the ShiViz export.
  */
 package org.gavel.desktop.screens.timeline;

@@ -4,8 +4,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.SnapshotParameters;
 import javafx.scene.layout.VBox;
@@ -13,15 +11,12 @@ import javafx.scene.transform.Transform;
 import org.gavel.desktop.export.PackedPicture;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
-import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.screens.timeline.PrintedDiagram;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.NotesPart;
-import org.gavel.protocol.explain.ElectionAccounts;
-import org.gavel.protocol.identity.Uid;
 
 /**
  * A printable page with the last election's summary, the current ring and the election's messages. It is as wide as an
@@ -32,7 +27,10 @@ public final class NotesPage extends VBox {
     private static final double WIDTH = 794;
 
     private static final double HEIGHT = 1_123;
-    private static final double RING_HEIGHT = 330;
+    /** The padding that the style sheet gives the page. */
+    private static final double MARGIN = 42;
+
+    private static final double RING_HEIGHT = 380;
     private static final double FONT_PX = 14;
     /** The number of pixel rows that are rendered at a time. */
     private static final int STRIP = 256;
@@ -79,11 +77,11 @@ public final class NotesPage extends VBox {
                             "subtle"));
         }
         if (part != NotesPart.RING) {
-            PrintedDiagram diagram = diagram(view, election, recorder, scale);
+            PrintedDiagram diagram = PrintedDiagram.of(recorder.events(), election, view, WIDTH - 2 * MARGIN, scale);
             getChildren().add(diagram.picture());
             getChildren()
                     .add(Labels.wrapping(
-                            "Time runs downwards. Each line is a node, and each arrow is a message."
+                            "Time runs from left to right. Each line is a node, and each arrow is a message."
                                     + (diagram.leftOut() == 0
                                             ? ""
                                             : " The first " + diagram.leftOut() + " events did not fit."),
@@ -111,15 +109,5 @@ public final class NotesPage extends VBox {
             packer.add(snapshot(strip, null));
         }
         return packer.done();
-    }
-
-    private static PrintedDiagram diagram(ClusterView view, Election election, Recorder recorder, double scale) {
-        Map<Uid, String> names = view.nodes().stream().collect(Collectors.toMap(NodeView::uid, NodeView::name));
-        if (election == null) {
-            return PrintedDiagram.of(recorder.events(), names, scale);
-        }
-        ElectionAccounts elections = new ElectionAccounts();
-        recorder.events().forEach(elections::add);
-        return PrintedDiagram.of(elections.events(election.account()), names, scale);
     }
 }

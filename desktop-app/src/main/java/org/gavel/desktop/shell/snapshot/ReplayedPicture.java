@@ -17,7 +17,7 @@ public final class ReplayedPicture {
     private static final long IN_FLIGHT_MS = 5_000;
 
     private static final long SMALL_STEP_MS = 250;
-    /** The Timeline delays events by a few ticks in order to sort them. */
+    /** The Timeline lays out new events only every few ticks. */
     private static final int SETTLE_TICKS = 10;
 
     private final ReplayControls recording;

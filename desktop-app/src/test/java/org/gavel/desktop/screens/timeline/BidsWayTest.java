@@ -22,7 +22,7 @@ class BidsWayTest {
     private final TimelineModel model = new TimelineModel();
 
     private static TraceEvent event(Uid node, String protocol, String kind, Uid peer, long message, String peerName) {
-        return new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, kind, peer, message, peerName);
+        return new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, kind + " entry 4", peer, message, peerName);
     }
 
     private static TraceEvent between(Uid node, String kind, Uid peer, long message) {
@@ -40,34 +40,34 @@ class BidsWayTest {
     private void tellAll() {
         List<TraceEvent> batches = new ArrayList<>(AT_THE_FOLLOWER);
         batches.addAll(AT_THE_ACTIVE);
-        model.tick(batches, NAMES);
-        for (int i = 0; i < TimelineModel.SETTLE_TICKS; i++) {
-            model.tick(List.of(), NAMES);
-        }
+        NAMES.forEach(model.wording()::name);
+        model.add(batches);
+        model.update();
     }
 
     private TimelineEntry entry(String kind, Uid node) {
-        return model.all().stream().filter(e -> e.event().kind().equals(kind) && e.event().node().equals(node)).findFirst().orElseThrow();
+        return model.traced().stream().filter(e -> e.event().kind().equals(kind) && e.event().node().equals(node)).findFirst().orElseThrow();
     }
 
     @Test
-    void shouldDrawEveryMessageDownwardsThoughAllHappenedWithinOneMs() {
+    void shouldDrawEveryMessageForwardsThoughAllHappenedWithinOneMs() {
         tellAll();
-        HappenedBefore relation = new HappenedBefore(model.drawn());
-        assertThat(relation.arrows()).hasSize(5).allMatch(arrow -> arrow.sent().number() < arrow.received().number());
-        assertThat(relation.arrows()).extracting(arrow -> Way.of(arrow.sent().event())).containsExactlyInAnyOrder(Way.BID, Way.BID, Way.HELD, Way.COMMIT, Way.COMMIT);
+        model.routine(true);
+        assertThat(model.diagram().arrows()).hasSize(5).allMatch(arrow -> arrow.from().x() < arrow.to().x());
+        assertThat(model.diagram().arrows()).filteredOn(arrow -> Way.isReply(arrow.from().entry().event()))
+            .extracting(arrow -> arrow.from().entry().kind()).containsExactly("held-sent", "delivered-sent");
     }
 
     @Test
-    void shouldTellTheClientsEndsOnTheWordOfTheActive() {
+    void shouldInferTheClientsEndsFromTheAuctioneersEvents() {
         tellAll();
-        assertThat(model.drawn()).filteredOn(TimelineEntry::client).extracting(e -> e.node() + " " + e.event().kind()).containsExactly("tove submit-sent", "tove delivered-received");
+        assertThat(model.log()).filteredOn(TimelineEntry::isClient).extracting(e -> e.client() + " " + e.kind()).containsExactly("tove submit-sent", "tove delivered-received");
     }
 
     @Test
     void shouldKnowThatADeliveryHappenedAfterItsEntryWasHeld() {
         tellAll();
-        Map<TimelineEntry, Map<Uid, Long>> clocks = new HappenedBefore(model.all()).vectorClocks();
+        Map<TimelineEntry, Map<Uid, Long>> clocks = new HappenedBefore(model.traced()).vectorClocks();
         assertThat(clocks.get(entry("delivered-received", TOVE))).containsEntry(TOVE, 2L).containsEntry(ACTIVE, 5L).containsEntry(FOLLOWER, 2L);
         assertThat(clocks.get(entry("append-received", FOLLOWER))).containsEntry(TOVE, 1L).containsEntry(ACTIVE, 2L).containsEntry(FOLLOWER, 1L);
         assertThat(clocks.get(entry("committed", FOLLOWER))).containsEntry(ACTIVE, 6L).containsEntry(FOLLOWER, 3L);
@@ -76,21 +76,28 @@ class BidsWayTest {
     @Test
     void shouldExportTheWholeWayToShiVizWithTheClientAsAHost() {
         tellAll();
-        String log = ShiVizLog.of(model.all());
+        String log = ShiVizLog.of(model.traced(), model.wording());
         assertThat(log).contains("multicast delivered-received: ").contains("\ntove {\"tove\":1}\n").contains("\ntove {\"tove\":2,\"amber\":5,\"birch\":2}\n");
     }
 
     @Test
-    void shouldKeepTheLogFreeOfSingleMessagesAndTheDiagramFreeOfWhatIsSwitchedOff() {
+    void shouldShowCommitNoticesOnlyOnRequestAndNoBidAmongElections() {
         tellAll();
-        assertThat(model.shown()).extracting(e -> e.event().kind()).as("that it is committed is news").containsExactly("committed");
-        assertThat(model.drawn()).hasSize(11);
-        model.way(Way.BID, false);
-        assertThat(model.drawn()).isEmpty();
-        assertThat(model.shown()).isEmpty();
-        model.way(Way.BID, true);
+        assertThat(model.log()).hasSize(9).noneMatch(e -> e.kind().equals("commit-sent"));
+        assertThat(model.diagram().marks()).hasSize(9);
+        model.topic(Topic.ELECTIONS);
+        assertThat(model.diagram().marks()).isEmpty();
+        assertThat(model.log()).isEmpty();
+        model.topic(Topic.BIDS);
         model.routine(true);
-        assertThat(model.shown()).hasSize(11);
+        assertThat(model.log()).hasSize(11);
+    }
+
+    /** A join looks the same, and so does a bid in an older recording. */
+    @Test
+    void shouldNotCallACommandABidWithoutEvidence() {
+        tellAll();
+        assertThat(model.diagram().boxes()).extracting(box -> box.episode().title()).containsExactly("Request");
     }
 
     @Test
@@ -103,11 +110,12 @@ class BidsWayTest {
     }
 
     @Test
-    void shouldDrawPromisesAsAWayOfTheirOwn() {
-        model.add(between(ACTIVE, "prepare-sent", FOLLOWER, 5), NAMES);
-        model.add(between(FOLLOWER, "prepare-received", ACTIVE, 5), NAMES);
-        assertThat(new HappenedBefore(model.drawn()).arrows()).singleElement().satisfies(arrow -> assertThat(Way.of(arrow.sent().event())).isEqualTo(Way.TAKE_OVER));
-        model.way(Way.TAKE_OVER, false);
-        assertThat(model.drawn()).isEmpty();
+    void shouldCountPromisesAsPartOfElections() {
+        model.add(List.of(between(ACTIVE, "prepare-sent", FOLLOWER, 5), between(FOLLOWER, "prepare-received", ACTIVE, 5)));
+        model.update();
+        model.topic(Topic.ELECTIONS);
+        assertThat(model.diagram().arrows()).hasSize(1);
+        model.topic(Topic.BIDS);
+        assertThat(model.diagram().marks()).isEmpty();
     }
 }

@@ -15,7 +15,13 @@ class HappenedBeforeTest {
     private static final Uid C = new Uid(12);
 
     private static TimelineEntry entry(long number, Uid node, String kind, Uid peer, long message) {
-        return new TimelineEntry(number, new TraceEvent(1_000 + number, node, "election", kind, 1, node, kind + " it", peer, message), "n " + node.value(), kind + " it", false);
+        return new TimelineEntry(number, new TraceEvent(1_000 + number, node, "election", kind, 1, node, kind + " it", peer, message), "");
+    }
+
+    private static Wording wording() {
+        Wording wording = new Wording();
+        List.of(A, B, C).forEach(node -> wording.name(node, "n " + node.value()));
+        return wording;
     }
 
     private static TimelineEntry local(long number, Uid node, String kind) {
@@ -62,7 +68,7 @@ class HappenedBeforeTest {
 
     @Test
     void shouldWriteWhatShiVizReadsWithTheDocumentedExpression() {
-        String log = ShiVizLog.of(entries);
+        String log = ShiVizLog.of(entries, wording());
         Matcher matcher = Pattern.compile(ShiVizLog.EXPRESSION.replace("{.*}", "\\{.*\\}")).matcher(log);
         int found = 0;
         while (matcher.find()) {
@@ -76,7 +82,7 @@ class HappenedBeforeTest {
     /** ShiViz takes an uploaded file's first line as the parser and its second as the delimiter of executions. */
     @Test
     void shouldLoseNoEventWhenTheFileIsUploadedToShiViz() {
-        String[] upload = ShiVizLog.of(entries).split("\n", 3);
+        String[] upload = ShiVizLog.of(entries, wording()).split("\n", 3);
         assertThat(upload[0]).isEqualTo(ShiVizLog.EXPRESSION);
         assertThat(upload[1]).isEmpty();
         Pattern parser = Pattern.compile(upload[0].replace("{.*}", "\\{.*\\}"));

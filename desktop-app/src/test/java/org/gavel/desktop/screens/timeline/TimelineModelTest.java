@@ -3,107 +3,129 @@ package org.gavel.desktop.screens.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
+import java.util.stream.IntStream;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
-import org.gavel.desktop.model.Sentences;
+import org.gavel.desktop.model.Tick;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
 
+/** Tests the order, the filters and the limits of the log. */
 class TimelineModelTest {
+    private static final Uid AMBER = Uid.parseHex("b04f000000000001");
+    private static final Uid BIRCH = Uid.parseHex("55e2000000000001");
+
     private final TimelineModel model = new TimelineModel();
 
-    private void add(String protocol, String kind, String sentence, String node) {
-        model.add(new TraceEvent(1_000, new Uid(5), protocol, kind, 1, Uid.NOBODY, sentence), Map.of(new Uid(5), node));
+    private static TraceEvent event(long atMs, Uid node, String protocol, String kind, String sentence) {
+        return new TraceEvent(atMs, node, protocol, kind, 1, Uid.NOBODY, sentence);
+    }
+
+    private static TraceEvent at(long atMs, String sentence) {
+        return event(atMs, AMBER, "election", "elected", sentence);
+    }
+
+    private void add(TraceEvent... events) {
+        model.add(List.of(events));
+        model.update();
+    }
+
+    private List<String> sentences() {
+        return model.log().stream().map(model.wording()::sentence).toList();
     }
 
     @Test
     void shouldHideRoutineUntilItIsAskedFor() {
-        add("link", "dropped", "a datagram of another cluster", "amber");
-        add("election", "elected", "f25c was elected", "amber");
-        assertThat(model.shown()).hasSize(1);
+        add(event(1, AMBER, "link", "dropped", "dropped a datagram"), at(2, "was elected"));
+        assertThat(model.log()).hasSize(1);
         model.routine(true);
-        assertThat(model.shown()).hasSize(2);
+        assertThat(model.log()).hasSize(2);
     }
 
     @Test
-    void shouldTellEventsInTheOrderOfTheirClocksThoughTheirBatchesCross() {
-        TraceEvent received = new TraceEvent(20, new Uid(5), "election", "token-passed", 1, Uid.NOBODY, "received");
-        TraceEvent sent = new TraceEvent(10, new Uid(6), "election", "token-sent", 1, Uid.NOBODY, "sent");
-        model.tick(List.of(received), Map.of());
-        model.tick(List.of(sent), Map.of());
-        for (int i = 0; i < TimelineModel.SETTLE_TICKS - 2; i++) {
-            model.tick(List.of(), Map.of());
-            assertThat(model.all()).isEmpty();
-        }
-        model.tick(List.of(), Map.of());
-        assertThat(model.all()).extracting(TimelineEntry::sentence).containsExactly("sent", "received");
-    }
-
-    private static TraceEvent at(long atMs, String sentence) {
-        return new TraceEvent(atMs, new Uid(5), "election", "elected", 1, Uid.NOBODY, sentence);
-    }
-
-    private void wait(int ticks) {
-        for (int i = 0; i < ticks; i++) {
-            model.tick(List.of(), Map.of());
-            model.remember(List.of(), Map.of());
-        }
+    void shouldPutALateBatchInItsPlace() {
+        add(at(10_000, "first"), at(60_000, "third"));
+        add(event(20_000, BIRCH, "ring", "view", "second"));
+        assertThat(sentences()).containsExactly("First.", "Second.", "Third.");
     }
 
     @Test
-    void shouldPutASentenceBehindWhatLedToItAndBeforeWhatFollowed() {
-        Election election = new Election(new ElectionAccount(1, 9, 2, new Uid(5), Uid.NOBODY, 0, ElectionAccount.Cause.FIRST, 10, 20, List.of(), 0, true, 1, 0, false, false), "five leads");
-        model.tick(List.of(at(10, "before"), at(20, "serves"), at(30, "after")), Map.of());
-        model.tell(List.of(election));
-        assertThat(model.shown()).as("its events are still being put in order").isEmpty();
-        wait(TimelineModel.SETTLE_TICKS);
-        model.tell(List.of(election));
-        model.tell(List.of(election));
-        assertThat(model.shown()).extracting(TimelineEntry::sentence).containsExactly("before", "serves", "five leads", "after");
-        assertThat(model.all()).as("it is no event, and is not exported as one").hasSize(3);
+    void shouldNotDateAReceiptBeforeItsSending() {
+        add(new TraceEvent(900, AMBER, "election", "token-swallowed", 1, BIRCH, "lower than b04f", BIRCH, 1));
+        add(new TraceEvent(1_000, BIRCH, "election", "token-sent", 1, BIRCH, "sent", AMBER, 1));
+        model.wording().name(AMBER, "amber");
+        model.wording().name(BIRCH, "birch");
+        assertThat(model.log()).extracting(TimelineEntry::atMs).containsExactly(1_000L, 1_000L);
+        assertThat(sentences())
+                .containsExactly("Sent its ID 55e2 to amber.", "Discarded 55e2 from birch: its own ID, b04f, is higher.");
     }
 
     @Test
-    void shouldPutWhatNodesRememberBeforeWhatWasHeard() {
-        model.tick(List.of(at(1_000, "heard")), Map.of());
-        model.remember(List.of(at(20, "second")), Map.of());
-        model.remember(List.of(at(10, "first")), Map.of());
-        wait(TimelineModel.RECALL_TICKS + TimelineModel.SETTLE_TICKS);
-        assertThat(model.shown()).extracting(TimelineEntry::sentence).containsExactly("first", "second", "heard");
+    void shouldPutASummaryBehindWhatLedToItAndBeforeWhatFollowed() {
+        ElectionAccount account = new ElectionAccount(
+                1, 9, 2, AMBER, Uid.NOBODY, 0, ElectionAccount.Cause.FIRST, 10, 20, List.of(), 0, true, 1, 0, false, false);
+        model.know(List.of(), List.of(new Election(account, "amber leads.")));
+        add(at(10, "before"), at(20, "serves"), at(30, "after"));
+        assertThat(sentences()).containsExactly("Before.", "Serves.", "amber leads.", "After.");
+        assertThat(model.traced()).as("a summary is not exported as an event").hasSize(3);
     }
 
     @Test
-    void shouldSpeakOfNodesByName() {
-        Map<Uid, String> names = Map.of(Uid.parseHex("f25c000000000001"), "birch", Uid.parseHex("0300000000000001"), "cedar", Uid.parseHex("aaaa000000000001"), "one",
-            Uid.parseHex("aaaa000000000002"), "two");
-        assertThat(Sentences.withNames("announced f25c to 0300, not aaaa nor bbbb; birch(f25c) 03001 10f25c", names))
-            .isEqualTo("announced birch to cedar, not aaaa nor bbbb; birch(f25c) 03001 10f25c");
+    void shouldShowRememberedEventsOnceAndAtTheirOwnTime() {
+        add(at(133_000, "seen"));
+        model.absorb(new Tick(ClusterView.EMPTY, List.of(), List.of(at(38_000, "earlier"), at(133_000, "seen")), false));
+        model.update();
+        assertThat(model.log()).extracting(TimelineEntry::atMs).containsExactly(38_000L, 133_000L);
+        assertThat(model.diagram().axis().skips()).extracting(TimeAxis::label).containsExactly("1 min 35 s skipped");
+    }
+
+    @Test
+    void shouldSpeakOfNodesByNameEvenIfTheNameArrivesLater() {
+        add(at(1, "announced 55e2 to aaaa, not bbbb; birch(55e2) 55e21"));
+        assertThat(sentences()).singleElement().asString().startsWith("Announced 55e2");
+        model.wording().name(BIRCH, "birch");
+        model.wording().name(Uid.parseHex("aaaa000000000001"), "one");
+        model.wording().name(Uid.parseHex("aaaa000000000002"), "two");
+        assertThat(sentences()).containsExactly("Announced birch to aaaa, not bbbb; birch(55e2) 55e21.");
     }
 
     @Test
     void shouldFilterByEveryWordAndByProtocol() {
-        add("election", "elected", "f25c was elected for epoch 3", "amber");
-        add("heartbeat", "suspected", "suspects f25c", "birch");
-        add("heartbeat", "cleared", "f25c answered", "amber");
+        model.wording().name(AMBER, "amber");
+        add(at(1, "f25c was elected"),
+                event(2, BIRCH, "heartbeat", "suspected", "suspects f25c"),
+                event(3, AMBER, "heartbeat", "cleared", "f25c answered"));
         model.words("AMBER f25c");
-        assertThat(model.shown()).extracting(TimelineEntry::number).containsExactly(1L, 3L);
+        assertThat(model.log()).extracting(TimelineEntry::number).containsExactly(1L, 3L);
         model.protocol("heartbeat", false);
-        assertThat(model.shown()).extracting(TimelineEntry::number).containsExactly(1L);
+        assertThat(model.log()).extracting(TimelineEntry::number).containsExactly(1L);
         model.words("");
         model.protocol("heartbeat", true);
-        assertThat(model.shown()).hasSize(3);
+        assertThat(model.log()).hasSize(3);
     }
 
     @Test
-    void shouldStayWithinItsBounds() {
-        for (int i = 0; i < TimelineModel.ENTRIES_MAX + 100; i++) {
-            add("election", "started", "election " + i, "amber");
-        }
-        assertThat(model.all()).hasSize(TimelineModel.ENTRIES_MAX);
-        assertThat(model.shown()).hasSize(TimelineModel.SHOWN_MAX);
-        assertThat(model.shown().get(TimelineModel.SHOWN_MAX - 1).number()).isEqualTo(TimelineModel.ENTRIES_MAX + 100);
-        assertThat(model.total()).isEqualTo(TimelineModel.ENTRIES_MAX + 100);
+    void shouldStayWithinItsLimits() {
+        int count = EventOrder.ENTRIES_MAX + 100;
+        add(IntStream.range(0, count).mapToObj(i -> at(i, "event")).toArray(TraceEvent[]::new));
+        assertThat(model.traced()).hasSize(EventOrder.ENTRIES_MAX);
+        assertThat(model.diagram().marks()).hasSize(DiagramLayout.MARKS_MAX);
+        assertThat(model.log()).hasSize(TimelineModel.SHOWN_MAX).last().extracting(TimelineEntry::atMs).isEqualTo(count - 1L);
+    }
+
+    @Test
+    void shouldKeepAViewThatDoesNotFollowInPlaceWhenOlderEventsArrive() {
+        add(IntStream.range(0, 50).mapToObj(i -> at(100_000 + i * 1_000L, "event")).toArray(TraceEvent[]::new));
+        Viewport viewport = new Viewport();
+        viewport.resize(800);
+        viewport.show(model.diagram());
+        assertThat(viewport.toX()).as("it follows at first").isEqualTo(model.diagram().width());
+        viewport.reveal(model.diagram().mark(20).orElseThrow().x());
+        double onScreen = model.diagram().mark(20).orElseThrow().x() - viewport.fromX();
+        add(at(1_000, "older"), at(900_000, "newer"));
+        viewport.show(model.diagram());
+        assertThat(model.diagram().mark(20).orElseThrow().x() - viewport.fromX()).isEqualTo(onScreen).isBetween(0.0, 800.0);
     }
 }

@@ -1,0 +1,116 @@
+package org.gavel.desktop.screens.timeline;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.gavel.desktop.model.Sentences;
+import org.gavel.protocol.explain.MessageKey;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/** Groups the messages of each traced command, from its submission to the answer. */
+final class BidEpisodes {
+    private static final Pattern ENTRY = Pattern.compile(".*entry (\\d{1,18})\\b");
+    private static final Pattern COMMITTED = Pattern.compile("^committed entry (\\d{1,18})");
+    private static final Pattern BID = Pattern.compile("^committed entry \\d+ \\(bid of (\\S+) (\\w+)\\)");
+
+    private record Key(long group, long index) {}
+
+    private static final class Command {
+        private final List<TimelineEntry> entries = new ArrayList<>();
+        private final Set<Uid> replicas = new HashSet<>();
+        private TimelineEntry submitted;
+        private TimelineEntry committed;
+
+        /** A replica that catches up later receives the same entry, but that is not part of the bid. */
+        boolean accepts(TimelineEntry entry) {
+            TraceEvent event = entry.event();
+            boolean atAuctioneer = event.node().equals(submitted.event().node());
+            return switch (Way.message(event)) {
+                case "append" -> atAuctioneer ? committed == null : isReplica(event.node(), event.peer());
+                case "held" -> isReplica(event.node(), event.peer()) || isReplica(event.peer(), event.node());
+                case "committed" -> atAuctioneer && event.message() == 0 && committed == null;
+                case "delivered" -> atAuctioneer;
+                default -> false;
+            };
+        }
+
+        private boolean isReplica(Uid node, Uid auctioneer) {
+            return replicas.contains(node) && auctioneer.equals(submitted.event().node());
+        }
+
+        void add(TimelineEntry entry) {
+            entries.add(entry);
+            if (entry.kind().equals("committed")) {
+                committed = entry;
+            } else if (Way.message(entry.event()).equals("append") && entry.event().isSending()) {
+                replicas.add(entry.event().peer());
+            }
+        }
+    }
+
+    private BidEpisodes() {}
+
+    static List<Episode> find(List<TimelineEntry> entries, Wording wording) {
+        List<Command> commands = new ArrayList<>();
+        Map<Key, Command> byEntry = new HashMap<>();
+        Map<MessageKey, TimelineEntry> requests = new HashMap<>();
+        Map<MessageKey, Command> answers = new HashMap<>();
+        for (TimelineEntry entry : entries) {
+            TraceEvent event = entry.event();
+            if (Way.of(event) != Way.BID) {
+                continue;
+            }
+            Command command;
+            if (entry.isClient() && event.isSending()) {
+                requests.put(MessageKey.of(event), entry);
+                command = null;
+            } else if (entry.isClient()) {
+                command = answers.remove(MessageKey.of(event));
+            } else if (entry.kind().equals("submit-received")) {
+                command = new Command();
+                command.submitted = entry;
+                Optional.ofNullable(requests.remove(MessageKey.of(event))).ifPresent(command::add);
+                commands.add(command);
+                byEntry.put(key(event), command);
+            } else {
+                command = byEntry.get(key(event));
+                command = command != null && command.accepts(entry) ? command : null;
+            }
+            if (command != null) {
+                command.add(entry);
+                if (entry.kind().equals("delivered-sent")) {
+                    answers.put(MessageKey.of(event), command);
+                }
+            }
+        }
+        return commands.stream().map(command -> episode(command, wording)).toList();
+    }
+
+    /** Events name the log entry only in their sentence. */
+    private static Key key(TraceEvent event) {
+        Matcher index = (Sentences.isCommit(event) ? COMMITTED : ENTRY).matcher(event.sentence());
+        return new Key(event.group(), index.lookingAt() ? Long.parseLong(index.group(1)) : -1);
+    }
+
+    /** A command that is not known to be a bid, such as a join, is called a request. */
+    private static Episode episode(Command command, Wording wording) {
+        if (command.committed == null) {
+            return new Episode("Request", "no commit seen", command.entries, List.of(), null);
+        }
+        TraceEvent committed = command.committed.event();
+        String took = " in " + Episode.duration(committed.atMs() - command.submitted.event().atMs());
+        Matcher bid = BID.matcher(committed.sentence());
+        if (!bid.find()) {
+            return new Episode("Request", "committed" + took, command.entries, List.of(), null);
+        }
+        String amount = wording.money(committed.group()).reformat(bid.group(1));
+        return new Episode("Bid " + amount, bid.group(2) + took, command.entries, List.of(), null);
+    }
+}

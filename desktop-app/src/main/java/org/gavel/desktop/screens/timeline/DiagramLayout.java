@@ -1,0 +1,293 @@
+package org.gavel.desktop.screens.timeline;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.gavel.desktop.model.Election;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.RecordingLines;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/**
+ * Places events from left to right in order of time. Each mark lies to the right of the previous one on its lane and of
+ * the sending that caused it, so no arrow points backwards. Groups and phases get the room that their labels need.
+ */
+final class DiagramLayout {
+    /** The most events in the diagram. Older ones remain in the log. */
+    static final int MARKS_MAX = 4_000;
+
+    private static final double STEP = 4;
+    private static final double LARGE_RADIUS = 11;
+    private static final double FLIGHT = 28;
+    /** A token's arrow carries a label, so it is longer. */
+    private static final double TOKEN_FLIGHT = 46;
+
+    private static final double PADDING = 18;
+    private static final double BOX_GAP = 10;
+    /** A generous average for the labels' font, because the layout cannot measure text. */
+    private static final double LETTER_WIDTH = 7.2;
+
+    private static final double REPLAY_BUTTON_WIDTH = 170;
+
+    private final Wording wording;
+    private final TimeAxis axis = new TimeAxis();
+    private final Map<Long, Episode> episodeOf = new HashMap<>();
+    private final Map<Long, String> phaseAt = new HashMap<>();
+    private final Map<Object, Integer> laneOf = new HashMap<>();
+    private final Map<Long, Diagram.Mark> marks = new LinkedHashMap<>();
+    private final Map<Integer, Diagram.Mark> lastOnLane = new HashMap<>();
+    /** No further mark may lie to the left of this. */
+    private double floorX;
+
+    private double rightmostX;
+    /** The right edge of the newest group, including its title. */
+    private double boxEndX;
+
+    private double phaseEndX;
+
+    private DiagramLayout(Wording wording) {
+        this.wording = wording;
+    }
+
+    /**
+     * Lays out the newest events of a topic.
+     *
+     * @param entries all entries, oldest first
+     * @param nodes the nodes that get a lane even without an event, in ring order
+     * @param routine whether routine events are drawn
+     */
+    static Diagram of(
+            List<TimelineEntry> entries,
+            List<Election> elections,
+            List<Uid> nodes,
+            Topic topic,
+            boolean routine,
+            Wording wording) {
+        List<TimelineEntry> candidates = new ArrayList<>();
+        for (int i = entries.size() - 1; i >= 0 && candidates.size() < MARKS_MAX; i--) {
+            TimelineEntry entry = entries.get(i);
+            if (entry.election() == null && topic.includes(entry) && (routine || Symbol.of(entry) != Symbol.ROUTINE)) {
+                candidates.add(entry);
+            }
+        }
+        Collections.reverse(candidates);
+        List<Episode> episodes = new ArrayList<>(BidEpisodes.find(candidates, wording));
+        if (topic != Topic.BIDS) {
+            episodes.addAll(ElectionEpisodes.find(candidates, elections, wording));
+        }
+        return new DiagramLayout(wording).lay(entries, candidates, episodes, nodes, routine);
+    }
+
+    private Diagram lay(
+            List<TimelineEntry> all,
+            List<TimelineEntry> candidates,
+            List<Episode> episodes,
+            List<Uid> nodes,
+            boolean routine) {
+        for (Episode episode : episodes) {
+            episode.entries().forEach(entry -> episodeOf.put(entry.number(), episode));
+            episode.phases().forEach(phase -> phaseAt.put(phase.first().number(), phase.name()));
+        }
+        List<TimelineEntry> drawn = routine ? candidates : withoutRepetitions(candidates);
+        List<Diagram.Lane> lanes = lanes(drawn, nodes);
+        Map<Long, TimelineEntry> causes = new HashMap<>();
+        new HappenedBefore(drawn).arrows().forEach(arrow -> causes.put(arrow.received().number(), arrow.sent()));
+        List<Diagram.Arrow> arrows = new ArrayList<>();
+        Set<Long> received = new HashSet<>();
+        TimelineEntry previous = null;
+        for (TimelineEntry entry : drawn) {
+            TimelineEntry cause = causes.get(entry.number());
+            Diagram.Mark sent = cause == null ? null : marks.get(cause.number());
+            Diagram.Mark mark = place(entry, sent, previous == null || previous.atMs() != entry.atMs());
+            if (sent != null) {
+                received.add(cause.number());
+                arrows.add(arrow(sent, mark, mark.lane()));
+            }
+            previous = entry;
+        }
+        for (Diagram.Mark mark : marks.values()) {
+            TraceEvent event = mark.entry().event();
+            if (event.isSending() && !received.contains(mark.entry().number()) && laneOf.containsKey(event.peer())) {
+                arrows.add(arrow(mark, null, laneOf.get(event.peer())));
+            }
+        }
+        List<Diagram.Box> boxes = episodes.stream()
+                .map(this::box)
+                .sorted(Comparator.comparingDouble(Diagram.Box::fromX))
+                .toList();
+        List<Diagram.Span> spans = Lifelines.spans(all, laneOf, entry -> {
+            Diagram.Mark mark = marks.get(entry.number());
+            return mark == null ? axis.x(entry.atMs()) : mark.x();
+        });
+        double width = Math.max(boxEndX, rightmostX + 2 * PADDING) + PADDING;
+        return new Diagram(lanes, List.copyOf(marks.values()), arrows, boxes, spans, axis, width);
+    }
+
+    /** Leaves out replication that is not part of a command, and late suspicions of a node that is long down. */
+    private List<TimelineEntry> withoutRepetitions(List<TimelineEntry> entries) {
+        Map<Uid, Long> downSinceMs = new HashMap<>();
+        List<TimelineEntry> drawn = new ArrayList<>();
+        for (TimelineEntry entry : entries) {
+            TraceEvent event = entry.event();
+            if (Outages.isEnd(entry)) {
+                downSinceMs.put(event.node(), entry.atMs());
+            } else if (Outages.isStart(entry)) {
+                downSinceMs.remove(event.node());
+            }
+            boolean isLate = entry.kind().equals("suspected")
+                    && entry.atMs() - downSinceMs.getOrDefault(event.subject(), entry.atMs()) > TimeAxis.QUIET_MS;
+            boolean isRepetition = isLate || Way.of(event) == Way.BID && !RecordingLines.isOfLostBid(event);
+            if (!isRepetition || episodeOf.containsKey(entry.number())) {
+                drawn.add(entry);
+            }
+        }
+        return drawn;
+    }
+
+    /** Clients come first, then the nodes that work on auctions, then the others. */
+    private List<Diagram.Lane> lanes(List<TimelineEntry> drawn, List<Uid> known) {
+        Set<String> clients = new TreeSet<>();
+        Set<Uid> nodes = new LinkedHashSet<>(known);
+        Set<Uid> busy = new HashSet<>();
+        for (TimelineEntry entry : drawn) {
+            TraceEvent event = entry.event();
+            if (entry.isClient()) {
+                clients.add(entry.client());
+            } else {
+                nodes.add(event.node());
+                boolean ofAuction = event.group() != Links.NODE_GROUP && event.group() != Links.RING_GROUP;
+                if (ofAuction || Outages.isEnd(entry)) {
+                    busy.add(event.node());
+                }
+            }
+        }
+        List<Diagram.Lane> lanes = new ArrayList<>();
+        clients.forEach(name -> lanes.add(new Diagram.Lane(name, name, false)));
+        nodes.stream()
+                .map(node -> new Diagram.Lane(node, wording.name(node), busy.size() > 1 && !busy.contains(node)))
+                .sorted(Comparator.comparing(Diagram.Lane::isMinor))
+                .forEach(lanes::add);
+        lanes.forEach(lane -> laneOf.put(lane.key(), laneOf.size()));
+        return lanes;
+    }
+
+    private Diagram.Mark place(TimelineEntry entry, Diagram.Mark sent, boolean beginsInstant) {
+        int lane = laneOf.get(entry.lane());
+        Symbol symbol = Symbol.of(entry);
+        Episode episode = episodeOf.get(entry.number());
+        double x = Math.max(floorX, axis.advance(entry.atMs(), boxEndX + BOX_GAP));
+        Diagram.Mark before = lastOnLane.get(lane);
+        if (before != null) {
+            x = Math.max(x, before.x() + STEP + radius(before.symbol()) + radius(symbol));
+        }
+        if (sent != null) {
+            x = Math.max(x, sent.x() + (Way.of(sent.entry().event()) == Way.TOKEN ? TOKEN_FLIGHT : FLIGHT));
+        }
+        boolean beginsBox = episode != null && episode.first().equals(entry);
+        if (beginsBox) {
+            double clearX = marks.isEmpty() ? 0 : Math.max(boxEndX, rightmostX + PADDING) + BOX_GAP;
+            x = Math.max(x, clearX + PADDING);
+            floorX = x;
+            boxEndX = x - PADDING + titleWidth(episode);
+        }
+        String phase = phaseAt.get(entry.number());
+        if (phase != null) {
+            x = beginsBox ? x : Math.max(x, Math.max(phaseEndX, rightmostX + LARGE_RADIUS) + PADDING);
+            floorX = x;
+            phaseEndX = x - PADDING + phaseWidth(phase);
+            boxEndX = Math.max(boxEndX, phaseEndX);
+        }
+        if (episode != null) {
+            boxEndX = Math.max(boxEndX, x + PADDING);
+            if (episode.last().equals(entry)) {
+                floorX = Math.max(floorX, boxEndX + PADDING);
+            }
+        }
+        rightmostX = Math.max(rightmostX, x);
+        axis.include(x, beginsInstant);
+        Diagram.Mark mark = new Diagram.Mark(entry, lane, x, symbol, note(entry, symbol, episode));
+        marks.put(entry.number(), mark);
+        lastOnLane.put(lane, mark);
+        return mark;
+    }
+
+    private static double radius(Symbol symbol) {
+        return symbol.isLarge() ? LARGE_RADIUS : 0;
+    }
+
+    private static double titleWidth(Episode episode) {
+        return (episode.title().length() + episode.detail().length()) * LETTER_WIDTH
+                + (episode.election() == null ? 2 * PADDING : REPLAY_BUTTON_WIDTH);
+    }
+
+    private static double phaseWidth(String name) {
+        return name.length() * LETTER_WIDTH + PADDING;
+    }
+
+    private String note(TimelineEntry entry, Symbol symbol, Episode episode) {
+        TraceEvent event = entry.event();
+        return switch (symbol) {
+            case CRASH -> wording.place(entry) + " " + event.sentence();
+            case START -> "Starts";
+            case SUSPICION -> "Suspects " + wording.name(event.subject());
+            case DISCARD -> "Discarded";
+            case NOMINATION -> "Own ID is back";
+            case AUCTIONEER, MANAGER -> wording.place(entry) + " leads";
+            case CLIENT -> event.isSending() ? episode == null ? "" : episode.title() : "Answer";
+            case ROUTINE -> event.kind().equals("dead") ? "Gives up on " + wording.name(event.subject()) : event.kind();
+            case DOT ->
+                switch (event.kind()) {
+                    case "committed" -> event.message() == 0 ? "Committed" : "";
+                    case "promised" -> "Quorum";
+                    case "fenced" -> "Steps down";
+                    case "take-over-failed" -> "Failover failed";
+                    case "corruption" -> "Corruption";
+                    case RecordingLines.BID_LOST -> "Bid lost";
+                    default -> "";
+                };
+        };
+    }
+
+    private Diagram.Arrow arrow(Diagram.Mark from, Diagram.Mark to, int toLane) {
+        TraceEvent event = from.entry().event();
+        if (Way.of(event) != Way.TOKEN) {
+            return new Diagram.Arrow(from, to, toLane, "", false);
+        }
+        Episode episode = episodeOf.get(from.entry().number());
+        boolean isWinning = episode != null && episode.election().account().leader().equals(event.subject());
+        return new Diagram.Arrow(from, to, toLane, event.subject().isNobody() ? "call" : event.subject().shortForm(), isWinning);
+    }
+
+    private Diagram.Box box(Episode episode) {
+        double fromX = marks.get(episode.first().number()).x() - PADDING;
+        double toX = fromX + titleWidth(episode);
+        int lastLane = 0;
+        for (TimelineEntry entry : episode.entries()) {
+            Diagram.Mark mark = marks.get(entry.number());
+            toX = Math.max(toX, mark.x() + PADDING);
+            lastLane = Math.max(lastLane, mark.lane());
+        }
+        List<Diagram.Column> columns = new ArrayList<>();
+        double endX = toX;
+        for (int i = episode.phases().size() - 1; i >= 0; i--) {
+            Episode.Phase phase = episode.phases().get(i);
+            double startX = marks.get(phase.first().number()).x() - PADDING;
+            if (columns.isEmpty()) {
+                toX = Math.max(toX, startX + phaseWidth(phase.name()));
+                endX = toX;
+            }
+            columns.add(0, new Diagram.Column(phase.name(), startX, endX));
+            endX = startX;
+        }
+        return new Diagram.Box(episode, fromX, toX, lastLane, columns);
+    }
+}

@@ -1,0 +1,343 @@
+package org.gavel.desktop.screens.timeline;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javafx.geometry.Rectangle2D;
+import javafx.scene.canvas.GraphicsContext;
+import org.gavel.desktop.ui.TimeOfDay;
+import org.gavel.protocol.monitor.RecordingLines;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/** Paints the part of a diagram that is in view, once. A label that would cover another one is left out. */
+final class DiagramPainter {
+    private static final double FAINT = 0.25;
+    private static final double WASH = 0.09;
+    private static final double FRAME = 0.5;
+    /** Below this zoom, tokens and notes have no labels, and symbols shrink. */
+    private static final double DETAIL_ZOOM = 0.5;
+    /** Notes and symbols reach this far beyond their mark. */
+    private static final double OVERHANG = 120;
+    /** Each label is compared with all others, so their number is limited. */
+    private static final int OCCUPIED_MAX = 600;
+
+    private static final double[] TOKEN_POSITIONS = {0.5, 0.35, 0.65, 0.22, 0.78};
+
+    private final GraphicsContext g;
+    private final Palette palette;
+    private final Pen pen;
+    private final Diagram diagram;
+    private final Plot plot;
+    private final Set<Long> lit;
+    private final List<Rectangle2D> occupied = new ArrayList<>();
+
+    /** Creates a painter that dims the events outside {@code lit}, unless that set is empty. */
+    DiagramPainter(GraphicsContext graphics, Palette palette, Diagram diagram, Plot plot, Set<Long> lit) {
+        g = graphics;
+        this.palette = palette;
+        this.diagram = diagram;
+        this.plot = plot;
+        this.lit = lit;
+        pen = new Pen(graphics, palette);
+    }
+
+    /**
+     * Paints everything.
+     *
+     * @param selected the selected mark, or null
+     * @param covered the places of the buttons that lie on the canvas
+     */
+    void paint(Diagram.Mark selected, List<Rectangle2D> covered) {
+        occupied.addAll(covered);
+        List<Diagram.Box> boxes = diagram.boxes().stream().filter(box -> plot.shows(box.fromX(), box.toX())).toList();
+        List<Diagram.Mark> marks = diagram.marks().stream()
+                .filter(mark -> plot.shows(mark.x() - OVERHANG, mark.x() + OVERHANG) && plot.showsLane(mark.lane()))
+                .toList();
+        List<Diagram.Arrow> arrows = diagram.arrows().stream()
+                .filter(arrow -> plot.shows(arrow.from().x(), endX(arrow)))
+                .toList();
+        boxes.forEach(this::frame);
+        lifelines();
+        skips();
+        boxes.forEach(this::headings);
+        axis();
+        g.save();
+        g.beginPath();
+        g.rect(0, Plot.LANES_TOP - 3, plot.width(), plot.height());
+        g.clip();
+        arrows.forEach(this::arrow);
+        marks.stream().filter(mark -> !mark.symbol().isLarge()).forEach(this::symbol);
+        marks.stream().filter(mark -> mark.symbol().isLarge()).forEach(this::symbol);
+        if (plot.viewport().zoom() >= DETAIL_ZOOM) {
+            arrows.stream().filter(arrow -> !arrow.token().isEmpty()).forEach(this::token);
+            notes(marks);
+        }
+        g.setGlobalAlpha(1);
+        if (selected != null) {
+            pen.ring(plot.x(selected.x()), plot.y(selected.lane()), Pen.radius(selected.symbol()) + 4.5, Palette.Ink.SELECTION);
+        }
+        g.restore();
+    }
+
+    private void frame(Diagram.Box box) {
+        Palette.Ink ink = box.episode().election() == null ? Palette.Ink.BID : Palette.Ink.ELECTION;
+        double x = Math.round(plot.x(box.fromX())) + 0.5;
+        double width = Math.round(plot.x(box.toX())) + 0.5 - x;
+        double top = Plot.BOX_TOP + 0.5;
+        double bottom = Math.max(Plot.LANES_TOP, plot.y(box.lastLane()) + Math.round(plot.rows().height(box.lastLane()) / 2) + 4) + 0.5;
+        g.setGlobalAlpha(WASH);
+        g.setFill(palette.colour(ink));
+        g.fillRoundRect(x, top, width, bottom - top, 14, 14);
+        g.setGlobalAlpha(FRAME);
+        g.setStroke(palette.colour(ink));
+        g.setLineWidth(1);
+        g.strokeRoundRect(x, top, width, bottom - top, 14, 14);
+        g.setGlobalAlpha(FAINT);
+        if (!box.columns().isEmpty()) {
+            pen.line(x, top + Plot.TITLE_HEIGHT, x + width, top + Plot.TITLE_HEIGHT, ink, 1);
+        }
+        for (Diagram.Column column : box.columns()) {
+            double columnX = Math.round(plot.x(column.fromX())) + 0.5;
+            if (columnX > x) {
+                pen.line(columnX, top + Plot.TITLE_HEIGHT, columnX, bottom, ink, 1);
+            }
+        }
+        g.setGlobalAlpha(1);
+    }
+
+    /** A heading stays in view while its box is scrolled past. */
+    private void headings(Diagram.Box box) {
+        double x = Math.max(0, plot.x(box.fromX())) + 12;
+        double endX = Math.min(plot.width(), plot.x(box.toX())) - 4;
+        double y = Plot.BOX_TOP + Plot.TITLE_HEIGHT / 2;
+        String title = box.episode().title();
+        double detailX = x + palette.width(title, true) + 8;
+        if (detailX - 8 <= endX && label(title, x, y, Palette.Ink.TEXT, true)) {
+            String detail = box.episode().detail();
+            while (detailX + palette.width(detail, false) > endX || !label(detail, detailX, y, Palette.Ink.MUTED, false)) {
+                if (!detail.contains(" · ")) {
+                    break;
+                }
+                detail = detail.substring(0, detail.lastIndexOf(" · "));
+            }
+        }
+        for (Diagram.Column column : box.columns()) {
+            double fromX = Math.max(0, plot.x(column.fromX()));
+            double room = Math.min(plot.width(), plot.x(column.toX())) - fromX - palette.width(column.name(), true);
+            if (room >= 2) {
+                double phaseY = Plot.BOX_TOP + Plot.TITLE_HEIGHT + Plot.PHASE_HEIGHT / 2 + 1;
+                label(column.name(), fromX + room / 2, phaseY, Palette.Ink.ELECTION_TEXT, true);
+            }
+        }
+    }
+
+    private void lifelines() {
+        Map<Integer, List<Diagram.Span>> spans = diagram.spans().stream()
+                .filter(span -> plot.shows(span.fromX(), span.toX()))
+                .sorted(Comparator.comparingDouble(Diagram.Span::fromX))
+                .collect(Collectors.groupingBy(Diagram.Span::lane));
+        for (int lane = 0; lane < diagram.lanes().size(); lane++) {
+            if (!plot.showsLane(lane)) {
+                continue;
+            }
+            double y = plot.y(lane);
+            Palette.Ink ink = diagram.lanes().get(lane).isMinor() ? Palette.Ink.LINE : Palette.Ink.LIFELINE;
+            List<Diagram.Span> own = spans.getOrDefault(lane, List.of());
+            double x = 0;
+            for (Diagram.Span span : own) {
+                if (span.state() == Diagram.State.DOWN) {
+                    stretch(x, plot.x(span.fromX()), y - 0.5, 1, ink);
+                    x = plot.x(span.toX());
+                }
+            }
+            stretch(x, plot.width(), y - 0.5, 1, ink);
+            for (Diagram.Span span : own) {
+                if (span.state() == Diagram.State.AUCTIONEER) {
+                    stretch(plot.x(span.fromX()), plot.x(span.toX()), y - 2, 4, Palette.Ink.AUCTIONEER);
+                } else if (span.state() == Diagram.State.MANAGER) {
+                    stretch(plot.x(span.fromX()), plot.x(span.toX()), y - 2.5, 1.5, Palette.Ink.MANAGER);
+                    stretch(plot.x(span.fromX()), plot.x(span.toX()), y + 1, 1.5, Palette.Ink.MANAGER);
+                }
+            }
+        }
+    }
+
+    private void stretch(double fromX, double toX, double top, double thickness, Palette.Ink ink) {
+        double x = Math.max(0, fromX);
+        double width = Math.min(plot.width(), toX) - x;
+        if (width > 0) {
+            g.setFill(palette.colour(ink));
+            g.fillRect(x, top, width, thickness);
+        }
+    }
+
+    private void skips() {
+        for (TimeAxis.Skip skip : diagram.axis().skips()) {
+            if (!plot.shows(skip.x(), skip.x() + TimeAxis.SKIP_WIDTH)) {
+                continue;
+            }
+            double x = Math.round(plot.x(skip.x())) + 0.5;
+            double width = Math.round(TimeAxis.SKIP_WIDTH * plot.viewport().zoom());
+            g.setFill(palette.colour(Palette.Ink.CARD));
+            g.fillRect(x, Plot.AXIS_HEIGHT, width, plot.height());
+            pen.line(x, Plot.AXIS_HEIGHT, x, plot.height(), Palette.Ink.LINE, 1, Pen.REPLY);
+            pen.line(x + width, Plot.AXIS_HEIGHT, x + width, plot.height(), Palette.Ink.LINE, 1, Pen.REPLY);
+            if (width >= Pen.TEXT_HEIGHT - 2) {
+                String text = TimeAxis.label(skip);
+                double length = palette.width(text, false);
+                double bottom = (Plot.AXIS_HEIGHT + plot.height() + length) / 2;
+                occupied.add(new Rectangle2D(x, bottom - length, width, length));
+                g.save();
+                g.translate(x + width / 2, bottom);
+                g.rotate(-90);
+                pen.text(text, 0, 0, Palette.Ink.MUTED, false);
+                g.restore();
+            }
+        }
+    }
+
+    /** A bar marks each millisecond with events. The first label in view is a time of day, so that the others have one. */
+    private void axis() {
+        stretch(0, plot.width(), Plot.AXIS_HEIGHT - 1, 1, Palette.Ink.LINE);
+        List<TimeAxis.Instant> instants = diagram.axis().instants().stream()
+                .filter(instant -> plot.shows(instant.fromX(), instant.toX()))
+                .toList();
+        for (TimeAxis.Instant instant : instants) {
+            stretch(plot.x(instant.fromX()), plot.x(instant.toX()), Plot.AXIS_HEIGHT - 3, 2, Palette.Ink.LIFELINE);
+        }
+        double freeX = 0;
+        TimeAxis.Instant origin = null;
+        for (TimeAxis.Instant instant : instants) {
+            boolean isOrigin = origin == null || origin.originMs() != instant.originMs();
+            String text = isOrigin ? TimeOfDay.of(instant.atMs()) : TimeAxis.elapsed(instant.atMs() - origin.atMs());
+            double width = palette.width(text, isOrigin);
+            double tickX = Math.round(plot.x(instant.fromX()));
+            double x = Math.max(6, tickX - 12);
+            if (x >= freeX && x + width <= plot.width()) {
+                pen.text(text, x, Plot.AXIS_HEIGHT / 2 - 2, isOrigin ? Palette.Ink.TEXT : Palette.Ink.MUTED, isOrigin);
+                pen.line(tickX + 0.5, Plot.AXIS_HEIGHT - 8, tickX + 0.5, Plot.AXIS_HEIGHT - 1, Palette.Ink.MUTED, 1);
+                freeX = x + width + 14;
+                origin = isOrigin ? instant : origin;
+            }
+        }
+    }
+
+    /** A message without a receipt is drawn as a short arrow that points towards the receiver. */
+    private static double endX(Diagram.Arrow arrow) {
+        return arrow.to() == null ? arrow.from().x() + 12 : arrow.to().x();
+    }
+
+    private void arrow(Diagram.Arrow arrow) {
+        TraceEvent sent = arrow.from().entry().event();
+        double[] dashes = Way.of(sent) == Way.ANNOUNCEMENT ? Pen.ANNOUNCEMENT : Way.isReply(sent) ? Pen.REPLY : Pen.SOLID;
+        double x = plot.x(arrow.from().x());
+        double y = plot.y(arrow.from().lane());
+        if (arrow.to() == null) {
+            dim(arrow.from());
+            pen.arrow(x, y, plot.x(endX(arrow)), y + Math.signum(plot.y(arrow.toLane()) - y) * 20, 0, ink(sent), dashes);
+        } else {
+            dim(arrow.to());
+            pen.arrow(x, y, plot.x(endX(arrow)), plot.y(arrow.toLane()), Pen.radius(arrow.to().symbol()), ink(sent), dashes);
+        }
+    }
+
+    private void token(Diagram.Arrow arrow) {
+        if (arrow.to() == null) {
+            return;
+        }
+        dim(arrow.to());
+        double x = plot.x(arrow.from().x());
+        double y = plot.y(arrow.from().lane());
+        for (double share : TOKEN_POSITIONS) {
+            Rectangle2D bounds = pen.tokenBounds(
+                    arrow.token(), x + share * (plot.x(arrow.to().x()) - x), y + share * (plot.y(arrow.toLane()) - y));
+            if (claim(bounds)) {
+                pen.token(arrow.token(), bounds, arrow.isWinning());
+                return;
+            }
+        }
+    }
+
+    private void symbol(Diagram.Mark mark) {
+        dim(mark);
+        double x = plot.x(mark.x());
+        double y = plot.y(mark.lane());
+        double scale = Math.max(0.6, Math.min(1, plot.viewport().zoom() / DETAIL_ZOOM));
+        g.save();
+        g.translate(x, y);
+        g.scale(scale, scale);
+        pen.symbol(mark.symbol(), 0, 0, ink(mark.entry().event()));
+        g.restore();
+        if (mark.symbol().isLarge()) {
+            double radius = Pen.SYMBOL_RADIUS;
+            occupied.add(new Rectangle2D(x - radius, y - radius, 2 * radius, 2 * radius));
+        }
+    }
+
+    /** The notes of the large symbols are placed first. A note that repeats the one before it is left out. */
+    private void notes(List<Diagram.Mark> marks) {
+        List<Diagram.Mark> noted = new ArrayList<>();
+        for (Diagram.Mark mark : marks) {
+            Diagram.Mark before = noted.isEmpty() ? null : noted.get(noted.size() - 1);
+            boolean repeats = before != null && before.note().equals(mark.note()) && mark.x() - before.x() < OVERHANG;
+            if (!mark.note().isEmpty() && !repeats) {
+                noted.add(mark);
+            }
+        }
+        noted.sort(Comparator.comparing(mark -> !mark.symbol().isLarge()));
+        noted.forEach(this::note);
+    }
+
+    private void note(Diagram.Mark mark) {
+        dim(mark);
+        double x = plot.x(mark.x());
+        double y = plot.y(mark.lane());
+        Symbol symbol = mark.symbol();
+        if (symbol == Symbol.CRASH) {
+            // The lifeline has ended, so there is room to the right.
+            label(mark.note(), x + Pen.SYMBOL_RADIUS + 6, y, Palette.Ink.BAD, true);
+            return;
+        }
+        boolean isBold = symbol == Symbol.NOMINATION || symbol == Symbol.AUCTIONEER || symbol == Symbol.MANAGER;
+        Palette.Ink ink = isBold || symbol == Symbol.CLIENT ? Palette.Ink.TEXT : Palette.Ink.MUTED;
+        double left = x - Math.min(symbol.isLarge() ? 14 : 10, palette.width(mark.note(), isBold) / 2);
+        double distance = Pen.radius(symbol) + Pen.TEXT_HEIGHT / 2 + 3;
+        double side = symbol == Symbol.CLIENT || symbol == Symbol.SUSPICION ? -1 : 1;
+        for (double noteY : new double[] {y + side * distance, y - side * distance}) {
+            if (noteY >= Plot.LANES_TOP + 3 && label(mark.note(), left, noteY, ink, isBold)) {
+                return;
+            }
+        }
+    }
+
+    private boolean label(String text, double x, double y, Palette.Ink ink, boolean isBold) {
+        boolean isFree = claim(new Rectangle2D(x - 2, y - Pen.TEXT_HEIGHT / 2, palette.width(text, isBold) + 4, Pen.TEXT_HEIGHT));
+        if (isFree) {
+            pen.text(text, x, y, ink, isBold);
+        }
+        return isFree;
+    }
+
+    private boolean claim(Rectangle2D bounds) {
+        return occupied.size() < OCCUPIED_MAX && occupied.stream().noneMatch(bounds::intersects) && occupied.add(bounds);
+    }
+
+    private void dim(Diagram.Mark mark) {
+        g.setGlobalAlpha(lit.isEmpty() || lit.contains(mark.entry().number()) ? 1 : FAINT);
+    }
+
+    private static Palette.Ink ink(TraceEvent event) {
+        if (RecordingLines.isOfLostBid(event)) {
+            return Palette.Ink.BAD;
+        }
+        return switch (Way.of(event)) {
+            case TOKEN, ANNOUNCEMENT -> Palette.Ink.ELECTION;
+            case PROMISE -> Palette.Ink.TEXT;
+            case BID -> Palette.Ink.BID;
+            case NONE -> event.isOfLeadership() ? Palette.Ink.TEXT : Palette.Ink.MUTED;
+        };
+    }
+}

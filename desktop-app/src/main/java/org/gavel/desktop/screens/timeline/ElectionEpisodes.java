@@ -1,0 +1,133 @@
+package org.gavel.desktop.screens.timeline;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.gavel.desktop.model.Election;
+import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/** Groups the events of each finished election, and divides them into phases. */
+final class ElectionEpisodes {
+    /** The announcement and the last promises may arrive this long after the new leader began to serve. */
+    private static final long AFTER_MS = 400;
+    /** The app may notice a crash this long before the first node does. */
+    private static final long BEFORE_MS = 2_500;
+
+    private static final List<String> PHASES = List.of("Crash", "Suspected", "Tokens", "Nominated", "Promises");
+
+    private ElectionEpisodes() {}
+
+    /** Returns an episode for each election of which there are entries. No entry belongs to two episodes. */
+    static List<Episode> find(List<TimelineEntry> entries, List<Election> elections, Wording wording) {
+        List<Episode> episodes = new ArrayList<>();
+        Set<Long> taken = new HashSet<>();
+        for (Election election : elections) {
+            ElectionAccount account = election.account();
+            List<TimelineEntry> own = new ArrayList<>();
+            for (TimelineEntry entry : entries) {
+                if (entry.atMs() > account.atMs() + AFTER_MS) {
+                    break;
+                }
+                if (entry.atMs() >= account.sinceMs() - BEFORE_MS && belongs(entry, account) && taken.add(entry.number())) {
+                    own.add(entry);
+                }
+            }
+            if (!own.isEmpty()) {
+                String title = account.isOfRing() ? "Manager election" : "Election";
+                episodes.add(new Episode(title, detail(account, wording), own, phases(own, account), election));
+            }
+        }
+        return episodes;
+    }
+
+    private static boolean belongs(TimelineEntry entry, ElectionAccount account) {
+        TraceEvent event = entry.event();
+        if (Outages.isEnd(entry)) {
+            return event.node().equals(account.former()) && event.atMs() <= account.atMs();
+        }
+        if (event.atMs() < account.sinceMs()) {
+            return false;
+        }
+        if (event.protocol().equals("heartbeat")) {
+            return event.subject().equals(account.former()) && event.atMs() <= account.atMs();
+        }
+        if (event.facts() == null) {
+            return event.group() == account.group() && Way.of(event) == Way.PROMISE;
+        }
+        if (event.group() == Links.NODE_GROUP) {
+            // The nodes elect the founder of a ring before that ring has a log.
+            return account.isOfRing() && account.cause() == ElectionAccount.Cause.FIRST;
+        }
+        return event.isOfLeadership()
+                && event.facts().log() == account.log()
+                && event.epoch() > account.formerEpoch()
+                && event.epoch() <= account.epoch();
+    }
+
+    /** A phase begins with its first event. Phases overlap in a real run, so later events may belong to earlier ones. */
+    private static List<Episode.Phase> phases(List<TimelineEntry> entries, ElectionAccount account) {
+        List<Episode.Phase> phases = new ArrayList<>();
+        int reached = -1;
+        for (TimelineEntry entry : entries) {
+            int phase = phase(entry, account);
+            if (phase > reached) {
+                reached = phase;
+                phases.add(new Episode.Phase(name(phase, entry, account), entry));
+            }
+        }
+        return phases;
+    }
+
+    /** Returns an index into {@link #PHASES}, its size for the new leader, or -1. Failed rounds count as tokens. */
+    private static int phase(TimelineEntry entry, ElectionAccount account) {
+        TraceEvent event = entry.event();
+        boolean ofWinner = event.node().equals(account.leader())
+                && (event.epoch() == account.epoch() || event.group() == Links.NODE_GROUP);
+        if (Outages.isEnd(entry)) {
+            return 0;
+        } else if (event.protocol().equals("heartbeat")) {
+            return 1;
+        } else if (ofWinner && event.kind().equals("nominated")) {
+            return 3;
+        } else if (ofWinner && event.kind().equals("candidate")) {
+            return 4;
+        } else if (ofWinner && event.kind().equals("serving")) {
+            return PHASES.size();
+        }
+        return Way.of(event) == Way.TOKEN ? 2 : -1;
+    }
+
+    private static String name(int phase, TimelineEntry first, ElectionAccount account) {
+        if (phase == PHASES.size()) {
+            return account.isOfRing() ? "New manager" : "New auctioneer";
+        }
+        return switch (first.kind()) {
+            case Outages.SHUT_DOWN -> "Shutdown";
+            case Outages.SILENT -> "Silence";
+            default -> PHASES.get(phase);
+        };
+    }
+
+    private static String detail(ElectionAccount account, Wording wording) {
+        String took = Episode.duration(account.atMs() - account.sinceMs());
+        String detail = wording.name(account.leader())
+                + switch (account.cause()) {
+                    case FIRST -> account.isOfRing() ? " is the first manager" : " is the first auctioneer";
+                    case ITSELF -> " was re-elected in " + took;
+                    case UNKNOWN -> " took over";
+                    case ENDED, SILENT, YIELDED -> " took over in " + took;
+                };
+        if (account.messages() > 0) {
+            detail += " · " + (account.isWhole() ? "" : "at least ") + account.messages()
+                    + (account.messages() == 1 ? " election message" : " election messages");
+        }
+        boolean noLoss = !account.isOfRing()
+                && account.cause() != ElectionAccount.Cause.FIRST
+                && account.lost() == 0
+                && !account.forgotten();
+        return noLoss ? detail + " · no bids lost" : detail;
+    }
+}

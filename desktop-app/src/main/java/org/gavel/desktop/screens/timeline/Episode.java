@@ -1,0 +1,35 @@
+package org.gavel.desktop.screens.timeline;
+
+import java.util.List;
+import java.util.Locale;
+import org.gavel.desktop.model.Election;
+
+/**
+ * A bid or an election, which the diagram draws as one labelled group.
+ *
+ * @param title such as "Bid €55" or "Election"
+ * @param detail such as "accepted in 2 ms"
+ * @param entries the entries that belong to it, oldest first; never empty
+ * @param phases the phases of an election, in order; empty for a bid
+ * @param election the election, or null for a bid
+ */
+record Episode(String title, String detail, List<TimelineEntry> entries, List<Phase> phases, Election election) {
+    /** A phase of an election, and the entry with which it begins. */
+    record Phase(String name, TimelineEntry first) {}
+
+    TimelineEntry first() {
+        return entries.get(0);
+    }
+
+    TimelineEntry last() {
+        return entries.get(entries.size() - 1);
+    }
+
+    /** Formats a duration as an election's summary does. Clocks count whole milliseconds. */
+    static String duration(long ms) {
+        if (ms < 1) {
+            return "under 1 ms";
+        }
+        return ms < 500 ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
+    }
+}

@@ -1,0 +1,73 @@
+package org.gavel.desktop.screens.timeline;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.gavel.protocol.explain.CausalOrder;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/**
+ * Keeps events in order of time, whenever they arrive. Machines' clocks differ, so a receipt may be dated before its
+ * sending. Such an event takes the time of its cause, as in Lamport's correction of physical clocks.
+ */
+final class EventOrder {
+    /** The most events that are kept. The oldest are dropped. */
+    static final int ENTRIES_MAX = 20_000;
+
+    /** Events this much older than a new batch are sorted again. The feed corrects larger clock differences. */
+    private static final long SKEW_MS = 1_000;
+    /** {@link CausalOrder} takes a limited number of events, so long runs are sorted in overlapping windows. */
+    private static final int WINDOW = 1_500;
+
+    private final List<TimelineEntry> entries = new ArrayList<>();
+    private long lastNumber;
+
+    /** Adds events, together with the clients' ends of their messages. Events that are known already are ignored. */
+    void addAll(List<TraceEvent> events) {
+        long fromMs = events.stream().mapToLong(TraceEvent::atMs).min().orElseThrow() - SKEW_MS;
+        int kept = entries.size();
+        while (kept > 0 && entries.get(kept - 1).atMs() >= fromMs) {
+            kept--;
+        }
+        Map<TraceEvent, TimelineEntry> unsorted = new LinkedHashMap<>();
+        List<TimelineEntry> tail = entries.subList(kept, entries.size());
+        tail.forEach(entry -> unsorted.put(entry.event(), entry));
+        tail.clear();
+        for (TraceEvent event : events) {
+            for (TraceEvent end : ClientEnds.with(event)) {
+                String client = end.node().equals(event.node()) ? "" : event.peerName();
+                unsorted.computeIfAbsent(end, key -> new TimelineEntry(++lastNumber, end, client));
+            }
+        }
+        append(unsorted);
+        entries.subList(0, Math.max(0, entries.size() - ENTRIES_MAX)).clear();
+    }
+
+    private void append(Map<TraceEvent, TimelineEntry> unsorted) {
+        List<TraceEvent> events = new ArrayList<>(unsorted.keySet());
+        events.sort(Comparator.comparingLong(TraceEvent::atMs));
+        int end = 0;
+        for (int from = 0; end < events.size(); from += WINDOW) {
+            end = Math.min(events.size(), from + 2 * WINDOW);
+            List<TraceEvent> window = events.subList(from, end);
+            Collections.copy(window, CausalOrder.of(window));
+        }
+        long atMs = entries.isEmpty() ? Long.MIN_VALUE : entries.get(entries.size() - 1).atMs();
+        for (TraceEvent event : events) {
+            atMs = Math.max(atMs, event.atMs());
+            entries.add(unsorted.get(event).at(atMs));
+        }
+    }
+
+    /** Returns the entries, oldest first. The list changes with the next addition. */
+    List<TimelineEntry> entries() {
+        return Collections.unmodifiableList(entries);
+    }
+
+    void clear() {
+        entries.clear();
+    }
+}

@@ -1,0 +1,46 @@
+package org.gavel.desktop.screens.timeline;
+
+import java.util.List;
+
+/** Divides the height of the plot among the lanes, in pixels at the default font size. */
+final class LaneRows {
+    /** A minor lane is this much lower than the others, if there is room for the difference. */
+    private static final double MINOR_SHARE = 0.55;
+
+    private static final double ROW_MIN = 24;
+    private static final double ROW_MAX = 96;
+
+    private final double[] tops;
+
+    LaneRows(List<Diagram.Lane> lanes, double availableHeight) {
+        long minor = lanes.stream().filter(Diagram.Lane::isMinor).count();
+        long major = lanes.size() - minor;
+        double minorRow = clamp(availableHeight / Math.max(1, major + minor * MINOR_SHARE)) * MINOR_SHARE;
+        minorRow = Math.max(ROW_MIN, minorRow);
+        double majorRow = clamp((availableHeight - minor * minorRow) / Math.max(1, major));
+        tops = new double[lanes.size() + 1];
+        for (int lane = 0; lane < lanes.size(); lane++) {
+            tops[lane + 1] = tops[lane] + (lanes.get(lane).isMinor() ? minorRow : majorRow);
+        }
+    }
+
+    private static double clamp(double row) {
+        return Math.max(ROW_MIN, Math.min(ROW_MAX, row));
+    }
+
+    int count() {
+        return tops.length - 1;
+    }
+
+    double centre(int lane) {
+        return (tops[lane] + tops[lane + 1]) / 2;
+    }
+
+    double height(int lane) {
+        return tops[lane + 1] - tops[lane];
+    }
+
+    double totalHeight() {
+        return tops[tops.length - 1];
+    }
+}

@@ -1,0 +1,94 @@
+package org.gavel.desktop.screens.timeline;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/** Finds the stretches in which a node is down or leads a group. */
+final class Lifelines {
+    private record Term(Uid leader, double fromX) {}
+
+    private final Map<Object, Integer> lanes;
+    private final Function<TimelineEntry, Double> position;
+    private final List<Diagram.Span> spans = new ArrayList<>();
+    private final Map<Uid, Double> downFromX = new HashMap<>();
+    private final Map<Long, Term> terms = new HashMap<>();
+    private final Set<Uid> seen = new HashSet<>();
+
+    private Lifelines(Map<Object, Integer> lanes, Function<TimelineEntry, Double> position) {
+        this.lanes = lanes;
+        this.position = position;
+    }
+
+    /**
+     * Returns the spans on the given lanes.
+     *
+     * @param entries all entries, including those that are not drawn
+     * @param position gives the horizontal position of any entry
+     */
+    static List<Diagram.Span> spans(
+            List<TimelineEntry> entries, Map<Object, Integer> lanes, Function<TimelineEntry, Double> position) {
+        Lifelines lifelines = new Lifelines(lanes, position);
+        entries.stream().filter(entry -> !entry.isClient() && entry.election() == null).forEach(lifelines::read);
+        return lifelines.finish();
+    }
+
+    private void read(TimelineEntry entry) {
+        TraceEvent event = entry.event();
+        Uid node = event.node();
+        boolean isFirst = seen.add(node);
+        if (Outages.isEnd(entry)) {
+            downFromX.putIfAbsent(node, position.apply(entry));
+            List.copyOf(terms.keySet()).forEach(group -> resign(group, entry));
+        } else if (Outages.isStart(entry)) {
+            Double fromX = isFirst ? Double.valueOf(Double.NEGATIVE_INFINITY) : downFromX.remove(node);
+            if (fromX != null) {
+                add(node, fromX, position.apply(entry), Diagram.State.DOWN);
+            }
+            List.copyOf(terms.keySet()).forEach(group -> resign(group, entry));
+        } else if (entry.kind().equals("serving") || entry.kind().equals("submit-received")) {
+            // Only a leader takes commands, which shows a term whose election was not seen.
+            Term term = terms.get(event.group());
+            if (term == null || !term.leader().equals(node)) {
+                double x = position.apply(entry);
+                end(event.group(), x);
+                terms.put(event.group(), new Term(node, x));
+            }
+        } else if (entry.kind().equals("fenced") || entry.kind().equals("left")) {
+            resign(event.group(), entry);
+        }
+    }
+
+    private void resign(long group, TimelineEntry entry) {
+        Term term = terms.get(group);
+        if (term != null && term.leader().equals(entry.event().node())) {
+            end(group, position.apply(entry));
+        }
+    }
+
+    private void end(long group, double x) {
+        Term term = terms.remove(group);
+        if (term != null) {
+            add(term.leader(), term.fromX(), x, group == Links.RING_GROUP ? Diagram.State.MANAGER : Diagram.State.AUCTIONEER);
+        }
+    }
+
+    private void add(Uid node, double fromX, double toX, Diagram.State state) {
+        if (lanes.containsKey(node)) {
+            spans.add(new Diagram.Span(lanes.get(node), fromX, toX, state));
+        }
+    }
+
+    private List<Diagram.Span> finish() {
+        List.copyOf(terms.keySet()).forEach(group -> end(group, Double.POSITIVE_INFINITY));
+        downFromX.forEach((node, fromX) -> add(node, fromX, Double.POSITIVE_INFINITY, Diagram.State.DOWN));
+        return spans;
+    }
+}

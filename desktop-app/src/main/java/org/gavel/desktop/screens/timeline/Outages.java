@@ -1,0 +1,200 @@
+package org.gavel.desktop.screens.timeline;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * Concludes when nodes went down and came back. A crashed node traces nothing, so the evidence is what the others trace
+ * about it and what the app observes. The time of a crash is that of its first sign.
+ */
+final class Outages {
+    static final String CRASHED = "crashed";
+    static final String SHUT_DOWN = "shut-down";
+    static final String SILENT = "silent";
+    static final String RESTARTED = "restarted";
+
+    /** The most observations that are kept: ten power cuts of 100 nodes. */
+    private static final int OBSERVED_MAX = 2_000;
+    /** A node's last events may be dated this much after the app lost it, because clocks differ. */
+    private static final long SKEW_MS = 200;
+
+    /** The app saw a node go down, or saw it return if the kind is {@link #RESTARTED}. */
+    private record Observation(Uid node, long atMs, String kind) {}
+
+    private record Down(Observation observation, long incarnation) {}
+
+    private final List<Observation> observed = new ArrayList<>();
+    private final Map<Uid, Down> down = new HashMap<>();
+    private Set<Uid> living = Set.of();
+
+    static boolean isEnd(TimelineEntry entry) {
+        return entry.event().protocol().equals(TimelineEntry.CONCLUDED) && !entry.kind().equals(RESTARTED);
+    }
+
+    static boolean isStart(TimelineEntry entry) {
+        return entry.kind().equals(RESTARTED)
+                || entry.kind().equals("start") && entry.event().protocol().equals("discovery");
+    }
+
+    /** Notes the nodes that have gone down or come back, and returns whether there are any. */
+    boolean observe(ClusterView view) {
+        Set<Uid> before = living;
+        living = view.nodes().stream()
+                .filter(node -> node.health().isLiving())
+                .map(NodeView::uid)
+                .collect(Collectors.toSet());
+        boolean changed = !living.equals(before);
+        for (NodeView node : view.nodes()) {
+            Down known = down.get(node.uid());
+            if (known == null && node.health() == Health.DEAD) {
+                Observation end = new Observation(node.uid(), view.nowMs() - node.downMs(), kind(node.why()));
+                down.put(node.uid(), new Down(end, node.status().incarnation()));
+                observed.add(end);
+                changed = true;
+            } else if (known != null && node.health() != Health.DEAD) {
+                down.remove(node.uid());
+                if (known.incarnation() == node.status().incarnation()) {
+                    // The same process answers again, so it was only frozen or cut off.
+                    observed.remove(known.observation());
+                } else {
+                    observed.add(new Observation(node.uid(), view.nowMs(), RESTARTED));
+                }
+            }
+        }
+        observed.subList(0, Math.max(0, observed.size() - OBSERVED_MAX)).clear();
+        return changed;
+    }
+
+    private static String kind(String why) {
+        if (why.contains("shut down")) {
+            return SHUT_DOWN;
+        }
+        return why.contains("port is closed") || why.contains("exited") ? CRASHED : SILENT;
+    }
+
+    void clear() {
+        observed.clear();
+        down.clear();
+        living = Set.of();
+    }
+
+    /** Returns an entry for each end of a process, and for each restart that the node did not trace. */
+    List<TimelineEntry> conclude(List<TimelineEntry> entries) {
+        List<TimelineEntry> concluded = new ArrayList<>();
+        Map<Uid, Evidence> nodes = new TreeMap<>();
+        Function<Uid, Evidence> about = node -> nodes.computeIfAbsent(node, key -> new Evidence(key, concluded));
+        Deque<Observation> waiting = observed.stream()
+                .sorted(Comparator.comparingLong(Observation::atMs))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        for (TimelineEntry entry : entries) {
+            while (!waiting.isEmpty() && waiting.peek().atMs() < entry.atMs()) {
+                about.apply(waiting.peek().node()).observed(waiting.poll());
+            }
+            if (!entry.isClient()) {
+                about.apply(entry.event().node()).traced(entry);
+            }
+            if (entry.event().protocol().equals("heartbeat")) {
+                about.apply(entry.event().subject()).doubted(entry);
+            }
+        }
+        waiting.forEach(observation -> about.apply(observation.node()).observed(observation));
+        // A late verdict may concern an earlier process of a node that is running again.
+        nodes.keySet().removeAll(living);
+        nodes.values().forEach(Evidence::finish);
+        return concluded;
+    }
+
+    /** The signs that one node has ended, since its last own event. */
+    private static final class Evidence {
+        private static final long NEVER = Long.MAX_VALUE;
+
+        private final Uid node;
+        private final List<TimelineEntry> concluded;
+        private long firstSignMs = NEVER;
+        /** How the node ended; null while it is only suspected. */
+        private String kind;
+
+        Evidence(Uid node, List<TimelineEntry> concluded) {
+            this.node = node;
+            this.concluded = concluded;
+        }
+
+        void doubted(TimelineEntry entry) {
+            if (entry.kind().equals("suspected") || entry.kind().equals("dead")) {
+                firstSignMs = Math.min(firstSignMs, entry.atMs());
+                if (entry.event().isShutdownNotice()) {
+                    ended(SHUT_DOWN);
+                } else if (entry.event().isProofOfEnd()) {
+                    ended(CRASHED);
+                }
+            } else if (entry.kind().equals("cleared") && kind == null) {
+                firstSignMs = NEVER;
+            }
+        }
+
+        void observed(Observation observation) {
+            if (!observation.kind().equals(RESTARTED)) {
+                firstSignMs = Math.min(firstSignMs, observation.atMs());
+                ended(observation.kind());
+            } else if (kind != null) {
+                restarted();
+                concluded.add(TimelineEntry.concluded(observation.atMs(), node, RESTARTED, "is running again"));
+            }
+        }
+
+        void traced(TimelineEntry entry) {
+            if (firstSignMs == NEVER) {
+                return;
+            }
+            if (isStart(entry)) {
+                restarted();
+            } else if (kind != null && entry.atMs() - firstSignMs <= SKEW_MS) {
+                firstSignMs = entry.atMs() + 1;
+            } else {
+                firstSignMs = NEVER;
+                kind = null;
+            }
+        }
+
+        private void ended(String how) {
+            if (kind == null || kind.equals(SILENT) || how.equals(SHUT_DOWN)) {
+                kind = how;
+            }
+        }
+
+        /** A restart proves that the silent process had ended. */
+        private void restarted() {
+            ended(CRASHED);
+            finish();
+        }
+
+        void finish() {
+            if (kind != null) {
+                concluded.add(TimelineEntry.concluded(firstSignMs, node, kind, words(kind)));
+            }
+            firstSignMs = NEVER;
+            kind = null;
+        }
+
+        private static String words(String kind) {
+            return switch (kind) {
+                case CRASHED -> "crashed";
+                case SHUT_DOWN -> "shut down";
+                default -> "stopped responding";
+            };
+        }
+    }
+}

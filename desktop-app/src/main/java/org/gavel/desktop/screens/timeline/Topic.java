@@ -1,0 +1,26 @@
+package org.gavel.desktop.screens.timeline;
+
+import org.gavel.protocol.monitor.RecordingLines;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/** The filter above the diagram. */
+enum Topic {
+    ALL,
+    ELECTIONS,
+    BIDS;
+
+    /** Crashes and starts belong to every topic, because the lifelines depend on them. */
+    boolean includes(TimelineEntry entry) {
+        if (this == ALL || Outages.isEnd(entry) || Outages.isStart(entry)) {
+            return true;
+        }
+        TraceEvent event = entry.event();
+        if (this == BIDS) {
+            return Way.of(event) == Way.BID || event.protocol().equals("auction") || RecordingLines.isOfLostBid(event);
+        }
+        return event.protocol().equals("election")
+                || event.protocol().equals("heartbeat")
+                || event.isOfLeadership()
+                || Way.of(event) == Way.PROMISE;
+    }
+}
