@@ -102,15 +102,16 @@ final class BidEpisodes {
     /** A command that is not known to be a bid, such as a join, is called a request. */
     private static Episode episode(Command command, Wording wording) {
         if (command.committed == null) {
-            return new Episode("Request", "no commit seen", command.entries, List.of(), null);
+            return new Episode("Request", "no commit seen", "Answer", command.entries, List.of(), null);
         }
         TraceEvent committed = command.committed.event();
         String took = " in " + Episode.duration(committed.atMs() - command.submitted.event().atMs());
         Matcher bid = BID.matcher(committed.sentence());
         if (!bid.find()) {
-            return new Episode("Request", "committed" + took, command.entries, List.of(), null);
+            return new Episode("Request", "committed" + took, "Answer", command.entries, List.of(), null);
         }
         String amount = wording.money(committed.group()).reformat(bid.group(1));
-        return new Episode("Bid " + amount, bid.group(2) + took, command.entries, List.of(), null);
+        String answer = bid.group(2).equals("accepted") ? "Accepted" : "Rejected";
+        return new Episode("Bid " + amount, bid.group(2) + took, answer, command.entries, List.of(), null);
     }
 }

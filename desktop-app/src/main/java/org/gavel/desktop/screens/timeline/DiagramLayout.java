@@ -25,17 +25,18 @@ final class DiagramLayout {
     /** The most events in the diagram. Older ones remain in the log. */
     static final int MARKS_MAX = 4_000;
 
-    private static final double STEP = 4;
+    private static final double STEP = 6;
     private static final double LARGE_RADIUS = 11;
-    private static final double FLIGHT = 28;
+    private static final double FLIGHT = 40;
     /** A token's arrow carries a label, so it is longer. */
-    private static final double TOKEN_FLIGHT = 46;
+    private static final double TOKEN_FLIGHT = 50;
 
     private static final double PADDING = 18;
     private static final double BOX_GAP = 10;
     /** A generous average for the labels' font, because the layout cannot measure text. */
-    private static final double LETTER_WIDTH = 7.2;
+    private static final double LETTER_WIDTH = 6.2;
 
+    private static final double BOLD_LETTER_WIDTH = 7.2;
     private static final double REPLAY_BUTTON_WIDTH = 170;
 
     private final Wording wording;
@@ -116,7 +117,9 @@ final class DiagramLayout {
         }
         for (Diagram.Mark mark : marks.values()) {
             TraceEvent event = mark.entry().event();
-            if (event.isSending() && !received.contains(mark.entry().number()) && laneOf.containsKey(event.peer())) {
+            // The winner does not trace the return of its announcement, which must not look like a lost message.
+            boolean expectsReceipt = event.isSending() && Way.of(event) != Way.ANNOUNCEMENT;
+            if (expectsReceipt && !received.contains(mark.entry().number()) && laneOf.containsKey(event.peer())) {
                 arrows.add(arrow(mark, null, laneOf.get(event.peer())));
             }
         }
@@ -132,20 +135,21 @@ final class DiagramLayout {
         return new Diagram(lanes, List.copyOf(marks.values()), arrows, boxes, spans, axis, width);
     }
 
-    /** Leaves out replication that is not part of a command, and late suspicions of a node that is long down. */
+    /** Leaves out replication that is not part of a command, and suspicions that add nothing to a known crash. */
     private List<TimelineEntry> withoutRepetitions(List<TimelineEntry> entries) {
-        Map<Uid, Long> downSinceMs = new HashMap<>();
+        Map<Uid, TimelineEntry> crashes = new HashMap<>();
         List<TimelineEntry> drawn = new ArrayList<>();
         for (TimelineEntry entry : entries) {
             TraceEvent event = entry.event();
             if (Outages.isEnd(entry)) {
-                downSinceMs.put(event.node(), entry.atMs());
+                crashes.put(event.node(), entry);
             } else if (Outages.isStart(entry)) {
-                downSinceMs.remove(event.node());
+                crashes.remove(event.node());
             }
-            boolean isLate = entry.kind().equals("suspected")
-                    && entry.atMs() - downSinceMs.getOrDefault(event.subject(), entry.atMs()) > TimeAxis.QUIET_MS;
-            boolean isRepetition = isLate || Way.of(event) == Way.BID && !RecordingLines.isOfLostBid(event);
+            TimelineEntry crash = entry.kind().equals("suspected") ? crashes.get(event.subject()) : null;
+            boolean isKnown = crash != null
+                    && (episodeOf.containsKey(crash.number()) || entry.atMs() - crash.atMs() > TimeAxis.QUIET_MS);
+            boolean isRepetition = isKnown || Way.of(event) == Way.BID && !RecordingLines.isOfLostBid(event);
             if (!isRepetition || episodeOf.containsKey(entry.number())) {
                 drawn.add(entry);
             }
@@ -230,7 +234,7 @@ final class DiagramLayout {
     }
 
     private static double phaseWidth(String name) {
-        return name.length() * LETTER_WIDTH + PADDING;
+        return name.length() * BOLD_LETTER_WIDTH + PADDING;
     }
 
     private String note(TimelineEntry entry, Symbol symbol, Episode episode) {
@@ -242,7 +246,7 @@ final class DiagramLayout {
             case DISCARD -> "Discarded";
             case NOMINATION -> "Own ID is back";
             case AUCTIONEER, MANAGER -> wording.place(entry) + " leads";
-            case CLIENT -> event.isSending() ? episode == null ? "" : episode.title() : "Answer";
+            case CLIENT -> episode == null ? "" : event.isSending() ? episode.title() : episode.answer();
             case ROUTINE -> event.kind().equals("dead") ? "Gives up on " + wording.name(event.subject()) : event.kind();
             case DOT ->
                 switch (event.kind()) {

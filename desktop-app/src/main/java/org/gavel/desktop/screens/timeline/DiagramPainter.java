@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.canvas.GraphicsContext;
@@ -14,8 +15,8 @@ import org.gavel.protocol.monitor.TraceEvent;
 
 /** Paints the part of a diagram that is in view, once. A label that would cover another one is left out. */
 final class DiagramPainter {
-    private static final double FAINT = 0.25;
-    private static final double WASH = 0.09;
+    private static final double FAINT = 0.3;
+    private static final double WASH = 0.075;
     private static final double FRAME = 0.5;
     /** Below this zoom, tokens and notes have no labels, and symbols shrink. */
     private static final double DETAIL_ZOOM = 0.5;
@@ -73,7 +74,8 @@ final class DiagramPainter {
         marks.stream().filter(mark -> mark.symbol().isLarge()).forEach(this::symbol);
         if (plot.viewport().zoom() >= DETAIL_ZOOM) {
             arrows.stream().filter(arrow -> !arrow.token().isEmpty()).forEach(this::token);
-            notes(marks);
+            notes(marks, arrows);
+            arrows.stream().filter(arrow -> arrow.to() == null).forEach(this::noReceipt);
         }
         g.setGlobalAlpha(1);
         if (selected != null) {
@@ -278,7 +280,7 @@ final class DiagramPainter {
     }
 
     /** The notes of the large symbols are placed first. A note that repeats the one before it is left out. */
-    private void notes(List<Diagram.Mark> marks) {
+    private void notes(List<Diagram.Mark> marks, List<Diagram.Arrow> arrows) {
         List<Diagram.Mark> noted = new ArrayList<>();
         for (Diagram.Mark mark : marks) {
             Diagram.Mark before = noted.isEmpty() ? null : noted.get(noted.size() - 1);
@@ -288,10 +290,10 @@ final class DiagramPainter {
             }
         }
         noted.sort(Comparator.comparing(mark -> !mark.symbol().isLarge()));
-        noted.forEach(this::note);
+        noted.stream().limit(OCCUPIED_MAX).forEach(mark -> note(mark, arrows));
     }
 
-    private void note(Diagram.Mark mark) {
+    private void note(Diagram.Mark mark, List<Diagram.Arrow> arrows) {
         dim(mark);
         double x = plot.x(mark.x());
         double y = plot.y(mark.lane());
@@ -305,12 +307,34 @@ final class DiagramPainter {
         Palette.Ink ink = isBold || symbol == Symbol.CLIENT ? Palette.Ink.TEXT : Palette.Ink.MUTED;
         double left = x - Math.min(symbol.isLarge() ? 14 : 10, palette.width(mark.note(), isBold) / 2);
         double distance = Pen.radius(symbol) + Pen.TEXT_HEIGHT / 2 + 3;
-        double side = symbol == Symbol.CLIENT || symbol == Symbol.SUSPICION ? -1 : 1;
+        double side = freerSide(mark, palette.width(mark.note(), isBold), arrows);
         for (double noteY : new double[] {y + side * distance, y - side * distance}) {
             if (noteY >= Plot.LANES_TOP + 3 && label(mark.note(), left, noteY, ink, isBold)) {
                 return;
             }
         }
+    }
+
+    /** Returns -1 if fewer arrows meet the lane from above than from below near a mark, and 1 otherwise. */
+    private static int freerSide(Diagram.Mark mark, double width, List<Diagram.Arrow> arrows) {
+        Predicate<Diagram.Mark> isNear =
+                end -> end != null && end.lane() == mark.lane() && end.x() > mark.x() - 20 && end.x() < mark.x() + width;
+        int below = 0;
+        for (Diagram.Arrow arrow : arrows) {
+            if (isNear.test(arrow.from())) {
+                below += Integer.signum(arrow.toLane() - mark.lane());
+            } else if (isNear.test(arrow.to())) {
+                below += Integer.signum(arrow.from().lane() - mark.lane());
+            }
+        }
+        return below > 0 || below == 0 && mark.symbol() == Symbol.SUSPICION ? -1 : 1;
+    }
+
+    private void noReceipt(Diagram.Arrow arrow) {
+        dim(arrow.from());
+        double y = plot.y(arrow.from().lane());
+        double side = Math.signum(plot.y(arrow.toLane()) - y);
+        label("No receipt", plot.x(endX(arrow)) - 30, y + side * 28, Palette.Ink.MUTED, false);
     }
 
     private boolean label(String text, double x, double y, Palette.Ink ink, boolean isBold) {
@@ -326,7 +350,9 @@ final class DiagramPainter {
     }
 
     private void dim(Diagram.Mark mark) {
-        g.setGlobalAlpha(lit.isEmpty() || lit.contains(mark.entry().number()) ? 1 : FAINT);
+        // A crash sends no message, so it is in no event's past; but it explains what follows.
+        boolean isLit = lit.isEmpty() || mark.symbol() == Symbol.CRASH || lit.contains(mark.entry().number());
+        g.setGlobalAlpha(isLit ? 1 : FAINT);
     }
 
     private static Palette.Ink ink(TraceEvent event) {

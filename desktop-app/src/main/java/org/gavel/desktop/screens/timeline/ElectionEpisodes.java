@@ -37,7 +37,7 @@ final class ElectionEpisodes {
             }
             if (!own.isEmpty()) {
                 String title = account.isOfRing() ? "Manager election" : "Election";
-                episodes.add(new Episode(title, detail(account, wording), own, phases(own, account), election));
+                episodes.add(new Episode(title, detail(account, wording), "", own, phases(own, account), election));
             }
         }
         return episodes;
@@ -52,7 +52,8 @@ final class ElectionEpisodes {
             return false;
         }
         if (event.protocol().equals("heartbeat")) {
-            return event.subject().equals(account.former()) && event.atMs() <= account.atMs();
+            boolean takesPart = account.candidates().isEmpty() || account.candidates().contains(event.node());
+            return takesPart && event.subject().equals(account.former()) && event.atMs() <= account.atMs();
         }
         if (event.facts() == null) {
             return event.group() == account.group() && Way.of(event) == Way.PROMISE;
@@ -106,6 +107,7 @@ final class ElectionEpisodes {
         }
         return switch (first.kind()) {
             case Outages.SHUT_DOWN -> "Shutdown";
+            case Outages.POWER_OFF -> "Power cut";
             case Outages.SILENT -> "Silence";
             default -> PHASES.get(phase);
         };

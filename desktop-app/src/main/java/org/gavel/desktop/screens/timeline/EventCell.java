@@ -51,7 +51,7 @@ final class EventCell extends ListCell<TimelineEntry> {
         whole.setText(wording.line(entry) + remark(entry));
         setTooltip(whole);
         switch (entry.kind()) {
-            case Outages.CRASHED, Outages.SILENT, "take-over-failed", "corruption", RecordingLines.BID_LOST ->
+            case Outages.CRASHED, Outages.SILENT, Outages.POWER_OFF, "take-over-failed", "corruption", RecordingLines.BID_LOST ->
                 getStyleClass().add("grave");
             case "result" -> getStyleClass().add("result");
             default -> {}

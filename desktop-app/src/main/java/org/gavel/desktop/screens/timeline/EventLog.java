@@ -18,7 +18,7 @@ import org.gavel.desktop.model.Election;
 /** Fills the list below the diagram, and keeps its selection while lines come and go. */
 final class EventLog {
     /** A line that is scrolled to has this many lines above it. */
-    private static final int CONTEXT_LINES = 2;
+    private static final int CONTEXT_LINES = 1;
 
     private final ListView<TimelineEntry> list;
     private final Wording wording;

@@ -30,7 +30,7 @@ final class LaneHeaders extends Pane {
     private static final double TWO_LINES_HEIGHT = 36;
 
     /** What a header shows. The kind is null for a client. */
-    private record Content(String name, RoleMark.Kind kind, String role, String id) {}
+    private record Content(String name, RoleMark.Kind kind, String role, String id, boolean isMinor) {}
 
     private final Label corner = Labels.of("", "caption");
     private final Pane list = new Pane();
@@ -61,10 +61,10 @@ final class LaneHeaders extends Pane {
         for (Diagram.Lane lane : lanes) {
             if (lane.key() instanceof Uid uid) {
                 NodeView node = nodes.get(uid);
-                RoleMark.Kind kind = node == null ? RoleMark.Kind.UNKNOWN : RoleMark.Kind.of(node, view.isStale());
-                next.add(new Content(lane.name(), kind, node == null ? "Gone" : kind.word(), uid.shortForm()));
+                RoleMark.Kind kind = node == null ? RoleMark.Kind.UNKNOWN : RoleMark.Kind.of(node, view);
+                next.add(new Content(lane.name(), kind, node == null ? "Gone" : kind.word(), uid.shortForm(), lane.isMinor()));
             } else {
-                next.add(new Content(lane.name(), null, lane.name().equals(user) ? "Bidder (you)" : "Bidder", ""));
+                next.add(new Content(lane.name(), null, lane.name().equals(user) ? "Bidder (you)" : "Bidder", "", false));
             }
         }
         if (!next.equals(contents)) {
@@ -116,7 +116,8 @@ final class LaneHeaders extends Pane {
             lines.setAlignment(Pos.CENTER_LEFT);
             header.getChildren().add(lines);
         } else {
-            header.getChildren().addAll(name, Labels.untruncated(content.id().isEmpty() ? content.role() : content.id(), "caption"));
+            String brief = content.isMinor() || content.id().isEmpty() ? content.role() : content.id();
+            header.getChildren().addAll(name, Labels.untruncated(brief, "caption"));
         }
         header.getStyleClass().add("lane-header");
         header.setManaged(false);

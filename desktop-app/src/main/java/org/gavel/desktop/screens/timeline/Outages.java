@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
@@ -24,8 +25,11 @@ final class Outages {
     static final String CRASHED = "crashed";
     static final String SHUT_DOWN = "shut-down";
     static final String SILENT = "silent";
+    static final String POWER_OFF = "power-off";
     static final String RESTARTED = "restarted";
 
+    /** The ways in which a lifeline ends, from the vaguest to the most exact. */
+    private static final List<String> ENDS = List.of(SILENT, CRASHED, POWER_OFF, SHUT_DOWN);
     /** The most observations that are kept: ten power cuts of 100 nodes. */
     private static final int OBSERVED_MAX = 2_000;
     /** A node's last events may be dated this much after the app lost it, because clocks differ. */
@@ -59,11 +63,9 @@ final class Outages {
         boolean changed = !living.equals(before);
         for (NodeView node : view.nodes()) {
             Down known = down.get(node.uid());
-            if (known == null && node.health() == Health.DEAD) {
-                Observation end = new Observation(node.uid(), view.nowMs() - node.downMs(), kind(node.why()));
-                down.put(node.uid(), new Down(end, node.status().incarnation()));
-                observed.add(end);
-                changed = true;
+            NodePower power = view.power().of(node.uid());
+            if (node.health() == Health.DEAD && power != NodePower.ABSENT) {
+                changed |= observeDown(node, view.nowMs(), power == NodePower.OFF ? POWER_OFF : kind(node.why()));
             } else if (known != null && node.health() != Health.DEAD) {
                 down.remove(node.uid());
                 if (known.incarnation() == node.status().incarnation()) {
@@ -76,6 +78,25 @@ final class Outages {
         }
         observed.subList(0, Math.max(0, observed.size() - OBSERVED_MAX)).clear();
         return changed;
+    }
+
+    /** The cause of a silence may become known later. The time remains that of the first observation. */
+    private boolean observeDown(NodeView node, long nowMs, String kind) {
+        Down known = down.get(node.uid());
+        if (known != null && !isMoreExact(kind, known.observation().kind())) {
+            return false;
+        }
+        long atMs = known == null ? nowMs - node.downMs() : known.observation().atMs();
+        if (known != null) {
+            observed.remove(known.observation());
+        }
+        Observation end = new Observation(node.uid(), atMs, kind);
+        down.put(node.uid(), new Down(end, known == null ? node.status().incarnation() : known.incarnation()));
+        return observed.add(end);
+    }
+
+    private static boolean isMoreExact(String kind, String than) {
+        return than == null || ENDS.indexOf(kind) > ENDS.indexOf(than);
     }
 
     private static String kind(String why) {
@@ -170,7 +191,7 @@ final class Outages {
         }
 
         private void ended(String how) {
-            if (kind == null || kind.equals(SILENT) || how.equals(SHUT_DOWN)) {
+            if (isMoreExact(how, kind)) {
                 kind = how;
             }
         }
@@ -193,6 +214,7 @@ final class Outages {
             return switch (kind) {
                 case CRASHED -> "crashed";
                 case SHUT_DOWN -> "shut down";
+                case POWER_OFF -> "lost power";
                 default -> "stopped responding";
             };
         }

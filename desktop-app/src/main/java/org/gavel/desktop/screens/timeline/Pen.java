@@ -115,7 +115,7 @@ final class Pen {
             }
             case MANAGER -> {
                 shape("M 0 -12 L 10.4 -6 L 10.4 6 L 0 12 L -10.4 6 L -10.4 -6 Z", x, y, 1, Palette.Ink.MANAGER);
-                shape(Glyphs.CROWN, x, y, 0.6, Palette.Ink.ON_ROLE);
+                shape(Glyphs.CROWN_OUTLINE, x, y, 0.6, Palette.Ink.ON_ROLE);
             }
             default -> throw new IllegalArgumentException("no shape for " + symbol);
         }

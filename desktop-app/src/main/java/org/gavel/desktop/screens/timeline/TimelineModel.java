@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.MoneyFormat;
@@ -56,7 +57,12 @@ final class TimelineModel {
                     .forEach(auction -> hasNews |= wording.currency(auction.group(), MoneyFormat.of(view, auction.auctionId())));
         }
         hasNews |= outages.observe(view);
-        know(view.nodes().stream().map(NodeView::uid).toList(), view.elections().all());
+        // A machine that has been off since the app opened has no lifeline to draw.
+        List<Uid> ring = view.nodes().stream()
+                .map(NodeView::uid)
+                .filter(node -> view.power().of(node) != NodePower.ABSENT)
+                .toList();
+        know(ring, view.elections().all());
         add(tick.remembered());
         add(tick.events());
     }

@@ -73,7 +73,8 @@ public final class NotesPage extends VBox {
             getChildren().add(ring);
             getChildren()
                     .add(Labels.wrapping(
-                            "Each arrow points to a node's successor. The crown marks the Idle Node Manager (INM), and a gavel marks an auctioneer.",
+                            "Each arrow points to a node's successor. The hexagon is the Idle Node Manager"
+                                    + " (INM), and a square is an auctioneer.",
                             "subtle"));
         }
         if (part != NotesPart.RING) {
@@ -98,6 +99,9 @@ public final class NotesPage extends VBox {
         layout();
         // After the first layout the figures know their sizes, so the ring is placed again.
         ring.show(view, "", board);
+        applyCss();
+        layout();
+        ring.requestLayout();
         layout();
         int width = (int) (WIDTH * scale);
         int height = (int) (getHeight() * scale);
