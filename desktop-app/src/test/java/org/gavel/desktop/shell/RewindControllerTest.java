@@ -33,12 +33,6 @@ class RewindControllerTest {
         return false;
     }
 
-    private static void awaitSentence(TestWindow window) {
-        TestWindow.await(
-                "the sentence beside the ring",
-                () -> window.window().scene().lookup("#" + Ids.Cluster.ELECTION) != null);
-    }
-
     @Test
     void shouldReplayAnElectionAndReturnToTheUnchangedLiveScreens() {
         FakeFeed feed = FakeFeed.ringOf(5);
@@ -54,11 +48,11 @@ class RewindControllerTest {
             feed.pass(4_000);
             feed.happen(SampleElection.afterTheFirst(feed.nowMs() - 300, 5, 2));
             TestWindow.await(
-                    "its playback is over",
+                    "its summary",
                     () -> window.window().view().get().elections().latest().isPresent() || pass(feed));
-            awaitSentence(window);
+            TestWindow.run(() -> window.find("election-skip", Button.class).fire());
 
-            TestWindow.run(() -> window.find(Ids.Cluster.ELECTION, Button.class).fire());
+            TestWindow.run(() -> window.find("election-replay", Button.class).fire());
             TestWindow.await(
                     "the earlier ring",
                     () -> mode(window).matches("Replay|Paused at .*")
@@ -108,8 +102,10 @@ class RewindControllerTest {
         SimulatedFeed feed = SimulatedFeed.open(7, 3, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed)) {
             feed.speed(SimulatedFeed.SPEED_MAX);
-            awaitSentence(window);
-            TestWindow.run(() -> window.find(Ids.Cluster.ELECTION, Button.class).fire());
+            TestWindow.await(
+                    "the first election",
+                    () -> window.window().view().get().elections().latest().isPresent());
+            robot.push(KeyCode.E);
             TestWindow.await("playback is paused", () -> feed.dials().paused());
             ClusterView then = window.window().view().get();
             assertThat(then.elections().latest().orElseThrow().sentence()).contains("is the first manager");

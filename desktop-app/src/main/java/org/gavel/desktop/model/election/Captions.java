@@ -57,7 +57,7 @@ final class Captions {
                 subject(witnesses, "suspects", "suspect") + " " + former,
                 evidence.verdicts().stream().anyMatch(TraceEvent::isProofOfEnd)
                         ? "It does not answer, and a check confirms that its process is gone."
-                        : "It does not answer. A crash, a freeze and a broken network all look the same.");
+                        : "It answers no probe. It may have crashed, or it may be frozen or cut off.");
     }
 
     /**
@@ -81,20 +81,28 @@ final class Captions {
     }
 
     /** Words the arrival of one token, which its receiver compares with the rival ID. */
-    Caption arrival(Hop hop, Uid rival, boolean isCandidate) {
+    Caption arrival(Hop hop, Uid rival) {
         String receiver = name(hop.to());
-        String token = hop.candidate().isNobody() ? "the empty token" : hop.candidate().shortForm();
+        String token = token(hop.candidate());
         if (hop.isSkipped()) {
             return new Caption(
                     receiver + " does not take " + token + ", so " + name(hop.from()) + " skips it",
                     "The ring closes around a node that does not answer.");
         } else if (hop.fate() == Flight.Fate.DISCARDED) {
             return new Caption(receiver + " discards " + token + whyDiscarded(hop, rival), RULE);
-        } else if (!isCandidate) {
-            return new Caption(receiver + " relays " + token, "It is not a candidate, so its own ID does not count.");
         }
         boolean lower = rival.compareTo(hop.candidate()) < 0;
         return new Caption(receiver + " passes " + token + " on" + (lower ? ", because its own ID is lower" : ""), RULE);
+    }
+
+    Caption relay(List<Uid> relays, Uid candidate) {
+        return new Caption(
+                subject(relays, "relays ", "relay ") + token(candidate),
+                "A node that is not a candidate relays tokens, however high its own ID is.");
+    }
+
+    private static String token(Uid candidate) {
+        return candidate.isNobody() ? "the empty token" : candidate.shortForm();
     }
 
     private static String whyDiscarded(Hop hop, Uid rival) {

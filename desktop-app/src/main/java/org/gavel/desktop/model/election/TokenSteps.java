@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.gavel.desktop.model.election.Flight.Fate;
 import org.gavel.desktop.model.election.Flight.Span;
 import org.gavel.desktop.model.election.Step.Caption;
@@ -27,7 +26,7 @@ final class TokenSteps {
 
     private static final long SEND_MS = 2_400;
     private static final long DISCARD_MS = 2_000;
-    private static final long PASS_MS = 1_200;
+    private static final long PASS_MS = 1_500;
     private static final long ROUNDS_MS = 1_800;
     /** The first token on a link rests here, and each further one at this fraction of the one before. */
     private static final double REST = 0.5;
@@ -60,7 +59,15 @@ final class TokenSteps {
                 .filter(hop -> hop.hasEnded() && hop.fate() != Fate.RETURNED)
                 .toList();
         if (arrivals.size() <= SINGLE_ARRIVALS_MAX) {
-            arrivals.forEach(this::arrive);
+            for (int next = 0; next < arrivals.size(); ) {
+                List<Hop> relayed = relayedFrom(arrivals, next);
+                if (relayed.isEmpty()) {
+                    arrive(arrivals.get(next));
+                } else {
+                    relay(relayed);
+                }
+                next += Math.max(1, relayed.size());
+            }
         } else {
             // A token that survives r rounds is rare (about 1 in r), so each step covers twice as many as the last.
             int last = arrivals.get(arrivals.size() - 1).round();
@@ -99,13 +106,41 @@ final class TokenSteps {
         add("send", captions.sending(senders, hops.get(0).from(), relayed), SEND_MS, events, rest(null));
     }
 
+    /** Returns the consecutive arrivals from this one on in which nodes that are not candidates relay one token. */
+    private List<Hop> relayedFrom(List<Hop> arrivals, int first) {
+        return arrivals.subList(first, arrivals.size()).stream()
+                .takeWhile(hop -> hop.fate() == Fate.PASSED
+                        && !hop.isSkipped()
+                        && !candidates.contains(hop.to())
+                        && hop.candidate().equals(arrivals.get(first).candidate()))
+                .toList();
+    }
+
+    private void relay(List<Hop> chain) {
+        List<Flight> flights = rest(chain.get(0));
+        double count = chain.size();
+        for (int i = 0; i < chain.size(); i++) {
+            depart(chain.get(i));
+            flights.add(landing(chain.get(i), new Span(i / count, (i + 1) / count), ""));
+        }
+        Caption caption =
+                captions.relay(chain.stream().map(Hop::to).toList(), chain.get(0).candidate());
+        List<TraceEvent> events =
+                chain.stream().flatMap(hop -> hop.events().stream()).toList();
+        add(key(chain.get(0)), caption, chain.size() == 1 ? PASS_MS : SEND_MS, events, flights);
+    }
+
+    private static String key(Hop hop) {
+        return "hop/" + hop.from() + "/" + hop.firstEvent().message();
+    }
+
     private void arrive(Hop hop) {
         List<Flight> flights = rest(hop);
         Uid rival = rival(hop);
-        Caption caption = captions.arrival(hop, rival, candidates.contains(hop.to()));
+        Caption caption = captions.arrival(hop, rival);
         flights.add(landing(hop, Span.WHOLE, comparison(hop, rival)));
-        String key = "hop/" + hop.from() + "/" + hop.firstEvent().message();
-        add(key, caption, hop.fate() == Fate.PASSED && !hop.isSkipped() ? PASS_MS : DISCARD_MS, hop.events(), flights);
+        long durationMs = hop.fate() == Fate.PASSED && !hop.isSkipped() ? PASS_MS : DISCARD_MS;
+        add(key(hop), caption, durationMs, hop.events(), flights);
     }
 
     private void playRounds(List<Hop> arrivals, int first, int last) {
@@ -200,7 +235,7 @@ final class TokenSteps {
     }
 
     private void add(String key, Caption caption, long durationMs, List<TraceEvent> events, List<Flight> flights) {
-        long atMs = events.stream().collect(Collectors.summarizingLong(TraceEvent::atMs)).getMax();
+        long atMs = events.stream().mapToLong(TraceEvent::atMs).max().orElse(hops.get(0).firstEvent().atMs());
         Cast cast = new Cast(candidates, Map.of(), tokens());
         steps.add(new Step(
                 attempt.epoch() + "/" + key,

@@ -79,8 +79,11 @@ public final class ElectionPanel {
     }
 
     private void fit() {
-        boolean compact = slot.getWidth() < COMPACT_BELOW_EM * desk.letters().get();
-        slot.getChildren().forEach(card -> card.pseudoClassStateChanged(COMPACT, compact));
+        slot.getChildren().forEach(card -> card.pseudoClassStateChanged(COMPACT, isCompact()));
+    }
+
+    private boolean isCompact() {
+        return slot.getWidth() < COMPACT_BELOW_EM * desk.letters().get();
     }
 
     private void draw(ClusterView view) {
@@ -92,12 +95,13 @@ public final class ElectionPanel {
         Visibility.show(current.isPresent(), steps.root());
         Visibility.show(current.isEmpty(), result.root());
         if (current.isPresent()) {
-            steps.show(StepModel.of(current.get(), view));
+            steps.show(StepModel.of(current.get(), view, isCompact()));
             tokens.show(TokensModel.of(current.get(), view));
         } else {
             player.outcome().ifPresent(outcome -> {
                 ElectionScript script = outcome.script();
-                result.show(ResultModel.of(script, outcome.view(), view.elections().of(script), item(script)));
+                String item = isCompact() ? "" : item(script);
+                result.show(ResultModel.of(script, outcome.view(), view.elections().of(script), item));
             });
         }
     }
@@ -150,9 +154,7 @@ public final class ElectionPanel {
 
     /** Ends the steps of all known elections, so that the next view is the present one. */
     public void skip() {
-        while (player.current().isPresent()) {
-            player.skip();
-        }
+        player.skipAll();
     }
 
     /** Closes the result card, as its own button does. */

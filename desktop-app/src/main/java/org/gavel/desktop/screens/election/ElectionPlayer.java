@@ -20,7 +20,7 @@ final class ElectionPlayer {
     static final int QUEUE_MAX = 3;
     /** An election that ended this long before the ring came on show gets only its result card. */
     static final long FRESH_MS = 10_000;
-    /** A longer pause between two frames means that the ring was not on show. */
+    /** No more time than this passes in one frame, so that a stutter does not cut a caption short. */
     private static final long FRAME_MAX_MS = 500;
 
     private final LongSupplier clockMs;
@@ -54,10 +54,20 @@ final class ElectionPlayer {
     /** Takes in the newest view, lets the time since the last call pass, and returns the view to show. */
     ClusterView present(ClusterView view) {
         long nowMs = clockMs.getAsLong();
-        long passedMs = Math.min(FRAME_MAX_MS, nowMs - lastMs);
+        long absentMs = nowMs - lastMs;
+        long passedMs = Math.min(FRAME_MAX_MS, absentMs);
         lastMs = nowMs;
         latest = view;
+        if (absentMs > FRESH_MS && playing) {
+            skipAll();
+        }
         admit(view);
+        if (view.power().isCut()) {
+            // No election matters while no node runs, and the nodes elect again when they start.
+            choose();
+            skipAll();
+            dismissOutcome();
+        }
         if (current != null) {
             current.advance(passedMs * pace.factor(), playing);
             if (current.isOver()) {
@@ -214,6 +224,13 @@ final class ElectionPlayer {
         current = null;
         repeated = null;
         choose();
+    }
+
+    /** Ends the steps of all elections that are on show or waiting. */
+    void skipAll() {
+        while (current != null) {
+            skip();
+        }
     }
 
     /** Plays the election of the result card again, on the cluster as it was then. */

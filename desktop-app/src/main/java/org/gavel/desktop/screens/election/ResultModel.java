@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.NodeView;
@@ -32,7 +34,7 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
      *
      * @param view the cluster just after the election
      * @param summary the election's figures, which may be missing
-     * @param item the title of the auction's item; unused for a manager's election
+     * @param item the title of the auction's item; empty to leave it out
      */
     static ResultModel of(ElectionScript script, ClusterView view, Optional<Election> summary, String item) {
         boolean shutDown = summary.map(election -> election.account().shutDown()).orElse(false);
@@ -44,24 +46,26 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
                     case FIRST -> leader + " is the " + script.office() + ".";
                     case ITSELF -> leader + " was re-elected.";
                     case ENDED -> former + (shutDown ? " shut down. " : " crashed. ") + tookOver;
-                    case SILENT -> former + " fell silent. " + tookOver;
+                    case SILENT -> former + " failed. " + tookOver;
                     case YIELDED -> former + " stepped down. " + tookOver;
                     case UNKNOWN -> leader + " took over from " + former + ".";
                 };
-        String office = script.isOfRing() ? "manager" : item.isEmpty() ? "auctioneer" : "auctioneer of " + item;
-        String detail = leader + why(script, office) + higherOutsider(script, view);
+        String detail = Stream.of(
+                        why(script, leader),
+                        higherOutsider(script, view),
+                        item.isEmpty() ? "" : leader + " is the auctioneer of " + item + ".")
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n"));
         return new ResultModel(headline, detail, summary.map(ResultModel::figures).orElse(List.of()));
     }
 
-    private static String why(ElectionScript script, String office) {
+    private static String why(ElectionScript script, String leader) {
         int count = script.candidates().size();
         if (count <= 1) {
-            return count == 0 ? " is the " + office + "." : " was the only candidate for " + office + ".";
+            return count == 0 ? "" : leader + " was the only candidate for " + script.office() + ".";
         }
         boolean highest = script.candidates().stream().allMatch(uid -> uid.compareTo(script.leader()) <= 0);
-        return highest
-                ? " had the highest ID of " + count + " candidates for " + office + "."
-                : " had the highest ID whose token returned, and is the " + office + ".";
+        return leader + " had the highest ID " + (highest ? "of " + count + " candidates." : "whose token returned.");
     }
 
     /** Explains why the winner need not have the highest ID on the ring. */
@@ -78,7 +82,7 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
             return "";
         }
         boolean one = higher.size() == 1;
-        return "\n" + (one ? higher.get(0).name() + " has a higher ID" : higher.size() + " nodes have higher IDs")
+        return (one ? higher.get(0).name() + " has a higher ID" : higher.size() + " nodes have higher IDs")
                 + (one ? " but was " : " but were ")
                 + (script.isOfRing() ? "busy with an auction." : "not in this auction.");
     }

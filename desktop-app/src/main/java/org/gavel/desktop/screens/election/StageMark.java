@@ -15,6 +15,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 final class StageMark extends VBox {
     private static final PseudoClass DONE = PseudoClass.getPseudoClass("done");
     private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("current");
+    /** All stages ask for the same, too large width, so that they shrink to equal shares where their names fit. */
+    private static final double SHARED_WIDTH = 1_000;
 
     private final Stage stage;
     private final Region fill = new Region();
@@ -28,7 +30,7 @@ final class StageMark extends VBox {
         track.getStyleClass().add("stage-track");
         track.setAlignment(Pos.CENTER_LEFT);
         fill.getStyleClass().add("stage-fill");
-        setPrefWidth(0);
+        setPrefWidth(SHARED_WIDTH);
         getChildren().addAll(track, name);
     }
 

@@ -26,11 +26,13 @@ record StepModel(
         String timing,
         boolean canGoBack,
         boolean canGoOn) {
-    static StepModel of(Playback playback, ClusterView live) {
+    /** Describes the playback's step. A brief description leaves out how long the election really took. */
+    static StepModel of(Playback playback, ClusterView live, boolean brief) {
         ElectionScript script = playback.script();
         String timing = live.elections()
                 .of(script)
                 .flatMap(ResultModel::duration)
+                .filter(duration -> !brief)
                 .map(duration -> "Slowed down: it took " + duration)
                 .orElse(playback.isStalled() ? "Not finished" : "Slowed down");
         return new StepModel(
@@ -49,7 +51,7 @@ record StepModel(
                 case ENDED -> "Crash";
                 case FIRST -> "Start";
                 case YIELDED -> "Handover";
-                case SILENT, UNKNOWN, ITSELF -> "Silence";
+                case SILENT, UNKNOWN, ITSELF -> "Failure";
             };
             case SUSPECTED -> "Suspected";
             case TOKENS -> "Tokens";

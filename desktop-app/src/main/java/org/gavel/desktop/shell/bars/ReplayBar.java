@@ -65,7 +65,7 @@ public final class ReplayBar extends HBox {
     }
 
     private static Button back(Runnable back) {
-        Button button = new Button("Back to now", new FontIcon(Feather.CORNER_UP_LEFT));
+        Button button = new Button("Back to live", new FontIcon(Feather.CORNER_UP_LEFT));
         button.setId(Ids.REPLAY_LEAVE);
         button.getStyleClass().add("accent");
         button.setMinWidth(USE_PREF_SIZE);

@@ -41,7 +41,7 @@ class ElectionOrderTest {
 
     private static void check(long seed) {
         try (SteppedCluster cluster = new SteppedCluster(seed, 6 + (int) (seed % 5))) {
-            String auctionId = cluster.startAuction();
+            String auctionId = cluster.startAuction("lamp");
             assertThat(cluster.player().current()).as("first elections are not played").isEmpty();
             boolean ofRing = seed % 2 == 0;
             long delivery = seed / 8 % 3;

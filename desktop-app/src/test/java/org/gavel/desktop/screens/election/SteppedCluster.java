@@ -42,14 +42,20 @@ final class SteppedCluster implements AutoCloseable {
     }
 
     /** Starts an auction, waits until it has an auctioneer and a bid, and returns its ID. */
-    String startAuction() {
-        var started = feed.house().start(StartRequest.of("lamp", 600_000));
+    String startAuction(String item) {
+        var started = feed.house().start(StartRequest.of(item, 600_000));
         until("the auction starts", started::isDone);
         String auctionId = started.join().auctionId();
-        var bid = feed.house().bid(auctionId, 5_500, null);
-        until("the bid is answered", bid::isDone);
+        bid(auctionId, 5_500);
         pass(2_500);
         return auctionId;
+    }
+
+    /** Bids, and returns whether the bid was accepted. */
+    boolean bid(String auctionId, long cents) {
+        var answer = feed.house().bid(auctionId, cents, null);
+        until("the bid is answered", answer::isDone);
+        return answer.join().accepted();
     }
 
     <T> T call(Function<World, T> work) {

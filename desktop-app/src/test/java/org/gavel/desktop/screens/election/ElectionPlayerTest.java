@@ -1,0 +1,194 @@
+package org.gavel.desktop.screens.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.TokenView;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.election.Stage;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ElectionPlayerTest {
+    private final SteppedCluster cluster = new SteppedCluster(3, 7);
+    private final ElectionPlayer player = cluster.player();
+    private final String auctionId = cluster.startAuction("lamp");
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private Uid killAuctioneer() {
+        return cluster.call(world -> {
+            SimulatedNode auctioneer = world.active(auctionId);
+            auctioneer.kill();
+            return auctioneer.uid();
+        });
+    }
+
+    private Playback playback() {
+        return player.current().orElseThrow();
+    }
+
+    private void awaitFinishedScript() {
+        cluster.until(
+                "the election has finished",
+                () -> player.current().filter(shown -> shown.script().isFinished()).isPresent());
+    }
+
+    private void awaitResult() {
+        cluster.until("the result is due", () -> player.current().isEmpty() && player.outcome().isPresent());
+    }
+
+    @Test
+    void shouldStayAtAStepWhilePausedAndLetTheAuctionContinue() {
+        killAuctioneer();
+        awaitFinishedScript();
+        player.goTo(Stage.TOKENS);
+        int index = playback().index();
+        cluster.pass(8_000);
+        assertThat(playback().index()).isEqualTo(index);
+        assertThat(cluster.bid(auctionId, 9_000)).as("the bid is accepted").isTrue();
+
+        ClusterView view = cluster.presented();
+        assertThat(view.group(auctionId).orElseThrow().active()).isEqualTo(Uid.NOBODY);
+        assertThat(view.nodes()).filteredOn(NodeView::electing).hasSize(3);
+        assertThat(view.nodes())
+                .filteredOn(node -> node.health().isLiving() && !node.electing())
+                .as("the others, the replacement included")
+                .hasSize(3)
+                .allMatch(node -> view.elections().scene().note(node.uid()).equals("not in this auction"));
+
+        player.forward();
+        assertThat(playback().index()).isEqualTo(index + 1);
+        player.back();
+        cluster.frame();
+        assertThat(cluster.presented().tokens()).isNotEmpty().isEqualTo(view.tokens());
+    }
+
+    @Test
+    void shouldPlayOnWhileTheSimulationIsPausedAndThenRepeat() {
+        Uid killed = killAuctioneer();
+        awaitFinishedScript();
+        Uid winner = playback().script().leader();
+        for (int frame = 0; frame < 1_000 && player.isPresenting(); frame++) {
+            cluster.pausedFrame();
+        }
+        assertThat(player.outcome()).isPresent();
+
+        player.repeat();
+        cluster.pausedFrame();
+        assertThat(playback().step().stage()).isEqualTo(Stage.CRASH);
+        assertThat(cluster.presented().node(killed).orElseThrow().role()).isEqualTo(Role.ACTIVE);
+        assertThat(cluster.presented().node(winner).orElseThrow().role()).isEqualTo(Role.FOLLOWER);
+    }
+
+    @Test
+    void shouldNotMoveTokensWithinAStepWhenMotionIsReduced() {
+        player.reduceMotion(true);
+        killAuctioneer();
+        awaitFinishedScript();
+        player.goTo(Stage.TOKENS);
+        cluster.frame();
+        List<TokenView> first = cluster.presented().tokens();
+        cluster.pass(1_000);
+        assertThat(cluster.presented().tokens()).isNotEmpty().isEqualTo(first);
+    }
+
+    @Test
+    void shouldPlayOverlappingElectionsOneAfterTheOther() {
+        Uid manager = cluster.call(world -> world.manager().uid());
+        Uid auctioneer = killAuctioneer();
+        cluster.run(world -> world.manager().kill());
+        List<Boolean> decided = new ArrayList<>();
+        cluster.onEachFrame(view -> {
+            player.current()
+                    .filter(shown -> shown.step().stage() == Stage.LEADER)
+                    .map(shown -> shown.script().isOfRing())
+                    .filter(ofRing -> !decided.contains(ofRing))
+                    .ifPresent(decided::add);
+            assertThat(view.nodes())
+                    .filteredOn(node -> node.role().leads() && !List.of(manager, auctioneer).contains(node.uid()))
+                    .allMatch(node -> decided.contains(node.role() == Role.INM));
+        });
+        cluster.until("both have been shown", () -> decided.size() == 2);
+        awaitResult();
+    }
+
+    @Test
+    void shouldStopPresentingAnElectionThatCannotFinishAndResumeWhenItDoes() {
+        cluster.run(world -> {
+            world.followers(auctionId).subList(0, 2).forEach(follower -> follower.pause(40_000));
+            world.active(auctionId).powerOff();
+        });
+        cluster.until("the election has stalled", () -> player.current().filter(Playback::isStalled).isPresent());
+        assertThat(player.isPresenting()).isFalse();
+        assertThat(player.outcome()).isEmpty();
+        assertThat(StepModel.of(playback(), player.latest(), false).timing()).isEqualTo("Not finished");
+        awaitResult();
+        assertThat(cluster.presented().group(auctionId).orElseThrow().active())
+                .isEqualTo(player.outcome().orElseThrow().script().leader());
+    }
+
+    @Test
+    void shouldSumUpTheElectionAndSayWhyAHigherIdDidNotWin() {
+        Uid killed = killAuctioneer();
+        awaitFinishedScript();
+        cluster.pass(1_000);
+        player.skip();
+        cluster.frame();
+        ClusterView view = cluster.presented();
+        ElectionScript script = player.outcome().orElseThrow().script();
+        String winner = view.nameOf(script.leader());
+        assertThat(view.node(killed).orElseThrow().health()).isEqualTo(Health.DEAD);
+
+        ResultModel result = ResultModel.of(script, view, view.elections().of(script), "Lamp");
+        assertThat(result.headline()).isEqualTo(view.nameOf(killed) + " failed. " + winner + " took over.");
+        assertThat(result.detail().lines())
+                .containsExactly(
+                        winner + " had the highest ID of 3 candidates.",
+                        cluster.call(world -> world.manager().name()) + " has a higher ID but was not in this auction.",
+                        winner + " is the auctioneer of Lamp.");
+        assertThat(result.figures())
+                .extracting(ResultModel.Figure::label)
+                .containsExactly("to take over", "messages", "bids lost");
+        assertThat(ResultModel.of(script, view, Optional.empty(), "").figures())
+                .as("without the events' summary")
+                .isEmpty();
+    }
+
+    @Test
+    void shouldPlayNothingForAFollowersCrash() {
+        cluster.onEachFrame(view -> assertThat(player.current()).isEmpty());
+        cluster.run(world -> world.followers(auctionId).get(0).kill());
+        cluster.pass(8_000);
+        assertThat(cluster.presented().alive()).isEqualTo(6);
+    }
+
+    @Test
+    void shouldPlayTheFirstElectionOfAnAuctionOnRequest() {
+        player.playFirstElections(true);
+        List<Stage> stages = new ArrayList<>();
+        cluster.onEachFrame(view -> {
+            player.current().ifPresent(shown -> stages.add(shown.step().stage()));
+            assertThat(view.nodes())
+                    .filteredOn(node -> node.role() == Role.ACTIVE)
+                    .hasSize(stages.contains(Stage.LEADER) ? 2 : 1);
+        });
+        cluster.run(world -> world.startNodes(2));
+        cluster.until("the nodes have joined", () -> cluster.presented().alive() == 9);
+        cluster.pass(2_000);
+        cluster.startAuction("clock");
+        awaitResult();
+        assertThat(stages).containsSubsequence(Stage.TOKENS, Stage.NOMINATED, Stage.PROMISES, Stage.LEADER);
+    }
+}
