@@ -45,7 +45,7 @@ public final class ElectionPanel {
         return new ElectionPanel(desk, false);
     }
 
-    /** Creates the panel of a lesson, which also plays first elections and replays them by itself. */
+    /** Creates the panel of a lesson, which replays an election by itself because a lesson has no recording. */
     public static ElectionPanel forLesson(Desk desk) {
         return new ElectionPanel(desk, true);
     }
@@ -53,7 +53,7 @@ public final class ElectionPanel {
     /** Returns the view as it is presented. Call this with every tick while the ring is on show. */
     public ClusterView present(ClusterView view) {
         Optional<ReplayControls> recording = inLesson ? Optional.empty() : ReplayControls.of(desk.feed());
-        player.playFirstElections(inLesson || recording.isPresent());
+        player.playFirstElections(recording.isPresent());
         player.reduceMotion(desk.preferences().get().reducedMotion());
         ClusterView presented = player.present(view);
         recording.ifPresent(controls -> hold.update(controls, player.current().map(Playback::script)));

@@ -43,7 +43,7 @@ final class SteppedCluster implements AutoCloseable {
 
     /** Starts an auction, waits until it has an auctioneer and a bid, and returns its ID. */
     String startAuction(String item) {
-        var started = feed.house().start(StartRequest.of(item, 600_000));
+        var started = feed.house().start(new StartRequest(item, 600_000, null, null, null, true));
         until("the auction starts", started::isDone);
         String auctionId = started.join().auctionId();
         bid(auctionId, 5_500);
