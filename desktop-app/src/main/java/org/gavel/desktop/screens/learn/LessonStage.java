@@ -19,6 +19,7 @@ final class LessonStage extends BorderPane {
     /** From this width, a card fits beside the ring. */
     private static final double WIDE_EM = 62;
 
+    private static final double SLOT_EM = 9.143;
     private static final double TOKENS_EM = 22;
     private static final double DIAGRAM_SHARE = 0.48;
 
@@ -63,20 +64,22 @@ final class LessonStage extends BorderPane {
         double gap = PageCard.GAP_EM * em;
         boolean wide = getWidth() >= WIDE_EM * em;
         boolean drawn = !election.isPresenting() && !playback.current().equals(Diagram.NONE);
-        diagram.show(playback, wide, ring.money()::reformat);
-        Region beside = drawn ? diagram.root() : election.wantsSide() ? election.side() : null;
-        Region below = drawn && !wide ? diagram.root() : null;
+        // Tables alone are short, so only a message diagram needs the full height.
+        boolean tall = drawn && wide && !playback.current().lanes().isEmpty();
+        diagram.show(playback, tall, ring.money()::reformat);
+        Region beside = tall ? diagram.root() : wide && !drawn && election.wantsSide() ? election.side() : null;
+        Region below = drawn && !tall ? diagram.root() : null;
         if (getBottom() != below) {
             setBottom(null);
         }
-        if (wide && beside != null) {
-            double width = drawn ? DIAGRAM_SHARE * getWidth() : TOKENS_EM * em;
-            beside.setPrefWidth(width);
+        if (beside != null) {
+            beside.setPrefWidth(tall ? DIAGRAM_SHARE * getWidth() : TOKENS_EM * em);
         }
-        setRight(spaced(wide ? beside : null, new Insets(0, 0, 0, gap)));
+        election.slot().setMinHeight(SLOT_EM * em);
+        setRight(spaced(beside, new Insets(0, 0, 0, gap)));
         setBottom(spaced(below, new Insets(gap, 0, 0, 0)));
         setTop(spaced(election.wantsSlot() && !drawn ? election.slot() : null, new Insets(0, 0, gap, 0)));
-        ring.setCompact(below != null);
+        ring.setCompact(below != null && !wide);
     }
 
     private static Node spaced(Region card, Insets margin) {
