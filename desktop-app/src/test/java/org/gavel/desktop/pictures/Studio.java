@@ -1,0 +1,178 @@
+package org.gavel.desktop.pictures;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.feed.FeedMode;
+import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.feed.NodeCommands;
+import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.preferences.Preferences;
+import org.gavel.desktop.shell.MainWindow;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.identity.Uid;
+
+/** The app's window on a simulated cluster of seven nodes, whose clock moves only when a picture needs it to. */
+final class Studio implements AutoCloseable {
+    static final String BIDDER = "Sam Lee";
+    private static final Uid BIDDER_UID = new Uid(7);
+    private static final long SEED = 7;
+    /** The IDs differ at first sight, as they do in the demo. */
+    private static final List<Long> NODE_IDS = List.of(0xc8d0L, 0xf25cL, 0x83d9L, 0x55e2L, 0xe93aL, 0xb04fL, 0x2c71L);
+    /** The window sees the cluster at least this often, so that the charts have their samples. */
+    private static final long SLICE_MS = 500;
+
+    private static final long ANSWER_MS_MAX = 60_000;
+
+    private final SimulatedFeed simulation = SimulatedFeed.open(SEED, 0, BIDDER_UID, BIDDER);
+    private final TestWindow window;
+    private volatile long ticks;
+
+    Studio(int width, int height) {
+        simulation.paused(true);
+        inWorld(world -> {
+            NODE_IDS.forEach(id -> world.startNode(new Uid(id << 48 | id * id)));
+            return world.runUntil(world::isSettled, ANSWER_MS_MAX);
+        });
+        ClusterFeed feed = new WithoutControls();
+        FeedSettings settings = new FeedSettings(feed.cluster(), 45_454, "loopback", List.of(), BIDDER_UID, BIDDER, null);
+        Preferences preferences = Preferences.defaults().withName(BIDDER).withDark(true);
+        window = TestWindow.open(feed, settings, TestWindow.sameFeed(feed), preferences, false, width, height);
+        TestWindow.run(() -> app().afterEachTick(() -> ticks++));
+        passUntil("all nodes respond", () -> view().alive() == NODE_IDS.size());
+    }
+
+    MainWindow app() {
+        return window.window();
+    }
+
+    ClusterView view() {
+        return app().view().get();
+    }
+
+    /** Returns the cluster as the screen in front draws it. Call it on the JavaFX thread. */
+    ClusterView presented() {
+        return app().front().presented(view());
+    }
+
+    /** Works on the simulation's thread, and waits for the result. */
+    <T> T inWorld(Function<World, T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        simulation.stage(world -> result.completeAsync(() -> work.apply(world), Runnable::run));
+        return result.join();
+    }
+
+    /** Runs the simulation until the request is answered, and returns the answer. */
+    <T> T answer(CompletableFuture<T> request) {
+        if (!inWorld(world -> world.runUntil(request::isDone, ANSWER_MS_MAX))) {
+            throw new AssertionError("a request was not answered in " + ANSWER_MS_MAX + " ms of simulated time");
+        }
+        return request.join();
+    }
+
+    /** Lets simulated time pass, faster than real time. */
+    void pass(long ms) {
+        for (long leftMs = ms; leftMs > 0; leftMs -= SLICE_MS) {
+            long sliceMs = Math.min(leftMs, SLICE_MS);
+            inWorld(world -> {
+                world.run(sliceMs);
+                return null;
+            });
+            awaitTicks(1);
+        }
+    }
+
+    /** Lets simulated time pass until the condition holds on the JavaFX thread. */
+    void passUntil(String what, Callable<Boolean> condition) {
+        for (long passedMs = 0; !TestWindow.call(condition); passedMs += SLICE_MS) {
+            if (passedMs > ANSWER_MS_MAX * 2) {
+                throw new AssertionError("not within " + passedMs + " ms of simulated time: " + what);
+            }
+            pass(SLICE_MS);
+        }
+    }
+
+    /** Lets the simulated clock follow the real one, or stops it again. */
+    void realTime(boolean on) {
+        simulation.paused(!on);
+    }
+
+    void awaitTicks(int count) {
+        long wanted = ticks + count;
+        TestWindow.await("the window is updated", () -> ticks >= wanted);
+    }
+
+    void open(ScreenId screen) {
+        TestWindow.run(() -> app().open(screen));
+    }
+
+    /** Returns whether the node with this ID is on show. Call it on the JavaFX thread. */
+    boolean shows(String id) {
+        Node node = app().scene().lookup("#" + id);
+        return node != null && Visibility.isVisible(node);
+    }
+
+    /** Presses a button as soon as it is on show and enabled. */
+    void press(String id) {
+        passUntil("#" + id + " can be pressed", () -> shows(id) && !window.find(id, Node.class).isDisabled());
+        TestWindow.run(() -> window.find(id, ButtonBase.class).fire());
+    }
+
+    @Override
+    public void close() {
+        window.close();
+    }
+
+    /** The simulation without its bar of controls, which the screens of a real cluster do not have. */
+    private final class WithoutControls implements ClusterFeed {
+        @Override
+        public FeedMode mode() {
+            return simulation.mode();
+        }
+
+        @Override
+        public String cluster() {
+            return simulation.cluster();
+        }
+
+        @Override
+        public String place() {
+            return simulation.place();
+        }
+
+        @Override
+        public FeedFrame take() {
+            return simulation.take();
+        }
+
+        @Override
+        public AuctionHouse house() {
+            return simulation.house();
+        }
+
+        @Override
+        public NodeCommands nodes() {
+            return simulation.nodes();
+        }
+
+        @Override
+        public void dismiss(String uid) {
+            simulation.dismiss(uid);
+        }
+
+        @Override
+        public void close() {
+            simulation.close();
+        }
+    }
+}
