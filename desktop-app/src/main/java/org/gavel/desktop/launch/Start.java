@@ -107,7 +107,10 @@ public final class Start {
 
     private static void startToolkit(ClusterFeed feed, Runnable first) {
         try {
-            Platform.startup(first);
+            Platform.startup(() -> {
+                QuietShutdown.install(Thread.currentThread());
+                first.run();
+            });
         } catch (RuntimeException | LinkageError e) {
             feed.close();
             throw new NoToolkitException(e);

@@ -136,11 +136,15 @@ final class Keys {
             window.past().election(!event.isShiftDown());
             return true;
         }
+        if (window.front().onKey(event)) {
+            return true;
+        }
         boolean auctions = event.getCode() == KeyCode.B || event.getCode() == KeyCode.N;
         if (auctions && window.front().id() != ScreenId.AUCTIONS) {
             window.open(ScreenId.AUCTIONS);
+            window.front().onKey(event);
         }
-        return window.front().onKey(event) || auctions;
+        return auctions;
     }
 
     private boolean helped() {

@@ -72,8 +72,7 @@ final class AnimatedGif {
                 BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_BYTE_INDEXED, model);
                 draw(frame, palette, shown, ((DataBufferByte) image.getRaster().getDataBuffer()).getData());
                 IIOMetadata metadata = writer.getDefaultImageMetadata(new ImageTypeSpecifier(image), notInterlaced);
-                // Replacing the metadata drops the frame's own colour table, so all frames share the global one.
-                metadata.setFromTree(FORMAT, timing(untilMs / MS_PER_TICK - frame.atMs() / MS_PER_TICK, i == 0));
+                metadata.mergeTree(FORMAT, timing(untilMs / MS_PER_TICK - frame.atMs() / MS_PER_TICK, i == 0));
                 writer.writeToSequence(new IIOImage(image, null, metadata), notInterlaced);
             }
             writer.endWriteSequence();

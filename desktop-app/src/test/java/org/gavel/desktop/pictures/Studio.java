@@ -1,11 +1,14 @@
 package org.gavel.desktop.pictures;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
@@ -20,6 +23,7 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.identity.Uid;
 
 /** The app's window on a simulated cluster of seven nodes, whose clock moves only when a picture needs it to. */
@@ -32,9 +36,11 @@ final class Studio implements AutoCloseable {
     /** The window sees the cluster at least this often, so that the charts have their samples. */
     private static final long SLICE_MS = 500;
 
-    private static final long ANSWER_MS_MAX = 60_000;
+    private static final long WARM_UP_MS = 3_000;
+    private static final long ANSWER_MS_MAX = 30_000;
 
     private final SimulatedFeed simulation = SimulatedFeed.open(SEED, 0, BIDDER_UID, BIDDER);
+    private final Map<String, AuctionClient> bidders = new HashMap<>();
     private final TestWindow window;
     private volatile long ticks;
 
@@ -49,7 +55,10 @@ final class Studio implements AutoCloseable {
         Preferences preferences = Preferences.defaults().withName(BIDDER).withDark(true);
         window = TestWindow.open(feed, settings, TestWindow.sameFeed(feed), preferences, false, width, height);
         TestWindow.run(() -> app().afterEachTick(() -> ticks++));
-        passUntil("all nodes respond", () -> view().alive() == NODE_IDS.size());
+        passUntil(
+                "the nodes and items are known",
+                () -> view().alive() == NODE_IDS.size() && view().market().list() != null);
+        pass(WARM_UP_MS);
     }
 
     MainWindow app() {
@@ -60,9 +69,8 @@ final class Studio implements AutoCloseable {
         return app().view().get();
     }
 
-    /** Returns the cluster as the screen in front draws it. Call it on the JavaFX thread. */
-    ClusterView presented() {
-        return app().front().presented(view());
+    String text(String id) {
+        return TestWindow.call(() -> window.find(id, Labeled.class).getText());
     }
 
     /** Works on the simulation's thread, and waits for the result. */
@@ -70,6 +78,11 @@ final class Studio implements AutoCloseable {
         CompletableFuture<T> result = new CompletableFuture<>();
         simulation.stage(world -> result.completeAsync(() -> work.apply(world), Runnable::run));
         return result.join();
+    }
+
+    /** Returns the client of another bidder. Call it on the simulation's thread. */
+    AuctionClient bidder(World world, String name) {
+        return bidders.computeIfAbsent(name, any -> world.newClient(name).client());
     }
 
     /** Runs the simulation until the request is answered, and returns the answer. */

@@ -28,9 +28,13 @@ public final class HelpSheet {
                     new Key("K", "Kill the node, after a question"),
                     new Key("R", "Restart a node on this computer"),
                     new Key("Space", "Freeze the node for a while"),
-                    new Key("E", "Replay the last or the next election"),
-                    new Key("G", "Show or hide the guide"),
-                    new Key("Esc", "Deselect, or leave a replay")),
+                    new Key("G", "Go to the guide"),
+                    new Key("Esc", "Close the inspector, or leave a replay")),
+            new Section(
+                    "Elections",
+                    new Key("E", "Replay the last or the next one"),
+                    new Key("P / S", "Play or pause / skip to the result"),
+                    new Key(". / ,", "Next step / previous step")),
             new Section(
                     "Auctions",
                     new Key("N", "Start a new auction"),
@@ -49,6 +53,11 @@ public final class HelpSheet {
                     new Key("F1 or ?", "Show this list"),
                     new Key("Shift+F1", "Explain the underlined terms"),
                     new Key("Ctrl+Q", "Close the window")),
+            new Section(
+                    "Timeline",
+                    new Key("Page ↓ ↑", "Next or previous bid or election"),
+                    new Key("Enter", "Replay the selected election"),
+                    new Key("+ - / End", "Zoom / follow new events")),
             new Section(
                     "Presenting",
                     new Key("F11", "Full screen; in a sale, projector view"),

@@ -1,0 +1,155 @@
+package org.gavel.desktop.pictures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javafx.scene.Scene;
+import javafx.scene.image.Image;
+import javafx.scene.image.PixelFormat;
+import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Writes the manual's pictures, or all screens for a review. It is not part of the build: run {@code .ci/pictures}. */
+class ManualPictures {
+    private static final String REVIEW = "gavel.review";
+    private static final Path PROJECT = Path.of("..");
+    private static final Path PICTURES = PROJECT.resolve("docs/pictures");
+    private static final Pattern REFERENCE = Pattern.compile("pictures/([\\w-]+\\.png)");
+    /** Transitions that a change of screen or theme starts are over after this many ticks. */
+    private static final int SETTLE_TICKS = 8;
+
+    private static final int ANIMATION_WIDTH = 1_120;
+    private static final int ANIMATION_HEIGHT = 720;
+    private static final long ANIMATION_BYTES_MAX = 1_500_000;
+    private static final long BEFORE_MS = 2_000;
+    private static final long ELECTION_MS_MAX = 60_000;
+    private static final long RESULT_MS = 4_000;
+
+    /** Writes each picture that a page refers to as {@code pictures/STATE-THEME.png}. */
+    @Test
+    @DisabledIfSystemProperty(named = REVIEW, matches = ".+")
+    void pictures() throws IOException {
+        Set<String> missing = referenced();
+        tour(1_440, 900, name -> missing.remove(name + ".png") ? PICTURES.resolve(name + ".png") : null);
+        assertThat(missing).as("pictures of states that the tour does not visit").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 700", "1920, 1080"})
+    @EnabledIfSystemProperty(named = REVIEW, matches = ".+")
+    void review(int width, int height) throws IOException {
+        Path folder = Files.createDirectories(Path.of(System.getProperty(REVIEW)));
+        tour(width, height, name -> folder.resolve(name + "-" + width + "x" + height + ".png"));
+    }
+
+    /** Records a kill and its election at the pace at which the app plays them. */
+    @Test
+    @DisabledIfSystemProperty(named = REVIEW, matches = ".+")
+    void animation() throws IOException {
+        AnimatedGif gif = new AnimatedGif(ANIMATION_WIDTH, ANIMATION_HEIGHT);
+        try (Studio studio = new Studio(ANIMATION_WIDTH, ANIMATION_HEIGHT)) {
+            Tour tour = new Tour(studio, (state, scene) -> {});
+            tour.bidOnLamp();
+            studio.realTime(true);
+            studio.awaitTicks(SETTLE_TICKS);
+            long beginMs = nowMs();
+            while (nowMs() < beginMs + BEFORE_MS) {
+                addFrame(studio, gif);
+            }
+            tour.killAuctioneer();
+            while (!TestWindow.call(() -> studio.shows(Tour.RESULT))) {
+                assertThat(nowMs() - beginMs).as("time until the result").isLessThan(ELECTION_MS_MAX);
+                addFrame(studio, gif);
+            }
+            addFrame(studio, gif);
+        }
+        Path file = PICTURES.resolve("election.gif");
+        gif.write(file, nowMs() + RESULT_MS);
+        assertThat(Files.size(file)).isLessThan(ANIMATION_BYTES_MAX);
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private static void addFrame(Studio studio, AnimatedGif gif) {
+        studio.awaitTicks(1);
+        Image frame = snapshot(studio.app().scene());
+        int[] pixels = new int[ANIMATION_WIDTH * ANIMATION_HEIGHT];
+        frame.getPixelReader()
+                .getPixels(0, 0, ANIMATION_WIDTH, ANIMATION_HEIGHT, PixelFormat.getIntArgbInstance(), pixels, 0, ANIMATION_WIDTH);
+        gif.add(nowMs(), pixels);
+    }
+
+    private static Set<String> referenced() throws IOException {
+        Set<String> names = new TreeSet<>();
+        try (Stream<Path> manual = Files.walk(PROJECT.resolve("docs"))) {
+            List<Path> pages = Stream.concat(Stream.of(PROJECT.resolve("README.md")), manual)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .toList();
+            for (Path page : pages) {
+                REFERENCE.matcher(Files.readString(page)).results().forEach(match -> names.add(match.group(1)));
+            }
+        }
+        return names;
+    }
+
+    /** Takes the tour. The function maps a name such as "cluster-dark" to a file, or to null to skip the picture. */
+    private static void tour(int width, int height, Function<String, Path> files) {
+        try (Studio studio = new Studio(width, height)) {
+            new Tour(studio, (state, scene) -> {
+                        boolean current = TestWindow.call(() -> studio.app().preferences().get().dark());
+                        for (boolean dark : List.of(current, !current)) {
+                            Path file = files.apply(state + (dark ? "-dark" : "-light"));
+                            if (file != null) {
+                                write(take(studio, scene, dark), file);
+                            }
+                        }
+                    })
+                    .run();
+        }
+    }
+
+    private static Image take(Studio studio, Scene scene, boolean dark) {
+        Scene main = studio.app().scene();
+        TestWindow.run(() -> {
+            studio.app().preferences().set(studio.app().preferences().get().withDark(dark));
+            // Notifications expire in real time, so which of them are on show would be a matter of chance.
+            main.lookup("#" + Ids.TOASTS).setVisible(false);
+            if (scene != main) {
+                scene.setUserAgentStylesheet(main.getUserAgentStylesheet());
+                scene.getStylesheets().setAll(main.getStylesheets());
+            }
+        });
+        studio.awaitTicks(SETTLE_TICKS);
+        return snapshot(scene);
+    }
+
+    private static Image snapshot(Scene scene) {
+        return TestWindow.call(() -> scene.snapshot(null));
+    }
+
+    private static void write(Image picture, Path file) {
+        try {
+            PngFile.write(picture, file);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package org.gavel.desktop.pictures;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import javafx.scene.Scene;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.gavel.desktop.model.GroupView;
+import org.gavel.desktop.screens.cluster.ClusterIds;
+import org.gavel.desktop.screens.power.PowerSwitch;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.identity.Uid;
+
+/** Uses the app as the manual describes it, and offers each screen and main state to a camera. */
+final class Tour {
+    static final String STEPS = "election-steps";
+    static final String RESULT = "election-result";
+    private static final long AUCTION_MS = 600_000;
+    private static final int GROUP_NODES = 4;
+
+    private final Studio studio;
+    private final Camera camera;
+
+    /** Takes the pictures of one state. */
+    interface Camera extends BiConsumer<String, Scene> {}
+
+    Tour(Studio studio, Camera camera) {
+        this.studio = studio;
+        this.camera = camera;
+    }
+
+    /** Visits every state, in the order in which a new user would meet them. */
+    void run() {
+        take("guide");
+        bidOnLamp();
+        take("cluster");
+        inspect();
+        election();
+        studio.pass(20_000);
+        visit(ScreenId.TIMELINE);
+        visit(ScreenId.CHARTS);
+        powerCut();
+        auctions();
+        sale();
+        learn();
+        visit(ScreenId.PREFERENCES);
+        TestWindow.run(studio.app()::help);
+        take("help");
+    }
+
+    /** Starts an auction from the guide. Two other bidders bid, and then the user. */
+    void bidOnLamp() {
+        studio.press(ClusterIds.GUIDE_START);
+        studio.passUntil("the auction runs", () -> !studio.app().board().get().isEmpty() && !group().active().isNobody());
+        studio.pass(4_000);
+        String auctionId = group().auctionId();
+        bid("Mika", auctionId, 40_00);
+        bid("Ada", auctionId, 45_00);
+        bid("Mika", auctionId, 50_00);
+        studio.press(ClusterIds.GUIDE_BID);
+        studio.pass(3_000);
+    }
+
+    /** Kills the auctioneer, and lets the clock run so that the election is played. */
+    void killAuctioneer() {
+        studio.app().feed().nodes().kill(group().active()).join();
+        studio.realTime(true);
+    }
+
+    private GroupView group() {
+        return studio.view().groups().get(0);
+    }
+
+    private void bid(String bidder, String auctionId, long cents) {
+        accepted(studio.answer(studio.inWorld(world -> studio.bidder(world, bidder).bid(auctionId, cents, null))));
+        studio.pass(3_000);
+    }
+
+    private static void accepted(BidResult result) {
+        if (!result.accepted()) {
+            throw new AssertionError("the cluster rejected a request of the tour: " + result.reason());
+        }
+    }
+
+    private void inspect() {
+        TestWindow.run(() -> studio.app().selectedNode().set(group().active()));
+        take("inspector");
+        TestWindow.run(() -> studio.app().selectedNode().set(Uid.NOBODY));
+    }
+
+    private void election() {
+        killAuctioneer();
+        TestWindow.await("the steps are shown", () -> studio.shows(STEPS));
+        TestWindow.await("a token is discarded", () -> studio.text("election-caption").contains("discards"));
+        studio.press("election-play");
+        studio.realTime(false);
+        take("election");
+        studio.press("election-skip");
+        studio.passUntil("the result is shown", () -> studio.shows(RESULT));
+        studio.pass(2_000);
+        take("result");
+        studio.press("election-replay");
+        TestWindow.await("the replay is shown", () -> studio.shows(Ids.REPLAY_LEAVE) && studio.shows(STEPS));
+        take("replay");
+        TestWindow.run(studio.app().past()::leave);
+    }
+
+    private void powerCut() {
+        studio.open(ScreenId.CLUSTER);
+        studio.press(Ids.Cluster.POWER_CUT);
+        take("question");
+        studio.press(Ids.yes(Ids.Cluster.POWER_QUESTION));
+        studio.pass(6_000);
+        take("power-off");
+        studio.press(PowerSwitch.RESTORE_ID);
+        studio.pass(15_000);
+        take("power-restored");
+    }
+
+    private void auctions() {
+        List<String> items = List.of("clock", "teapot", "violin");
+        studio.inWorld(world -> world.startNodes(GROUP_NODES * (items.size() + 1)));
+        studio.pass(8_000);
+        long durationMs = AUCTION_MS / items.size();
+        for (String item : items) {
+            StartRequest request = StartRequest.of(item, durationMs);
+            studio.answer(studio.inWorld(world -> studio.bidder(world, "Ben").start(request)));
+            durationMs += AUCTION_MS / items.size();
+        }
+        studio.pass(3_000);
+        visit(ScreenId.AUCTIONS);
+    }
+
+    private void sale() {
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL);
+        SaleRequest request = SaleRequest.of("spring", "Spring auction", terms);
+        String id = studio.answer(studio.app().house().startSale(request)).auctionId();
+        List<SaleWord> commands = List.of(
+                SaleWord.lots(List.of(
+                        lot(1, "Fruit basket", "Apples, pears and plums from the school garden", 20),
+                        lot(2, "City bicycle", "Three gears, new tyres, with a basket", 80),
+                        lot(3, "Watercolour", "The harbour at dawn, framed", 40),
+                        lot(4, "Cooking class", "One evening for two people", 60),
+                        lot(5, "Signed football", "Signed by the whole team", 25),
+                        lot(6, "Quilt", "Sewn by hand, two metres square", 90))),
+                SaleWord.paddle(17, "Ada"),
+                SaleWord.paddle(4, "Mika"),
+                SaleWord.begin(),
+                SaleWord.next("1"),
+                SaleWord.bid("1", 20_00, 17),
+                SaleWord.bid("1", 25_00, 4),
+                SaleWord.sold("1"),
+                SaleWord.next("2"),
+                SaleWord.bid("2", 80_00, 4),
+                SaleWord.bid("2", 95_00, 17));
+        for (SaleWord command : commands) {
+            accepted(studio.answer(studio.app().house().say(id, command)));
+            studio.pass(1_000);
+        }
+        TestWindow.run(() -> studio.app().selectedAuction().set(id));
+        studio.pass(1_000);
+        if (TestWindow.call(() -> studio.shows(Ids.Sale.OPEN))) {
+            studio.press(Ids.Sale.OPEN);
+        }
+        studio.press(Ids.Sale.part("lots"));
+        take("sale");
+        studio.press(Ids.Sale.part("clerk"));
+        take("clerk");
+        studio.press(Ids.Sale.part("results"));
+        take("sale-results");
+        TestWindow.run(() -> studio.app().front().present());
+        camera.accept("room", TestWindow.call(this::projector));
+        TestWindow.run(() -> studio.app().front().present());
+    }
+
+    private Scene projector() {
+        return Window.getWindows().stream()
+                .filter(window -> window instanceof Stage && window.getScene().lookup("#" + Ids.Sale.ROOM) != null)
+                .findFirst()
+                .orElseThrow()
+                .getScene();
+    }
+
+    private static SaleLot lot(int number, String title, String description, long euros) {
+        return new SaleLot(Integer.toString(number), title, description, euros * 100, 5_00, 0, null, null);
+    }
+
+    private void learn() {
+        studio.open(ScreenId.LEARN);
+        take("lessons");
+        studio.press(Ids.Learn.lesson(1));
+        TestWindow.await("the lesson asks its question", () -> studio.shows(Ids.Learn.choice(1)));
+        take("learn");
+    }
+
+    private void visit(ScreenId screen) {
+        studio.open(screen);
+        take(screen.word());
+    }
+
+    private void take(String state) {
+        camera.accept(state, studio.app().scene());
+    }
+}
