@@ -144,7 +144,7 @@ final class ActivityModel {
                 account.isOfRing() ? Kind.MANAGER : Kind.AUCTIONEER,
                 "",
                 view.nameOf(account.leader()),
-                account.isOfRing() ? " became the manager" : " became the auctioneer",
+                account.isOfRing() ? " became manager" : " became auctioneer",
                 detail,
                 election);
     }

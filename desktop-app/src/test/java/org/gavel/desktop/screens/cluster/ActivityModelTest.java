@@ -52,7 +52,7 @@ class ActivityModelTest {
         electAnotherManager();
         assertThat(lines())
                 .containsExactly(
-                        "cedar became the manager / Highest ID of 5 candidates", "birch crashed / It was the manager");
+                        "cedar became manager / Highest ID of 5 candidates", "birch crashed / It was the manager");
     }
 
     @Test
@@ -66,7 +66,7 @@ class ActivityModelTest {
         assertThat(lines).hasSize(ActivityModel.BIDS_MAX + 2);
         assertThat(lines.get(0)).startsWith("You bid €100");
         assertThat(lines.get(1)).startsWith("tove bid €99");
-        assertThat(lines.get(ActivityModel.BIDS_MAX)).startsWith("cedar became the manager");
+        assertThat(lines.get(ActivityModel.BIDS_MAX)).startsWith("cedar became manager");
     }
 
     @Test
