@@ -71,7 +71,7 @@ final class OpenedSale {
 
         /** Returns whether the list has scrolled to the current lot and its details are shown. */
         private boolean isFullyShown() {
-            return scene.lookup("#" + Ids.Sale.LOT_TITLE) instanceof Label title
+            return scene.lookup("#lot-label") instanceof Label title
                     && title.getText().startsWith("Lot " + lot + " ")
                     && title.getWidth() > 0
                     && scene.lookup("#" + Ids.Sale.LOTS).lookupAll(".table-cell").stream()

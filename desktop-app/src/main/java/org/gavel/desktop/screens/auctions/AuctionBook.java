@@ -106,7 +106,7 @@ final class AuctionBook {
         standingSeq = Math.max(standingSeq, event.seq());
         standing(event.outcome());
         if (priceCents != Outcome.ABSENT && (steps.isEmpty() || steps.lastEntry().getValue().priceCents() != priceCents)) {
-            if (!steps.isEmpty() && steps.lastEntry().getValue().timeMs() == event.timeMs()) {
+            if (!steps.isEmpty() && steps.lastEntry().getValue().equals(new PriceStep(event.timeMs(), 0))) {
                 // It stood for no time: that of an auction which is only being opened is 0.
                 steps.pollLastEntry();
             }

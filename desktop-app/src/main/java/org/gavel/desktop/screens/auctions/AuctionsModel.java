@@ -68,7 +68,7 @@ final class AuctionsModel {
     /** The own bids of each auction as they were last read from or written to the preferences. */
     private final Map<String, List<OwnBid>> saved = new HashMap<>();
     private String storedBids = "";
-    private boolean started;
+
     private List<AuctionRow> rows = List.of();
     private List<Happening> happenings = new ArrayList<>();
 
@@ -254,7 +254,7 @@ final class AuctionsModel {
         switch (row.mine()) {
             case OUTBID -> happenings.add(new Happening(id, "Outbid on " + row.title(), row.leader() + " bid " + row.price()
                 + (row.minimumCents() < 0 ? "" : ". Min bid is now " + row.terms().money().format(row.minimumCents())), true));
-            case WON -> happenings.add(new Happening(id, "You won " + row.title(), row.result(), false));
+            case WON -> happenings.add(new Happening(id, "You won " + row.title(), "Sold to you for " + row.price(), false));
             case LOST, NOBODYS, CANCELLED -> happenings.add(new Happening(id, row.title() + " has ended", row.result(), false));
             case SOLD, UNSOLD -> happenings.add(new Happening(id, "Your auction of " + row.title() + " has ended", row.result(), false));
             default -> { }
@@ -320,11 +320,6 @@ final class AuctionsModel {
         return row(auctionId).map(row -> row.terms().money()).orElse(MoneyFormat.PLAIN);
     }
 
-    /** Returns whether an auction was started from this app. */
-    boolean hasStarted() {
-        return started;
-    }
-
     /** An auction of this item was asked for from here: if it never begins, that will be told. */
     void startAsked(String itemId) {
         startsAwaited.add(itemId);
@@ -337,7 +332,6 @@ final class AuctionsModel {
 
     /** It is followed at once. */
     void started(StartResult result, String itemId) {
-        started = true;
         String title = items.containsKey(itemId) ? items.get(itemId).title() : itemId;
         fresh.put(result.auctionId(), new AuctionInfo(result.auctionId(), result.group(), itemId, title, "running", result.activeUid(), List.of(), 0, null, 0, 0, null));
     }

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.input.KeyCode;
@@ -9,6 +10,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.Layouts;
 import org.gavel.desktop.ui.BidPanel;
@@ -91,6 +93,7 @@ public final class AuctionsScreen implements Screen {
         house = desk.house();
         me = desk.settings().bidder();
         model = new AuctionsModel(me.toString(), desk.settings().name(), house::watch);
+        syncOwnBids();
         bidding.begin(desk, model);
         panel.begin(model, starting);
         starting.begin(model);
@@ -106,9 +109,11 @@ public final class AuctionsScreen implements Screen {
             learnAnew();
             if (tick.reset()) {
                 openSale.forget();
+                starting.forget();
             }
         }
         model.tick(tick.view());
+        syncOwnBids();
         bidding.tick();
         openSale.tick();
         happenings.update(model);
@@ -120,6 +125,17 @@ public final class AuctionsScreen implements Screen {
             refresh();
         } else {
             refreshBid();
+        }
+    }
+
+    /** Keeps the user's bids across restarts. A simulation repeats its auctions' IDs and groups, so its bids are not kept. */
+    private void syncOwnBids() {
+        if (desk.feed().mode() == FeedMode.LIVE) {
+            Preferences preferences = desk.preferences().get();
+            String bids = model.syncOwnBids(preferences.bids());
+            if (!bids.equals(preferences.bids())) {
+                desk.preferences().set(preferences.withBids(bids));
+            }
         }
     }
 
@@ -234,9 +250,12 @@ public final class AuctionsScreen implements Screen {
     }
 
     private void bidAgain(String auctionId) {
-        desk.open(ScreenId.AUCTIONS);
-        select(auctionId);
-        bidding.bidAgain(auctionId, form);
+        Optional<BidForm> besideRing = panel.visibleForm(auctionId);
+        if (besideRing.isEmpty()) {
+            desk.open(ScreenId.AUCTIONS);
+            select(auctionId);
+        }
+        bidding.bidAgain(auctionId, besideRing.orElse(form));
     }
 
     private void showSale(String saleId) {

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.auctions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
@@ -33,7 +34,9 @@ final class BidController {
     BidForm newForm() {
         int index = forms.size();
         BidForm form = new BidForm(
-                model, () -> bid(forms.get(index)), yes -> send(forms.get(index), model.answerQuestion(yes)));
+                model,
+                () -> bid(amount -> send(forms.get(index), amount)),
+                yes -> send(forms.get(index), model.answerQuestion(yes)));
         form.onOtherName(name -> desk.feeds().switchBidder(name));
         forms.add(form);
         return form;
@@ -139,24 +142,28 @@ final class BidController {
                 : row.mine() == Mine.OUTBID ? " The high bidder is " + row.leader() + "." : "";
     }
 
-    /** Bids the minimum as if the user had chosen it in this form. */
-    void bidMinimum(BidForm form) {
+    /** Bids the minimum with the usual safeguards, and leaves the focus where it is. */
+    void bidMinimum() {
         model.fillMinimum();
-        bid(form);
+        bid(this::send);
     }
 
-    private void bid(BidForm form) {
-        // While the user enters a name, the minimum may rise. The bid is for the amount that the user saw, or is not sent.
+    private void bid(Consumer<Optional<Long>> sender) {
+        // The minimum may rise while the user enters a name. Only the amount that the user saw is sent.
         String seen = model.text();
         desk.feeds().withName(() -> {
             model.type(seen);
-            send(form, model.submit());
+            sender.accept(model.submit());
         });
     }
 
     private void send(BidForm form, Optional<Long> amount) {
-        amount.ifPresent(this::send);
         form.focusNextBid();
+        send(amount);
+    }
+
+    private void send(Optional<Long> amount) {
+        amount.ifPresent(this::send);
         changed.run();
     }
 

@@ -133,7 +133,8 @@ final class BoardRows {
         long reportedAtMs = view.market().atMs();
         boolean newer = book != null
                 && book.leftMs() != Outcome.ABSENT
-                && (!info.isReported() || book.isCurrent() && book.heardMs() > reportedAtMs);
+                && (!info.isReported()
+                        || book.heardMs() > reportedAtMs && (book.isCurrent() || book.leftMs() < info.endsInMs()));
         return newer
                 ? clock.update(info, book.leftMs(), book.heardMs(), view)
                 : clock.update(info, info.isReported() ? info.endsInMs() : -1, reportedAtMs, view);

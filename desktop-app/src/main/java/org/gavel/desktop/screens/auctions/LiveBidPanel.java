@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import org.gavel.desktop.feed.FeedMode;
@@ -8,6 +9,7 @@ import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Visibility;
 
 /** The card beside the ring. It shares its selection and its bid with the Auctions screen. */
 final class LiveBidPanel implements BidPanel {
@@ -82,6 +84,12 @@ final class LiveBidPanel implements BidPanel {
         }
     }
 
+    /** Returns the card's bid form if the card is on screen with this auction. */
+    Optional<BidForm> visibleForm(String id) {
+        boolean visible = card != null && card.getScene() != null && Visibility.isVisible(form);
+        return visible && id.equals(auctionId) ? Optional.of(form) : Optional.empty();
+    }
+
     @Override
     public String auctionId() {
         return auctionId;
@@ -92,7 +100,7 @@ final class LiveBidPanel implements BidPanel {
         return auctions == null
                 ? Progress.NONE
                 : new Progress(
-                        auctions.hasStarted(),
+                        starting.hasStarted(),
                         starting.isSampleStarting(),
                         auctions.rows().stream().anyMatch(row -> hasBid(row.auctionId())));
     }
@@ -122,7 +130,7 @@ final class LiveBidPanel implements BidPanel {
 
     @Override
     public void bidMinimum() {
-        bidding.bidMinimum(form);
+        bidding.bidMinimum();
     }
 
     @Override

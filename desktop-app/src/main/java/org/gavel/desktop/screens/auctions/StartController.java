@@ -27,6 +27,7 @@ final class StartController {
     private AuctionsModel auctions;
     private boolean open;
     private boolean sampleStarting;
+    private boolean hasStarted;
     /** The request whose answer the form is waiting for, or null. */
     private StartRequest awaited;
 
@@ -93,6 +94,7 @@ final class StartController {
                                 auctions.startAnswered(request.itemId());
                             }
                             if (failure == null) {
+                                hasStarted = true;
                                 auctions.started(started, request.itemId());
                                 desk.notify(Notice.of("Auction started", started.auctionId() + " is open"));
                             } else if (atTheForm) {
@@ -107,6 +109,16 @@ final class StartController {
                             }
                         },
                         desk.ui());
+    }
+
+    /** Returns whether an auction was started from this app on the current feed. */
+    boolean hasStarted() {
+        return hasStarted;
+    }
+
+    /** Forgets the starts on the previous feed. */
+    void forget() {
+        hasStarted = false;
     }
 
     boolean isSampleStarting() {
@@ -142,6 +154,7 @@ final class StartController {
                         (started, failure) -> {
                             sampleStarting = false;
                             if (failure == null) {
+                                hasStarted = true;
                                 auctions.started(started, itemId);
                                 onOpen.accept(started.auctionId());
                             } else {

@@ -89,6 +89,9 @@ public final class BidFormModel {
     /** Updates the auction's current state. */
     public void market(BidStanding now, long atMs) {
         standing = now;
+        if (atMs < nowMs) {
+            readAtMs = Long.MIN_VALUE; // Another feed has another clock.
+        }
         nowMs = atMs;
         if (phase == Phase.ASKING && !isEnough()) {
             // There is no point in confirming a bid that would be rejected.

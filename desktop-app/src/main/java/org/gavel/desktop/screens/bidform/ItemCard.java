@@ -9,6 +9,9 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** One item in the grid: its picture, title, description, price, time and the user's status. */
 final class ItemCard extends VBox {
+    /** A longer ID would leave no room for the title. Its end tells auctions of one item apart. */
+    private static final int LABEL_CHARS_MAX = 12;
+
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
 
     @FXML
@@ -56,7 +59,8 @@ final class ItemCard extends VBox {
         shown = item;
         picture.show(item.about());
         title.setText(ReadingOrder.leftToRight(item.about().title()));
-        label.setText(item.about().label());
+        String name = item.about().label();
+        label.setText(name.length() <= LABEL_CHARS_MAX ? name : "…" + name.substring(name.length() - LABEL_CHARS_MAX));
         description.setText(item.about().description().replace('\n', ' '));
         badge.setText(item.badge().label());
         badge.setVisible(item.badge() != Badge.NONE);

@@ -14,7 +14,7 @@ import org.gavel.desktop.ui.Labels;
 
 /** Lets the seller of an item continue as another bidder. It takes the place of the amount in the bid form. */
 final class OtherBidderForm extends VBox {
-    private static final String HINT = "Another name is a separate bidder. You can switch back in Settings.";
+    private static final String HINT = "Another name is a separate bidder. You can switch back in Preferences.";
 
     private final TextField name = new TextField();
 

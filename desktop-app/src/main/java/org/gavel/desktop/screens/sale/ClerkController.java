@@ -81,7 +81,7 @@ final class ClerkController {
                                 answered(Failures.message(failure), true);
                             } else {
                                 answered(
-                                        result.accepted() ? describe(target, command, result) : result.reason(),
+                                        result.accepted() ? describe(target, command, result) : rejection(target, result),
                                         !result.accepted());
                             }
                         },
@@ -92,6 +92,10 @@ final class ClerkController {
         answer = sentence;
         failed = isError;
         changed.run();
+    }
+
+    private static String rejection(SaleModel sale, BidResult result) {
+        return result.reason() == null ? "Rejected" : sale.money().reformat(result.reason());
     }
 
     private static String describe(SaleModel sale, SaleWord command, BidResult result) {

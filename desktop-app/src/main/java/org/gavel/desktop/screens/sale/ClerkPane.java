@@ -40,9 +40,9 @@ final class ClerkPane extends HBox implements SaleTab {
     private final Desk desk;
     private final ClerkController controller;
     private final Label lot = Labels.wrapping("", "clerk-lot");
-    private final Label price = Labels.untruncated("", "mono", "clerk-price");
+    private final Label price = Labels.untruncated("", "clerk-price");
     private final Label highBidder = Labels.wrapping("", "clerk-leader");
-    private final Label clock = Labels.untruncated("", "mono", "clerk-asked");
+    private final Label clock = Labels.untruncated("", "clerk-asked");
     private final Label askingPrice = Labels.untruncated("", "clerk-asked");
     private final TextField line = new TextField();
     private final HBox entry = new HBox();
@@ -63,7 +63,7 @@ final class ClerkPane extends HBox implements SaleTab {
         controller = new ClerkController(desk, this::refresh);
         getStyleClass().addAll("content", "clerk");
         setMinSize(0, 0);
-        work.getStyleClass().add("clerk-work");
+        work.getStyleClass().addAll("card", "clerk-work");
         HBox.setHgrow(work, Priority.ALWAYS);
         lot.setId(Ids.Sale.CLERK_LOT);
         price.setId(Ids.Sale.CLERK_PRICE);
@@ -78,11 +78,12 @@ final class ClerkPane extends HBox implements SaleTab {
         entry.getStyleClass().add("row");
         work.getChildren().addAll(lot, figures, entry, answer, keyButtons(onProjector), help);
         VBox side = new VBox(toCome, eventLog);
-        side.getStyleClass().add("clerk-side");
+        side.getStyleClass().addAll("card", "clerk-side");
         toCome.setMinHeight(USE_PREF_SIZE);
         eventLog.setId(Ids.Sale.CLERK_SAID);
         eventLog.setCellFactory(list -> new EventCell());
         eventLog.setFocusTraversable(false);
+        eventLog.getStyleClass().add("rows");
         eventLog.setAccessibleText("Sale events, newest first");
         VBox.setVgrow(eventLog, Priority.ALWAYS);
         work.setMinWidth(0);
@@ -110,7 +111,7 @@ final class ClerkPane extends HBox implements SaleTab {
     private TextField line() {
         line.setId(Ids.Sale.CLERK_LINE);
         line.setPromptText("Paddle");
-        line.getStyleClass().addAll("mono", "clerk-line");
+        line.getStyleClass().add("clerk-line");
         line.setAccessibleText("Paddle, or paddle and amount");
         HBox.setHgrow(line, Priority.ALWAYS);
         line.addEventFilter(KeyEvent.KEY_TYPED, event -> {
@@ -164,7 +165,7 @@ final class ClerkPane extends HBox implements SaleTab {
                 "You are not a clerk of this sale. A clerk can open lots, enter bids and sell. If you become a clerk, everyone in the sale can see it.");
         becomeClerk.setId(Ids.Sale.CLERK_TAKE);
         becomeClerk.setOnAction(event -> desk.feeds().withName(() -> controller.send(SaleWord.clerk())));
-        nonClerk.getStyleClass().add("clerk-work");
+        nonClerk.getStyleClass().addAll("card", "clerk-work");
         HBox.setHgrow(nonClerk, Priority.ALWAYS);
         nonClerk.getChildren().addAll(who, becomeClerk);
     }
@@ -199,7 +200,7 @@ final class ClerkPane extends HBox implements SaleTab {
         clock.setText(leftMs < 0 ? "" : Durations.clock(leftMs));
         askingPrice.setText(open ? sale.money().format(front.lot().minimumCents()) + " for" : "");
         answer.setText(controller.answer());
-        answer.getStyleClass().setAll("label", "clerk-answer", controller.isError() ? "trouble" : "good");
+        answer.getStyleClass().setAll("label", "clerk-answer", controller.isError() ? "trouble" : "good-text");
         Visibility.show(!sale.isOver(), entry);
         help.setText(
                 sale.isOver()

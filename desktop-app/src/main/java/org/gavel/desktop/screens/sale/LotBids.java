@@ -87,7 +87,7 @@ final class LotBids {
 
     /** Submits the amount in the lot's bid form. */
     void submit(LotRow row) {
-        // While the user enters a name, the minimum may rise. The bid is for the amount that the user saw, or is not sent.
+        // The minimum may rise while the user enters a name. Only the amount that the user saw is sent.
         String seen = form(row).text();
         desk.feeds().withName(() -> {
             BidFormModel form = form(row);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.geometry.Pos;
@@ -35,6 +36,9 @@ import org.gavel.protocol.text.PlainText;
  * printable bills.
  */
 final class ResultsPane extends VBox implements SaleTab {
+    /** The columns that are aligned to the right. */
+    private static final Set<String> NUMBERS = Set.of("Price", "To pay", "Sold", "Not sold", "Total", "Bids");
+
     /** The ways to group the results. */
     enum By {
         LOT("By lot", List.of("Lot", "Title", "Price", "To pay", "Bidder", "Seller")) {
@@ -174,6 +178,9 @@ final class ResultsPane extends VBox implements SaleTab {
         Function<List<String>, String> text = row -> index < row.size() ? row.get(index) : "";
         column.setCellValueFactory(cell -> new ReadOnlyStringWrapper(text.apply(cell.getValue())));
         column.setSortable(false);
+        if (NUMBERS.contains(name)) {
+            column.getStyleClass().add("number");
+        }
         column.setPrefWidth(name.equals("Title") ? 260 : 90);
         return column;
     }

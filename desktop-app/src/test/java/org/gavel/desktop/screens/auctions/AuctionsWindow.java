@@ -8,6 +8,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Outcome;
@@ -50,7 +51,7 @@ abstract class AuctionsWindow {
     boolean isThere(String id) {
         return TestWindow.call(() -> {
             Node node = window.window().scene().lookup("#" + id);
-            return node != null && node.isVisible() && node.getParent().isVisible();
+            return node != null && Visibility.isVisible(node);
         });
     }
 

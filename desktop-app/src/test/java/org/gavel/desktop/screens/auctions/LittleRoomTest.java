@@ -8,6 +8,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.text.Text;
 import org.controlsfx.control.SearchableComboBox;
 import org.gavel.desktop.testing.FakeFeed;
@@ -51,6 +52,11 @@ class LittleRoomTest {
             .allMatch(column -> column.localToScene(column.getLayoutBounds()).getMaxX() < right + ROUNDED);
     }
 
+    private static void showTable(TestWindow window) {
+        ((ToggleButton) laidOut(window).lookup("#auction-table-toggle")).fire();
+        laidOut(window); // The table chooses its columns once it knows its width.
+    }
+
     private static double bottom(Node node) {
         return node.localToScene(node.getLayoutBounds()).getMaxY();
     }
@@ -81,7 +87,7 @@ class LittleRoomTest {
 
     @ParameterizedTest
     @CsvSource({"14, 1440", "18, 1600", "18, 1300"})
-    void shouldCutNoWordOfTheTableBesideTheRingButAnItemsTitle(int fontPx, int width) {
+    void shouldCutNoWordOfTheCardBesideTheRing(int fontPx, int width) {
         feed.house(house);
         feed.market(Auctions.market(feed.nowMs(), Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000)));
         try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withFontPx(fontPx), width, 1_300)) {
@@ -90,11 +96,9 @@ class LittleRoomTest {
             TestWindow.await("winning", () -> window.window().board().get().get(0).you().equals("winning"));
             List<String> words = new ArrayList<>();
             TestWindow.run(() -> {
-                Node table = laidOut(window).lookup("#" + Ids.Cluster.AUCTIONS);
-                table.lookupAll(".text").stream().filter(Text.class::isInstance).forEach(text -> words.add(((Text) text).getText()));
-                assertColumnsInSight(table);
+                laidOut(window).lookup("#ring-bid").lookupAll(".text").stream().filter(Text.class::isInstance).forEach(text -> words.add(((Text) text).getText()));
             });
-            assertThat(words).contains("winning", "€60").filteredOn(text -> text.endsWith("...")).allMatch(text -> text.startsWith("Banker"));
+            assertThat(words).contains("You are winning.", "€60", "Bid €65").noneMatch(text -> text.endsWith("..."));
         }
     }
 
@@ -105,15 +109,17 @@ class LittleRoomTest {
         feed.market(Auctions.market(feed.nowMs(), Auctions.info("lamp-1", "lamp", "running", 100_000_000, "tove", 12, 60_000)));
         try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withFontPx(fontPx), width, 1_300)) {
             TestWindow.await("the auction is on the board", () -> !window.window().board().get().isEmpty());
-            for (String id : List.of(Ids.Cluster.AUCTIONS, Ids.Auctions.BOARD)) {
+            for (String id : List.of("ring-bid", "auction-cards", Ids.Auctions.BOARD)) {
                 List<String> amounts = new ArrayList<>();
                 TestWindow.run(() -> {
-                    window.window().open(id.equals(Ids.Auctions.BOARD) ? ScreenId.AUCTIONS : ScreenId.CLUSTER);
+                    window.window().open(id.equals("ring-bid") ? ScreenId.CLUSTER : ScreenId.AUCTIONS);
+                    if (id.equals(Ids.Auctions.BOARD)) {
+                        showTable(window);
+                    }
                     Node table = laidOut(window).lookup("#" + id);
-                    table.lookupAll(".text").stream().filter(Text.class::isInstance).map(text -> ((Text) text).getText()).filter(text -> text.startsWith("100")).forEach(amounts::add);
-                    assertColumnsInSight(table);
+                    table.lookupAll(".text").stream().filter(Text.class::isInstance).map(text -> ((Text) text).getText()).filter(text -> text.startsWith("€1")).forEach(amounts::add);
                 });
-                assertThat(amounts).as(id).contains("1000000.00").noneMatch(text -> text.endsWith("..."));
+                assertThat(amounts).as(id).contains("€1,000,000").noneMatch(text -> text.endsWith("..."));
             }
         }
     }
@@ -124,6 +130,7 @@ class LittleRoomTest {
         try (TestWindow window = open(fontPx, 700)) {
             List<String> cut = new ArrayList<>();
             TestWindow.run(() -> {
+                showTable(window);
                 Node board = laidOut(window).lookup("#" + Ids.Auctions.BOARD);
                 board.lookupAll(".text").stream().filter(Text.class::isInstance).map(text -> ((Text) text).getText()).filter(text -> text.endsWith("...")).forEach(cut::add);
                 assertColumnsInSight(board);

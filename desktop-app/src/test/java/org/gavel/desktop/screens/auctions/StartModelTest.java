@@ -15,7 +15,7 @@ class StartModelTest {
     private final StartModel form = new StartModel(Clock.fixed(Instant.parse("2026-12-21T20:30:00Z"), ZoneOffset.UTC));
 
     StartModelTest() {
-        form.item(new ItemInfo("lamp", "Lamp", null, 4_000, 500, null));
+        form.item(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null));
     }
 
     @Test
@@ -56,7 +56,7 @@ class StartModelTest {
         assertThat(form.durationUnderstood()).isEqualTo("2:00, ends at 20:32");
         assertThat(form.startPriceUnderstood()).isEqualTo("€40 (from the catalogue)");
         form.startPrice("50,5 €");
-        assertThat(form.startPriceUnderstood()).isEqualTo("50.50");
+        assertThat(form.startPriceUnderstood()).isEqualTo("€50.50");
         assertThat(form.reserveUnderstood()).isEqualTo("None");
         form.reserve("60");
         assertThat(form.reserveUnderstood()).isEqualTo("Not sold below €60");
