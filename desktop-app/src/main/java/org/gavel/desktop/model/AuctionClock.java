@@ -26,7 +26,8 @@ public final class AuctionClock {
 
     private long shownMs = UNKNOWN;
     private long reportedLeftMs = UNKNOWN;
-    private long reportedAtMs;
+    private long reportedAtMs = Long.MIN_VALUE;
+    private long listedLeftMs = UNKNOWN;
     private long stoppedAtMs = Long.MIN_VALUE;
     private boolean stopped;
     private boolean catchingUp;
@@ -46,14 +47,17 @@ public final class AuctionClock {
             shownMs = shownMs == UNKNOWN ? leftMs : shownMs;
             return shownMs;
         }
-        if (leftMs == UNKNOWN || stopped && atMs <= stoppedAtMs) {
-            return shownMs; // A time from before the stop would count the stop as elapsed.
-        }
+        // A time from before a stop would count the stop as elapsed.
+        boolean recent = leftMs != UNKNOWN && atMs > stoppedAtMs && atMs >= reportedAtMs;
         // The manager repeats an auctioneer's report until the next heartbeat. Only its first arrival dates it.
-        if (stopped || leftMs != reportedLeftMs) {
+        boolean repeated = leftMs == reportedLeftMs || leftMs == listedLeftMs;
+        if (recent && (stopped || !repeated)) {
             reportedLeftMs = leftMs;
             reportedAtMs = atMs;
+        } else if (stopped || reportedLeftMs == UNKNOWN) {
+            return shownMs;
         }
+        listedLeftMs = info.endsInMs();
         long nodesLeftMs = Math.max(0, reportedLeftMs - Math.max(0, view.nowMs() - reportedAtMs));
         long setbackMs = nodesLeftMs - shownMs;
         long toleranceMs = stopped || catchingUp ? SETBACK_MAX_MS : JITTER_MS;

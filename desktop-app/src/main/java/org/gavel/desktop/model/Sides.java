@@ -54,7 +54,7 @@ final class Sides {
         } else if (lasting) {
             String sizes = String.join(" and ", sides.values().stream().map(side -> Integer.toString(side.size())).toList());
             banners.add(new Banner(Banner.Kind.WARNING, "The network is split into groups of " + sizes + " machines that cannot reach each other. An auction takes bids only in the group that has a majority of its machines.", details));
-        } else if (!told.isEmpty()) {
+        } else if (!told.isEmpty() && !power.isStarting()) {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
         }
         return banners;

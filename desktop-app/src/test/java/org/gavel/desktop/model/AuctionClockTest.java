@@ -16,9 +16,17 @@ class AuctionClockTest {
     private final ClusterModel model = new ClusterModel();
     private final AuctionClock clock = new AuctionClock();
     private long leftMs;
+    private long listedMs;
     private long atMs;
 
+    /** The manager lists this time. */
     private void report(long newLeftMs) {
+        listedMs = newLeftMs;
+        event(newLeftMs);
+    }
+
+    /** An event of the auction carries this time. */
+    private void event(long newLeftMs) {
         leftMs = newLeftMs;
         atMs = feed.nowMs();
     }
@@ -29,8 +37,8 @@ class AuctionClockTest {
         if (auctioneerResponds) {
             feed.say(AUCTIONEER);
         }
-        AuctionInfo info =
-                new AuctionInfo("lamp-1", 2, "lamp", "Lamp", "running", "00", List.of(), 4_000, null, 0, leftMs, null);
+        AuctionInfo info = new AuctionInfo(
+                "lamp-1", 2, "lamp", "Lamp", "running", "00", List.of(), 4_000, null, 0, listedMs, null);
         return clock.update(info, leftMs, atMs, model.absorb(feed.take()));
     }
 
@@ -63,6 +71,24 @@ class AuctionClockTest {
         after(1_500, true);
         report(60_000);
         assertThat(after(400, true)).isEqualTo(58_100);
+    }
+
+    @Test
+    void shouldNotGoBackToAReportThatIsOlderThanABid() {
+        report(60_000);
+        after(1_500, true);
+        event(58_500);
+        after(500, true);
+        report(60_000);
+        assertThat(after(100, true)).isEqualTo(57_900);
+    }
+
+    @Test
+    void shouldKeepCountingWhileANewManagerKnowsNoTime() {
+        report(60_000);
+        after(0, true);
+        report(AuctionClock.UNKNOWN);
+        assertThat(after(2_000, true)).isEqualTo(58_000);
     }
 
     @Test
