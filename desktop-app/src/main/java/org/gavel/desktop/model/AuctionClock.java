@@ -1,6 +1,7 @@
 package org.gavel.desktop.model;
 
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * The countdown of one auction. It runs only while the nodes' own auction time does, which is while an auctioneer can
@@ -23,12 +24,16 @@ public final class AuctionClock {
     private static final long SETBACK_MAX_MS = 4 * ClusterModel.HEARTBEAT_MS;
     /** Reports are fetched once a second, so their ages differ by this much. A larger gain extends the auction. */
     private static final long JITTER_MS = 1_200;
+    /** A new auctioneer's time reaches the app within this time. */
+    private static final long FIRST_REPORT_MS = 2 * ClusterModel.HEARTBEAT_MS;
 
     private long shownMs = UNKNOWN;
     private long reportedLeftMs = UNKNOWN;
     private long reportedAtMs = Long.MIN_VALUE;
     private long listedLeftMs = UNKNOWN;
     private long stoppedAtMs = Long.MIN_VALUE;
+    private long resumingUntilMs = Long.MIN_VALUE;
+    private Uid auctioneer;
     private boolean stopped;
     private boolean catchingUp;
 
@@ -41,6 +46,12 @@ public final class AuctionClock {
      * @return the time left to show, or {@link #UNKNOWN}
      */
     public long update(AuctionInfo info, long leftMs, long atMs, ClusterView view) {
+        // A failover may be over between two ticks, so a new auctioneer is a sign of a stop too.
+        Uid present = view.group(info.auctionId()).map(GroupView::active).orElse(Uid.NOBODY);
+        if (auctioneer != null && !present.equals(auctioneer)) {
+            resumingUntilMs = view.nowMs() + FIRST_REPORT_MS;
+        }
+        auctioneer = present;
         if (standsStill(info, view)) {
             stopped = true;
             stoppedAtMs = view.nowMs();
@@ -60,9 +71,9 @@ public final class AuctionClock {
         listedLeftMs = info.endsInMs();
         long nodesLeftMs = Math.max(0, reportedLeftMs - Math.max(0, view.nowMs() - reportedAtMs));
         long setbackMs = nodesLeftMs - shownMs;
-        long toleranceMs = stopped || catchingUp ? SETBACK_MAX_MS : JITTER_MS;
-        boolean hold = shownMs != UNKNOWN && setbackMs > 0 && setbackMs <= toleranceMs;
-        catchingUp = hold && (stopped || catchingUp);
+        boolean resuming = stopped || catchingUp || view.nowMs() <= resumingUntilMs;
+        boolean hold = shownMs != UNKNOWN && setbackMs > 0 && setbackMs <= (resuming ? SETBACK_MAX_MS : JITTER_MS);
+        catchingUp = hold && resuming;
         stopped = false;
         shownMs = hold ? shownMs : nodesLeftMs;
         return shownMs;

@@ -92,6 +92,17 @@ class AuctionClockTest {
     }
 
     @Test
+    void shouldNotJumpBackAfterAFailoverThatWasOverBetweenTwoTicks() {
+        report(60_000);
+        after(1_000, true);
+        feed.lose(AUCTIONEER, "its port is closed");
+        feed.say(Statuses.of(2, 3, "active", "lamp-1", null));
+        assertThat(after(1_000, false)).isEqualTo(58_000);
+        report(61_000);
+        assertThat(after(0, false)).isEqualTo(58_000);
+    }
+
+    @Test
     void shouldShowAnExtensionAtOnce() {
         report(5_000);
         after(1_000, true);

@@ -76,7 +76,7 @@ final class PowerCutModel {
                 .filter(node -> node.health().isLiving() && power.of(node.uid()) == NodePower.ON)
                 .count();
         String detail = power.isStarting()
-                ? "Each node reads its log from disk and looks for the others."
+                ? "Each node reads its log from disk, then looks for the other members of its ring."
                 : "The nodes elect their leaders, who continue from the stored logs.";
         Figure nodes = new Figure(back + " of " + view.nodes().size(), "nodes in the ring");
         return new PowerReport(Stage.STARTING, "The power is back.", detail, figures(nodes));
