@@ -11,6 +11,7 @@ import org.gavel.desktop.screens.ring.NodeLabel.Form;
 /** Places the labels outside the ring. Each gets the fullest form that touches no node, label or control. */
 final class LabelPlacer {
     private static final double EDGE = 4;
+    private static final double MARGIN = 10;
     private static final double NAME_MAX_EM = 12;
 
     private final RingLayout layout;
@@ -90,7 +91,7 @@ final class LabelPlacer {
 
     private boolean fits(int seat, List<Bounds> boxes) {
         Bounds box = boxes.get(seat);
-        if (!new BoundingBox(0, 0, layout.width(), layout.height()).contains(box)
+        if (!new BoundingBox(MARGIN, 0, layout.width() - 2 * MARGIN, layout.height()).contains(box)
                 || obstacles.stream().anyMatch(box::intersects)) {
             return false;
         }

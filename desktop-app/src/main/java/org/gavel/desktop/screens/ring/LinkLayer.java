@@ -61,12 +61,30 @@ final class LinkLayer extends Group {
     void show(ClusterView view, Seating newSeating, Set<Mark> marks) {
         Set<Link> now = linksOf(view);
         now.forEach(link -> marks.add(link.old() ? Mark.OLD_LINK : Mark.SUCCESSOR));
+        if (isReordered(view, now)) {
+            marks.add(Mark.CROSSING);
+        }
         if (newSeating != seating || !now.equals(links)) {
             seating = newSeating;
             links = now;
             getChildren().clear();
             links.forEach(this::draw);
         }
+    }
+
+    /** Returns whether the arrows form one ring that needs more than one turn to visit the seats. */
+    private static boolean isReordered(ClusterView view, Set<Link> links) {
+        List<Link> arrows = links.stream().filter(link -> !link.old()).toList();
+        int count = view.nodes().size();
+        long views = view.nodes().stream()
+                .filter(node -> node.health().isLiving())
+                .map(node -> node.status().view())
+                .distinct()
+                .count();
+        int steps = arrows.stream()
+                .mapToInt(link -> Math.floorMod(link.to() - link.from(), count))
+                .sum();
+        return views == 1 && view.sides().isEmpty() && steps >= 2 * count;
     }
 
     private void draw(Link link) {

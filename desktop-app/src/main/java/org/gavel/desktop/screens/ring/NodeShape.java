@@ -17,6 +17,8 @@ final class NodeShape extends Group {
     private static final double RADIUS = 44;
     /** From this radius in pixels, a shape holds both its sign and its ID. */
     private static final double BOTH_FROM = 27;
+    /** Below this radius in pixels, the ID takes more of the shape. */
+    private static final double SNUG_BELOW = 36;
     /** From this radius in pixels, a shape holds its ID. Smaller shapes hold only their sign. */
     private static final double ID_FROM = 18;
 
@@ -122,5 +124,8 @@ final class NodeShape extends Group {
             part.setScaleY(size);
         }
         getStyleClass().setAll(both ? "roomy" : radius >= ID_FROM ? "medium" : "tiny");
+        if (both && radius < SNUG_BELOW) {
+            getStyleClass().add("snug");
+        }
     }
 }

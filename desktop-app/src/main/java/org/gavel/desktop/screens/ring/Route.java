@@ -61,9 +61,9 @@ final class Route {
         });
     }
 
-    /** Returns a clockwise route beside the seats, for a message that does not fit between two nodes. */
-    static Route lane(RingLayout layout, int from, int to) {
-        return polar(layout, from, from == to ? layout.count() : layout.clockwise(from, to), t -> layout.laneDepth());
+    /** Returns a route beside the link to the next seat, for a message that does not fit between the two nodes. */
+    static Route beside(RingLayout layout, int from) {
+        return polar(layout, from, 1, t -> layout.nodeRadius() + layout.messageEm());
     }
 
     /** Returns the route of a message that is sent directly: the shorter way, curved around the middle. */

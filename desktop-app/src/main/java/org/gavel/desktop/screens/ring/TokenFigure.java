@@ -42,16 +42,14 @@ final class TokenFigure {
                 ? Route.direct(layout, from, to)
                 : toSuccessor ? Route.link(layout, from, to) : Route.around(layout, from, to);
         double clearance = layout.nodeRadius() * 1.1 + PILL_REACH_EM * layout.messageEm();
+        way = whole.trimmed(layout.nodeRadius() * 1.24, layout.nodeRadius() * 1.4);
         if (whole.length() >= 2 * clearance || layout.clockwise(from, to) != 1) {
-            way = whole.trimmed(layout.nodeRadius() * 1.24, layout.nodeRadius() * 1.4);
             route = whole.trimmed(clearance, clearance);
         } else {
-            Route lane = Route.lane(layout, from, to);
-            double margin = Math.min(lane.length() * 0.15, layout.nodeRadius());
-            way = lane.trimmed(margin, margin);
-            route = way;
+            Route beside = Route.beside(layout, from);
+            route = beside.trimmed(beside.length() * 0.25, beside.length() * 0.25);
         }
-        trail.getStyleClass().add("trail");
+        trail.getStyleClass().addAll("trail", direct ? "direct" : "along");
         trails.getChildren().add(trail);
         pills.getChildren().add(pill);
         shown = token.progress();

@@ -1,0 +1,191 @@
+package org.gavel.desktop.screens.ring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.image.WritableImage;
+import javafx.scene.layout.BorderPane;
+import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.model.ClusterModel;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.TokenView;
+import org.gavel.desktop.model.election.Flight;
+import org.gavel.desktop.testing.CssWarnings;
+import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.Statuses;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.WatchedWorld;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodeStatus;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Draws rings of many sizes and checks that nothing is covered. The pictures are left in target/pictures. */
+@Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RingPicturesTest {
+    private static final Path PICTURES = Path.of("target", "pictures");
+
+    /** The window only supplies the style sheets. */
+    private TestWindow window;
+
+    @BeforeAll
+    void open() {
+        window = TestWindow.open(new FakeFeed());
+    }
+
+    @AfterAll
+    void close() {
+        window.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "5, 14, 575, 375", "8, 18, 575, 375", "8, 14, 965, 580", "11, 14, 965, 580", "11, 18, 575, 375",
+        "14, 14, 575, 375", "14, 14, 1440, 760", "7, 40, 1880, 900", "30, 14, 965, 580", "30, 14, 575, 375",
+        "100, 14, 1440, 760", "100, 12, 575, 375"
+    })
+    void shouldKeepEveryLabelInsideAndClearOfTheOthers(int nodes, int fontPx, int width, int height)
+            throws IOException {
+        ClusterView view = crisis(nodes, List.of());
+        try (CssWarnings warnings = new CssWarnings()) {
+            WritableImage picture = draw(view, fontPx, width, height, ring -> {
+                List<Bounds> labels = new ArrayList<>();
+                for (NodeView node : view.nodes()) {
+                    Bounds label = bounds(ring.figure(node.uid()).label());
+                    assertThat(bounds(ring).contains(label)).as(node.name()).isTrue();
+                    if (nodes <= RingLayout.LEVEL_LABELS_MAX) {
+                        assertThat(labels).as(node.name()).noneMatch(label::intersects);
+                    }
+                    labels.add(label);
+                }
+                Bounds centre = bounds(ring.lookup(".ring-centre"));
+                assertThat(ring.lookupAll(".core")).hasSize(nodes).noneMatch(core -> centre.intersects(bounds(core)));
+            });
+            assertThat(warnings.all()).isEmpty();
+            Files.createDirectories(PICTURES);
+            PngFile.write(picture, PICTURES.resolve("ring-" + nodes + "-" + fontPx + "px-" + width + ".png"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"575, 375", "1440, 760"})
+    void shouldCoverNoNodeWithATokenThatPassesIt(int width, int height) {
+        draw(crisis(8, List.of(token(0.5, Flight.Fate.PASSED, ""))), 18, width, height, ring -> {
+            Bounds pill = bounds(ring.lookup(".token"));
+            Bounds passed = bounds(ring.figure(Statuses.uid(2)).lookup(".core"));
+            assertThat(pill.intersects(passed)).isFalse();
+        });
+    }
+
+    @Test
+    void shouldExplainADiscardedTokenAndEveryOtherMark() {
+        draw(crisis(8, List.of(token(1, Flight.Fate.DISCARDED, "bccd < deef"))), 14, 965, 580, ring -> {
+            assertThat(texts(ring.lookup(".token-callout"), ".label")).containsOnly("Discarded", "bccd < deef");
+            assertThat(texts(ring.getParent(), ".legend-entry"))
+                    .containsOnly(
+                            "Manager", "Follower", "Idle", "Crashed", "Suspected", "In this auction",
+                            "Next node (successor)", "Old link", "Committed entry", "Stored, not committed",
+                            "Discarded token");
+        });
+    }
+
+    @Test
+    void shouldRestartACrashedNodeFromItsButton() {
+        List<Uid> restarted = new ArrayList<>();
+        draw(crisis(7, List.of()), 14, 965, 580, ring -> {
+            ring.onRestart(uid -> true, restarted::add);
+            assertThat(ring.lookupAll(".restart")).singleElement().matches(Node::isVisible);
+            ((Button) ring.lookup("#" + RingPane.restartId(Statuses.uid(2)))).fire();
+        });
+        assertThat(restarted).containsExactly(Statuses.uid(2));
+    }
+
+    @Test
+    void shouldAnimateOnlyWhileSomethingMovesInSight() {
+        WatchedWorld watched = new WatchedWorld(1);
+        watched.world().startNodes(5);
+        watched.run(8_000, tick -> {});
+        draw(watched.view(), 14, 965, 580, ring -> {
+            ring.dress(14, false);
+            assertThat(ring.isAnimating()).as("before the first heartbeat").isFalse();
+            watched.run(6_000, tick -> ring.show(tick.view(), "", List.of()));
+            assertThat(ring.isAnimating()).isTrue();
+            ring.rest();
+            assertThat(ring.isAnimating()).as("at rest").isFalse();
+            ring.dress(14, true);
+            watched.run(6_000, tick -> ring.show(tick.view(), "", List.of()));
+            assertThat(ring.isAnimating()).as("with reduced motion").isFalse();
+            assertThat(ring.lookupAll(".heartbeat-line")).hasSize(4);
+        });
+    }
+
+    private WritableImage draw(ClusterView view, int fontPx, int width, int height, Consumer<RingPane> check) {
+        return TestWindow.call(() -> {
+            RingPane ring = new RingPane(uid -> {});
+            ring.setPrefSize(width, height);
+            ring.onRestart(uid -> true, uid -> {});
+            ring.showLogs(true);
+            ring.dress(fontPx, true);
+            BorderPane root = new BorderPane(ring, null, null, new RingLegend(ring), null);
+            root.getStyleClass().add("gavel");
+            root.setPrefWidth(width);
+            Scene scene = new Scene(root, width, height + 56);
+            scene.getStylesheets().setAll(window.window().scene().getStylesheets());
+            ring.show(view, "", List.of());
+            WritableImage picture = scene.snapshot(null);
+            check.accept(ring);
+            ring.rest();
+            return picture;
+        });
+    }
+
+    private static Bounds bounds(Node node) {
+        return node.localToScene(node.getLayoutBounds());
+    }
+
+    private static List<String> texts(Node within, String selector) {
+        return within.lookupAll(selector).stream().map(label -> ((Label) label).getText()).toList();
+    }
+
+    private static TokenView token(double progress, Flight.Fate fate, String comparison) {
+        return new TokenView(
+                1, Flight.Kind.TOKEN, Statuses.uid(1), Statuses.uid(1), Statuses.uid(3), progress, fate, comparison);
+    }
+
+    /** An auction has just lost its auctioneer, and the last node, which has a long name, is suspected. */
+    private static ClusterView crisis(int nodes, List<TokenView> tokens) {
+        FakeFeed feed = FakeFeed.ringOf(nodes);
+        ClusterModel model = new ClusterModel();
+        model.absorb(feed.take());
+        NodeStatus.LogStatus log = new NodeStatus.LogStatus("follower", 1, 3, 2, List.of("1.1+", "1.2+", "1.3-"), "");
+        String last = Statuses.uid(nodes - 1).toString();
+        feed.say(Statuses.with(Statuses.member(0, nodes), "inm", Statuses.uid(0).toString(), List.of(last), false));
+        feed.say(Statuses.successor(Statuses.of(1, nodes, "follower", "lamp-3", log), Statuses.uid(3)));
+        feed.say(Statuses.of(2, nodes, "active", "lamp-3", log));
+        feed.say(Statuses.of(3, nodes, "follower", "lamp-3", log));
+        feed.say(Statuses.named(Statuses.member(nodes - 1, nodes), "auction-house-node-with-forty-letters-in"));
+        feed.lose(Statuses.of(2, nodes, "active", "lamp-3", log), "its port is gone");
+        ClusterView v = model.absorb(feed.take());
+        return new ClusterView(
+                v.nowMs(), v.connection(), v.nodes(), v.groups(), v.leaders(), v.viewId(), v.alive(), v.sides(),
+                v.banners(), tokens, v.elections(), v.lastEvent(), v.lastSentence(), v.feedAgeMs(), v.eventsPerS(),
+                v.eventsDropped(), v.market(), v.power());
+    }
+}

@@ -1,0 +1,82 @@
+package org.gavel.desktop.screens.ring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.gavel.desktop.model.ClusterModel;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.Statuses;
+import org.gavel.desktop.ui.BoardLine;
+import org.gavel.desktop.ui.RoleMark.Kind;
+import org.gavel.protocol.monitor.NodeStatus;
+import org.junit.jupiter.api.Test;
+
+class RingWordsTest {
+    private static final int NODES = 6;
+
+    private final FakeFeed feed = FakeFeed.ringOf(NODES);
+    private final ClusterModel model = new ClusterModel();
+
+    private ClusterView view() {
+        return model.absorb(feed.take());
+    }
+
+    private String note(int number) {
+        ClusterView view = view();
+        NodeView node = view.node(Statuses.uid(number)).orElseThrow();
+        return NodeNote.of(node, Kind.of(node, view), view, "").joined(" · ");
+    }
+
+    private static List<BoardLine> board(boolean paused) {
+        return List.of(new BoardLine(
+                "lamp-3", "Lamp", "€55", "4 bids", "", "", "8:44", "", BoardLine.Tone.PLAIN, "", paused,
+                MoneyFormat.PLAIN));
+    }
+
+    @Test
+    void shouldSayHowLongANodeHasBeenDownOrSilent() {
+        view();
+        feed.lose(Statuses.member(2, NODES), "its port is gone");
+        feed.pass(5_000);
+        feed.say(Statuses.member(0, NODES));
+        assertThat(note(2)).isEqualTo("Crashed · down for 5 s");
+        assertThat(note(3)).isEqualTo("Not responding · last seen 5 s ago");
+        assertThat(note(0)).isEqualTo("Manager · assigns idle nodes");
+    }
+
+    @Test
+    void shouldClaimNoRoleWhileTheConnectionIsLost() {
+        view();
+        feed.pass(5_000);
+        assertThat(note(0)).isEqualTo("Unknown · last seen 5 s ago");
+        assertThat(CentreText.of(view(), "", List.of()).state()).isEqualTo("Connection lost");
+    }
+
+    @Test
+    void shouldSayWhatABoundNodeWaitsFor() {
+        NodeStatus s = Statuses.of(1, NODES, "follower", "lamp-3", null);
+        feed.say(new NodeStatus(
+                s.uid(), s.name(), s.address(), 1, "bound", s.role(), s.auctionId(), s.view(), 1, s.inm(), false, null,
+                null, null, "IDLE", null, null, null, 0, 0, 0, null));
+        assertThat(note(1)).isEqualTo("Starting · waiting for its ring");
+        assertThat(new Heartbeats().advance(view())).isEmpty();
+        assertThat(LinkLayer.linksOf(view())).noneMatch(link -> link.from() == 1);
+    }
+
+    @Test
+    void shouldShowTheAuctionAndItsClockInTheMiddle() {
+        assertThat(CentreText.of(view(), "", List.of()).state()).isEqualTo("No auction is running");
+        feed.say(Statuses.of(1, NODES, "active", "lamp-3", null));
+        feed.say(Statuses.of(2, NODES, "follower", "lamp-3", null));
+        assertThat(CentreText.of(view(), "", board(false)))
+                .extracting(CentreText::title, CentreText::price, CentreText::clock, CentreText::state)
+                .containsExactly("Lamp", "€55", "8:44 left", "1 auctioneer, 1 follower");
+        feed.lose(Statuses.of(1, NODES, "active", "lamp-3", null), "its port is gone");
+        assertThat(CentreText.of(view(), "", board(true)))
+                .extracting(CentreText::clock, CentreText::state)
+                .containsExactly("Clock paused at 8:44", "Electing an auctioneer");
+    }
+}

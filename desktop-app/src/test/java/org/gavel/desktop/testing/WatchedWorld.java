@@ -1,0 +1,83 @@
+package org.gavel.desktop.testing;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.gavel.desktop.feed.FeedBuffer;
+import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.model.ClusterModel;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Tick;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.node.verification.simulation.WorldSettings;
+import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.WatchListener;
+
+/** A simulated cluster and the app's model of it, on virtual time and on the test's own thread. */
+public final class WatchedWorld {
+    private static final long TICK_MS = 50;
+
+    private final World world;
+    private final SimulatedHost host;
+    private final FeedBuffer buffer = new FeedBuffer();
+    private final ClusterModel model = new ClusterModel();
+    private ClusterView view = ClusterView.EMPTY;
+
+    /** Creates a world without nodes. Its nodes will have disks. */
+    public WatchedWorld(long seed) {
+        world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
+        world.traces(event -> buffer.events(List.of(event), 0));
+        world.traceMessages();
+        host = world.newHost("window");
+        ClusterWatcher watcher = new ClusterWatcher(
+                host,
+                (self, listener) -> {
+                    LinkLayer links = new LinkLayer(host, self, world.settings().cluster(), listener);
+                    host.start(links);
+                    return links;
+                },
+                new Listener(),
+                false);
+        host.execute(watcher::start);
+    }
+
+    public World world() {
+        return world;
+    }
+
+    /** Returns the view of the last tick. */
+    public ClusterView view() {
+        return view;
+    }
+
+    /** Lets time pass, and hands over every tick. */
+    public void run(long ms, Consumer<Tick> ticks) {
+        for (long done = 0; done < ms; done += TICK_MS) {
+            world.run(TICK_MS);
+            FeedFrame frame = buffer.take(host.wallClockMs());
+            view = model.absorb(frame);
+            ticks.accept(new Tick(view, frame.events(), frame.remembered(), false));
+        }
+    }
+
+    private final class Listener implements WatchListener {
+        @Override
+        public void onStatus(NodeRef node, NodeStatus status) {
+            buffer.status(status, host.wallClockMs());
+        }
+
+        @Override
+        public void onTraces(NodeRef node, List<TraceEvent> events, long dropped) {
+            // The world reports all events itself.
+        }
+
+        @Override
+        public void onLost(NodeRef node, String why) {
+            buffer.lost(node.uid().toString(), node.incarnation(), why, host.wallClockMs());
+        }
+    }
+}
