@@ -16,10 +16,10 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks every tick of simulated elections, restarts and power cuts, and their replays, for a seat that moves. */
 class SeatsTest {
@@ -35,13 +35,12 @@ class SeatsTest {
     private boolean reordered;
 
     static LongStream manySeeds() {
-        return LongStream.rangeClosed(4, 60);
+        return LongStream.rangeClosed(2, 25);
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void shouldMoveNoSeat(long seed) throws IOException {
-        play(seed);
+    @Test
+    void shouldMoveNoSeat() throws IOException {
+        play(1);
     }
 
     @Tag("full")

@@ -83,6 +83,6 @@ record CentreText(
         if (!line.ends().contains(":")) {
             return line.paused() ? "Clock paused" : line.tone() == BoardLine.Tone.OVER ? "Ended" : "";
         }
-        return line.paused() ? "Clock paused at " + line.ends() : line.ends() + " left";
+        return line.paused() ? "Paused at " + line.ends() : line.ends() + " left";
     }
 }

@@ -113,7 +113,7 @@ final class LabelPlacer {
         double gap = layout.haloRadius() + EDGE;
         double upOrDown = Math.sin(angle) < 0 ? layout.centreY() : layout.height() - layout.centreY();
         double toEdge = Math.min(layout.centreX() / Math.abs(Math.cos(angle)), upOrDown / Math.abs(Math.sin(angle)));
-        double room = Math.min(NAME_MAX_EM * layout.em(), toEdge - layout.radius() - gap - 1);
+        double room = Math.min(NAME_MAX_EM * layout.em(), toEdge - layout.radius() - gap - layout.em());
         label.shape(Form.NAME, left ? HPos.RIGHT : HPos.LEFT, Math.max(layout.em(), room));
         label.relocate(left ? -gap - label.getWidth() : gap, -label.getHeight() / 2);
         double pivotX = left ? gap + label.getWidth() : -gap;

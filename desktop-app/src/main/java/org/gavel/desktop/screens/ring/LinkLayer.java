@@ -49,6 +49,10 @@ final class LinkLayer extends Group {
                 links.add(new Link(previous, seat, true, ""));
             }
         }
+        if (view.power().isCut() || view.isStale()) {
+            // Nothing bypasses anything here, so old links across the ring would only be clutter.
+            links.removeIf(link -> link.old() && link.to() != (link.from() + 1) % nodes.size());
+        }
         return links;
     }
 

@@ -18,6 +18,7 @@ import org.gavel.protocol.identity.Uid;
 public final class NodeFigure extends Group {
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final PseudoClass BYSTANDER = PseudoClass.getPseudoClass("bystander");
+    private static final PseudoClass NO_QUORUM = PseudoClass.getPseudoClass("no-quorum");
     private static final NodeNote NO_NOTE = new NodeNote("", "");
 
     private final NodeShape shape;
@@ -92,6 +93,7 @@ public final class NodeFigure extends Group {
             shape.setKind(kind);
         }
         shape.setSuspected(kind != Kind.SUSPECTED && node.uid().equals(view.elections().scene().suspect()));
+        pseudoClassStateChanged(NO_QUORUM, NodeNote.lacksQuorum(node, kind));
         String elected = view.elections().scene().auctionId();
         pseudoClassStateChanged(BYSTANDER, !elected.isEmpty() && !elected.equals(node.auctionId()));
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.

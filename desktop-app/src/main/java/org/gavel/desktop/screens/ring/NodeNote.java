@@ -7,6 +7,7 @@ import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.ui.RoleMark.Kind;
+import org.gavel.protocol.monitor.NodeStatus;
 
 /**
  * The words below a node's name.
@@ -18,8 +19,22 @@ record NodeNote(String state, String detail) {
     /** @param auction the title of the node's auction if it must be told from others; otherwise empty */
     static NodeNote of(NodeView node, Kind kind, ClusterView view, String auction) {
         String state = state(node, kind, view);
+        if (lacksQuorum(node, kind)) {
+            return new NodeNote(state, "no quorum");
+        }
         String told = view.elections().scene().note(node.uid());
         return new NodeNote(state, told.isEmpty() ? detail(node, kind, view, auction) : told);
+    }
+
+    /** Returns whether the node still leads, but reports that it reaches too few acceptors to commit anything. */
+    static boolean lacksQuorum(NodeView node, Kind kind) {
+        NodeStatus.LogStatus log =
+                switch (kind) {
+                    case MANAGER -> node.status().ringLog();
+                    case AUCTIONEER -> node.status().auction();
+                    default -> null;
+                };
+        return log != null && log.notice() != null && log.notice().startsWith("paused");
     }
 
     private static String state(NodeView node, Kind kind, ClusterView view) {

@@ -25,7 +25,7 @@ public final class RingLayout {
     private static final double LABEL_HEIGHT_EM = 2.55;
     private static final double LINE_HEIGHT_EM = 1.3;
     private static final double LOG_HEIGHT_EM = 1;
-    private static final double RAY_LABEL_EM = 4.6;
+    private static final double RAY_LABEL_EM = 5.2;
     private static final double RAY_FONT_MIN = 8;
     private static final double MESSAGE_FONT_MIN = 11;
     private static final double RADIUS_MIN = 40;

@@ -56,6 +56,13 @@ class RingWordsTest {
     }
 
     @Test
+    void shouldSayThatALeaderHasNoQuorum() {
+        NodeStatus.LogStatus log = new NodeStatus.LogStatus("leader", 1, 3, 2, List.of(), "paused: 1 of 3 acceptors");
+        feed.say(Statuses.of(1, NODES, "active", "lamp-3", log));
+        assertThat(note(1)).isEqualTo("Auctioneer · no quorum");
+    }
+
+    @Test
     void shouldSayWhatABoundNodeWaitsFor() {
         NodeStatus s = Statuses.of(1, NODES, "follower", "lamp-3", null);
         feed.say(new NodeStatus(
@@ -77,6 +84,6 @@ class RingWordsTest {
         feed.lose(Statuses.of(1, NODES, "active", "lamp-3", null), "its port is gone");
         assertThat(CentreText.of(view(), "", board(true)))
                 .extracting(CentreText::clock, CentreText::state)
-                .containsExactly("Clock paused at 8:44", "Electing an auctioneer");
+                .containsExactly("Paused at 8:44", "Electing an auctioneer");
     }
 }
