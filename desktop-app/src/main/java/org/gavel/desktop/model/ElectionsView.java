@@ -1,5 +1,6 @@
 package org.gavel.desktop.model;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -37,7 +38,9 @@ public record ElectionsView(List<Election> all, List<ElectionScript> scripts, El
 
     /** Returns the summary of this script's election, which follows a moment after its last event. */
     public Optional<Election> of(ElectionScript script) {
-        return last(election -> election.isOf(script));
+        return all.stream()
+                .filter(election -> election.isOf(script))
+                .min(Comparator.comparingLong(election -> Math.abs(election.atMs() - script.endedMs())));
     }
 
     private Optional<Election> last(Predicate<Election> wanted) {

@@ -12,4 +12,9 @@ public enum HintKind {
     HintKind(String sentence) {
         this.sentence = sentence;
     }
+
+    /** Returns the reason as the failure detector's trace events state it. */
+    public String sentence() {
+        return sentence;
+    }
 }

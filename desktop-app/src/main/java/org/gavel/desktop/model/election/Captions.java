@@ -2,6 +2,7 @@ package org.gavel.desktop.model.election;
 
 import java.util.List;
 import org.gavel.desktop.model.election.Step.Caption;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -55,8 +56,8 @@ final class Captions {
         }
         return new Caption(
                 subject(witnesses, "suspects", "suspect") + " " + former,
-                evidence.verdicts().stream().anyMatch(TraceEvent::isProofOfEnd)
-                        ? "It does not answer, and a check confirms that its process is gone."
+                evidence.cause() == Cause.ENDED
+                        ? "It answers no probe, and its machine reports that the process or its port is gone."
                         : "It answers no probe. It may have crashed, or it may be frozen or cut off.");
     }
 

@@ -2,6 +2,7 @@ package org.gavel.desktop.model.election;
 
 import java.util.List;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -33,11 +34,16 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
                 .toList();
     }
 
+    /** Returns whether the previous leader's machine answered that nothing listens on its port, as after a crash. */
+    private boolean isPortClosed() {
+        return verdicts().stream().anyMatch(event -> event.sentence().contains(HintKind.PORT_UNREACHABLE.sentence()));
+    }
+
     Cause cause() {
         List<TraceEvent> verdicts = verdicts();
         if (former.isNobody()) {
             return Cause.FIRST;
-        } else if (verdicts.stream().anyMatch(TraceEvent::isProofOfEnd)) {
+        } else if (verdicts.stream().anyMatch(TraceEvent::isProofOfEnd) || isPortClosed()) {
             return Cause.ENDED;
         } else if (events.stream().anyMatch(event -> event.kind().equals("draining"))) {
             return Cause.YIELDED;

@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
 
 /**
  * Plays the elections of one ring, one after the other, and returns the view as it is presented. It only decides what is
@@ -62,7 +63,7 @@ final class ElectionPlayer {
             skipAll();
         }
         admit(view);
-        if (view.power().isCut()) {
+        if (view.power().isCut() && view.alive() == 0) {
             // No election matters while no node runs, and the nodes elect again when they start.
             choose();
             skipAll();
@@ -85,7 +86,11 @@ final class ElectionPlayer {
         queue.removeIf(playback -> !scripts.containsKey(playback.script().id()));
         queue.forEach(playback -> playback.update(scripts.get(playback.script().id())));
         for (ElectionScript script : view.elections().scripts()) {
-            if (!settled.containsKey(script.id())) {
+            if (script.cause() == Cause.ITSELF) {
+                // The leader has only begun a new epoch, so there is no change to show.
+                settled.put(script.id(), true);
+                queue.removeIf(playback -> playback.script().id() == script.id());
+            } else if (!settled.containsKey(script.id())) {
                 boolean wanted = playsFirstElections || !script.former().isNobody();
                 boolean old = script.isFinished() && view.nowMs() - script.endedMs() > FRESH_MS;
                 settled.put(script.id(), !wanted);

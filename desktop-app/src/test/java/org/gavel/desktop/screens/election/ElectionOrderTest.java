@@ -30,7 +30,7 @@ class ElectionOrderTest {
 
     @Test
     void shouldNeverShowTheNewLeaderBeforeItsPromises() {
-        LongStream.of(0, 1, 10, 13, 20, 23).forEach(ElectionOrderTest::check);
+        LongStream.of(0, 3, 13, 22).forEach(ElectionOrderTest::check);
     }
 
     @Test

@@ -152,7 +152,7 @@ class ElectionPlayerTest {
         assertThat(view.node(killed).orElseThrow().health()).isEqualTo(Health.DEAD);
 
         ResultModel result = ResultModel.of(script, view, view.elections().of(script), "Lamp");
-        assertThat(result.headline()).isEqualTo(view.nameOf(killed) + " failed. " + winner + " took over.");
+        assertThat(result.headline()).isEqualTo(view.nameOf(killed) + " crashed. " + winner + " took over.");
         assertThat(result.detail().lines())
                 .containsExactly(
                         winner + " had the highest ID of 3 candidates.",
@@ -164,6 +164,18 @@ class ElectionPlayerTest {
         assertThat(ResultModel.of(script, view, Optional.empty(), "").figures())
                 .as("without the events' summary")
                 .isEmpty();
+    }
+
+    @Test
+    void shouldEndThePresentationWhenThePowerIsCut() {
+        killAuctioneer();
+        awaitFinishedScript();
+        player.goTo(Stage.TOKENS);
+        cluster.cutPower();
+        cluster.until("all nodes are off", () -> player.latest().alive() == 0);
+        assertThat(player.current()).isEmpty();
+        assertThat(player.outcome()).isEmpty();
+        assertThat(cluster.presented().tokens()).isEmpty();
     }
 
     @Test

@@ -58,6 +58,10 @@ final class SteppedCluster implements AutoCloseable {
         return answer.join().accepted();
     }
 
+    void cutPower() {
+        until("the power is cut", feed.nodes().cutPower()::isDone);
+    }
+
     <T> T call(Function<World, T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         feed.stage(world -> result.completeAsync(() -> work.apply(world), Runnable::run));
