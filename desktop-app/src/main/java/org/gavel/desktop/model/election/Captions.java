@@ -57,7 +57,7 @@ final class Captions {
         return new Caption(
                 subject(witnesses, "suspects", "suspect") + " " + former,
                 evidence.cause() == Cause.ENDED
-                        ? "It answers no probe, and its machine reports that the process or its port is gone."
+                        ? "Its machine reports that the process, or its port, is gone."
                         : "It answers no probe. It may have crashed, or it may be frozen or cut off.");
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.gavel.desktop.model.election.Flight.Fate;
 import org.gavel.desktop.model.election.Flight.Span;
 import org.gavel.desktop.model.election.Step.Caption;
@@ -28,8 +29,11 @@ final class TokenSteps {
     private static final long DISCARD_MS = 2_000;
     private static final long PASS_MS = 1_500;
     private static final long ROUNDS_MS = 1_800;
-    /** The first token on a link rests here, and each further one at this fraction of the one before. */
-    private static final double REST = 0.5;
+    /** A token that is alone on its link rests in the middle. Several spread out between the other two places. */
+    private static final double MIDDLE = 0.5;
+
+    private static final double FRONT = 0.85;
+    private static final double REAR = 0.1;
 
     private final Attempt attempt;
     private final Captions captions;
@@ -181,13 +185,17 @@ final class TokenSteps {
 
     /** Moves the waiting tokens, apart from the one that arrives, to their resting places. */
     private List<Flight> rest(Hop arriving) {
-        Map<Uid, Double> nextPlace = new HashMap<>();
+        List<Hop> waiting = waiting();
+        Map<Uid, List<Hop>> links = waiting.stream().collect(Collectors.groupingBy(Hop::from));
         List<Flight> flights = new ArrayList<>();
-        for (Hop hop : waiting()) {
+        for (Hop hop : waiting) {
             depart(hop);
             if (hop != arriving) {
                 double from = positions.getOrDefault(hop, 0.0);
-                double to = Math.max(from, nextPlace.merge(hop.from(), REST, (ahead, same) -> ahead * REST));
+                List<Hop> link = links.get(hop.from());
+                double place =
+                        link.size() == 1 ? MIDDLE : FRONT - (FRONT - REAR) * link.indexOf(hop) / (link.size() - 1);
+                double to = Math.max(from, place);
                 positions.put(hop, to);
                 flights.add(flight(hop, new Span(from, to), Span.WHOLE, Fate.PASSED, ""));
             }

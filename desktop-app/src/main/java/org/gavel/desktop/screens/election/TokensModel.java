@@ -47,9 +47,9 @@ record TokensModel(List<Row> rows, String note, String rule) {
     }
 
     private static String rule(ElectionScript script) {
-        return "The nominee leads only after a majority has promised to follow it. "
-                + (script.isOfRing()
+        return (script.isOfRing()
                         ? "Only idle nodes are candidates, unless none of them can be elected."
-                        : "Only the nodes of this auction are candidates.");
+                        : "Only the nodes of this auction are candidates.")
+                + " The nominee leads only after a majority has promised to follow it.";
     }
 }
