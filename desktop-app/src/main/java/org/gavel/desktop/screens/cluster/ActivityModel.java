@@ -137,7 +137,7 @@ final class ActivityModel {
             detail = account.isOfRing() ? "It assigns idle nodes to auctions" : "It takes the bids";
         }
         if (titles.size() > 1 && titles.containsKey(account.group())) {
-            detail = titles.get(account.group()) + " · " + detail;
+            detail = titles.get(account.group()) + ": " + Character.toLowerCase(detail.charAt(0)) + detail.substring(1);
         }
         return new ActivityEntry(
                 election.atMs(),

@@ -34,6 +34,10 @@ public final class ClusterScreen implements Screen {
     private static final double NARROW_BELOW_EM = 88;
     /** Below this height, in font sizes, the bid panel shrinks to leave room for the card below it. */
     private static final double LOW_BELOW_EM = 54;
+    /** These two are the room that the cards have in the smallest window at the default font size. */
+    private static final double WIDTH_MIN_EM = 65;
+
+    private static final double WINDOW_HEIGHT_MIN_EM = 48;
 
     private final BidPanel bids;
     private Desk desk;
@@ -101,11 +105,22 @@ public final class ClusterScreen implements Screen {
     }
 
     private void fit() {
-        double em = desk.letters().get();
+        int em = fontPx();
+        content.setStyle(em < desk.letters().get() ? "-fx-font-size: " + em + "px;" : "");
         boolean low = root.getHeight() < LOW_BELOW_EM * em;
         root.pseudoClassStateChanged(NARROW, root.getWidth() < NARROW_BELOW_EM * em);
         root.pseudoClassStateChanged(LOW, low);
         bids.compact(low);
+    }
+
+    /**
+     * Returns the font size of the cards. A large font grows only as far as the window has room, because the cards would
+     * otherwise crowd out the ring. The window's height counts, so that a banner does not change the size.
+     */
+    private int fontPx() {
+        double height = root.getScene() == null ? root.getHeight() : root.getScene().getHeight();
+        int fitting = (int) Math.min(root.getWidth() / WIDTH_MIN_EM, height / WINDOW_HEIGHT_MIN_EM);
+        return Math.min(desk.letters().get(), Math.max(Preferences.FONT_PX, fitting));
     }
 
     // ---------------------------------------------------------------- following the cluster

@@ -27,6 +27,8 @@ import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
 class ClusterScreenTest {
@@ -263,14 +265,16 @@ class ClusterScreenTest {
         TestWindow.await("all have ended", () -> robot.lookup("No cluster found on port 45454").tryQuery().isPresent());
     }
 
-    @Test
-    void shouldFitTheRingAndTheInspectorsActionsIntoTheSmallestWindow() throws IOException {
-        window = TestWindow.open(feed, TestWindow.preferences(), 1_000, 700);
+    @ParameterizedTest
+    @ValueSource(ints = {14, 18})
+    void shouldFitTheRingAndTheInspectorsActionsIntoTheSmallestWindow(int fontPx) throws IOException {
+        window = TestWindow.open(feed, TestWindow.preferences().withFontPx(fontPx), 1_000, 700);
         TestWindow.await("a ring", () -> window.window().view().get().nodes().size() == RING);
         focus(1);
-        picture("cluster-low");
+        picture("cluster-low-" + fontPx);
         TestWindow.run(() -> {
             figuresInside();
+            assertThat(window.find(Ids.Cluster.RING, Node.class).getLayoutBounds().getWidth()).isGreaterThan(520);
             Node card = window.find(Ids.Cluster.INSPECTOR, Node.class);
             Node kill = window.find(Ids.Cluster.KILL, Node.class);
             assertThat(card.localToScene(card.getLayoutBounds()).contains(kill.localToScene(kill.getLayoutBounds()))).isTrue();
