@@ -128,12 +128,10 @@ public final class Ids {
         public static final String EMPTY_START = "auctions-empty-start";
         public static final String TROUBLE = "auctions-trouble";
         public static final String FILTER = "auctions-filter";
-        public static final String CHOICE = "auctions-choice";
         public static final String SUMMARY = "auctions-summary";
         public static final String NEW = "new-auction";
         public static final String DETAIL = "auction-detail";
         public static final String DETAIL_TITLE = "auction-title";
-        public static final String DETAIL_ID = "auction-detail-id";
         public static final String DETAIL_STATE = "auction-state";
         public static final String DETAIL_PRICE = "auction-price";
         public static final String COUNTDOWN = "auction-countdown";
@@ -143,7 +141,6 @@ public final class Ids {
         public static final String EXPORT_BIDS = "export-bids";
         public static final String TICKET = "bid-ticket";
         public static final String AMOUNT = "bid-amount";
-        public static final String LEAST = "bid-least";
         public static final String BID = "bid-button";
         public static final String RELEASE = "release";
         public static final String RELEASE_QUESTION = "release-question";
@@ -164,11 +161,6 @@ public final class Ids {
         public static final String START_MESSAGE = "start-message";
 
         private Auctions() { }
-
-        /** Raises the amount by so many increments. */
-        public static String raise(int increments) {
-            return "raise-" + increments;
-        }
     }
 
     /** Sales of many lots: their lots, the clerk's desk, the room's screen, the form for a new one. */
@@ -180,11 +172,9 @@ public final class Ids {
         public static final String TITLE = "sale-title";
         public static final String MINE = "sale-mine";
         public static final String SEARCH = "lots-search";
-        public static final String CHOICE = "lots-choice";
         public static final String LOTS = "lots";
         public static final String LOT_TITLE = "lot-title";
         public static final String LOT_PRICE = "lot-price";
-        public static final String NEXT_BID = "lot-next-bid";
 
         public static final String NEW = "new-sale";
         public static final String EMPTY_NEW = "sales-empty-new";

@@ -9,14 +9,14 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidHistory;
 import org.gavel.desktop.screens.bidform.ItemSummary;
-import org.gavel.desktop.screens.bidform.Layouts;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
 
 /** The detail panel of one auction: its status, the bid control, the price over time and the bids. */
 final class AuctionDetail extends VBox {
     private static final double FULL_FROM_EM = 40;
-    private static final double CHART_FROM_EM = 48;
+    private static final double CHART_FROM_EM = 43;
     private static final double LARGE_FROM_EM = 64;
 
     private final Desk desk;
@@ -43,7 +43,7 @@ final class AuctionDetail extends VBox {
     AuctionDetail(Desk desk, BidForm form) {
         this.desk = desk;
         this.form = form;
-        Layouts.load(this, "auction-detail.fxml");
+        Fxml.loadInto(this, "auction-detail.fxml");
         release = new ReleaseButton(desk);
         foot.getChildren().add(release);
         participants.getTooltip().textProperty().bind(participants.textProperty());

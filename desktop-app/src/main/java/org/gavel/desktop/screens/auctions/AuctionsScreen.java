@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
-import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.input.KeyCode;
@@ -12,7 +11,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.BidForm;
-import org.gavel.desktop.screens.bidform.Layouts;
+import org.gavel.desktop.screens.bidform.BiddingStyles;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
@@ -62,7 +61,7 @@ public final class AuctionsScreen implements Screen {
         form = bidding.newForm();
         starting = new StartController(desk, this::select, () -> starting(false));
         openSale = new OpenSale(desk, this::refresh);
-        happenings = new BidNotifier(desk, this::bidAgain);
+        happenings = new BidNotifier(desk, this::bidAgain, panel::isShowing);
         starting.form().many().setOnAction(event -> {
             starting(false);
             openSale.prepare();
@@ -77,7 +76,7 @@ public final class AuctionsScreen implements Screen {
         starting.form().root().setMinHeight(VBox.USE_PREF_SIZE);
         root = new VBox(board);
         root.getStyleClass().addAll("auctions", "bidding");
-        root.getStylesheets().add(Layouts.stylesheet());
+        root.getStylesheets().add(BiddingStyles.stylesheet());
         desk.selectedAuction().addListener((property, was, now) -> {
             if (!now.isEmpty() && !now.equals(selected)) {
                 select(now);
@@ -250,12 +249,9 @@ public final class AuctionsScreen implements Screen {
     }
 
     private void bidAgain(String auctionId) {
-        Optional<BidForm> besideRing = panel.visibleForm(auctionId);
-        if (besideRing.isEmpty()) {
-            desk.open(ScreenId.AUCTIONS);
-            select(auctionId);
-        }
-        bidding.bidAgain(auctionId, besideRing.orElse(form));
+        desk.open(ScreenId.AUCTIONS);
+        select(auctionId);
+        bidding.bidAgain(auctionId, form);
     }
 
     private void showSale(String saleId) {

@@ -9,10 +9,11 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.screens.bidform.BidForm;
+import org.gavel.desktop.screens.bidform.BiddingStyles;
 import org.gavel.desktop.screens.bidform.ItemSummary;
 import org.gavel.desktop.screens.bidform.ItemView;
-import org.gavel.desktop.screens.bidform.Layouts;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
 
 /** The controls of the card beside the ring. */
@@ -31,8 +32,8 @@ final class BidCard extends VBox {
 
     BidCard(BidForm form) {
         this.form = form;
-        Layouts.load(this, "bid-card.fxml");
-        getStylesheets().add(Layouts.stylesheet());
+        Fxml.loadInto(this, "bid-card.fxml");
+        getStylesheets().add(BiddingStyles.stylesheet());
         summary.brief(true);
         VBox body = (VBox) action.getParent();
         body.getChildren().addAll(0, List.of(summary, form));

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.auctions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 
@@ -10,11 +11,16 @@ import org.gavel.desktop.ui.Notice;
 final class BidNotifier {
     private final Desk desk;
     private final Consumer<String> onBidAgain;
+    private final Predicate<String> besideRing;
     /** The outbid notices on display, by auction ID. */
     private final Map<String, Notice> outbid = new HashMap<>();
 
-    /** @param onBidAgain receives the ID of the auction in which the user wants to bid again */
-    BidNotifier(Desk desk, Consumer<String> onBidAgain) {
+    /**
+     * @param onBidAgain receives the ID of the auction in which the user wants to bid again
+     * @param besideRing tells whether an auction's card is on screen beside the ring
+     */
+    BidNotifier(Desk desk, Consumer<String> onBidAgain, Predicate<String> besideRing) {
+        this.besideRing = besideRing;
         this.desk = desk;
         this.onBidAgain = onBidAgain;
     }
@@ -25,6 +31,9 @@ final class BidNotifier {
     }
 
     private void notifyUser(Happening happening) {
+        if (happening.bidAgain() && besideRing.test(happening.auctionId())) {
+            return; // The card already shows it, and a notice would cover the ring.
+        }
         Notice notice = happening.bidAgain()
                 ? Notice.warning(happening.title(), happening.sentence())
                 : Notice.of(happening.title(), happening.sentence());

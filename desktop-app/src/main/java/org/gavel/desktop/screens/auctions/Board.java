@@ -12,8 +12,8 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.ItemBrowser;
-import org.gavel.desktop.screens.bidform.Layouts;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.feather.Feather;
@@ -55,7 +55,7 @@ final class Board extends HBox {
 
     Board(Desk desk, AuctionDetail detail, Actions actions) {
         this.desk = desk;
-        Layouts.load(this, "auctions-board.fxml");
+        Fxml.loadInto(this, "auctions-board.fxml");
         table = new BoardTable(actions.select());
         browser = new ItemBrowser<>(
                 "auction", List.of(BoardTable.Choice.values()), table, actions.select(), actions.changed());

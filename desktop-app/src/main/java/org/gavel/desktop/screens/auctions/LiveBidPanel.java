@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import org.gavel.desktop.feed.FeedMode;
@@ -84,10 +83,9 @@ final class LiveBidPanel implements BidPanel {
         }
     }
 
-    /** Returns the card's bid form if the card is on screen with this auction. */
-    Optional<BidForm> visibleForm(String id) {
-        boolean visible = card != null && card.getScene() != null && Visibility.isVisible(form);
-        return visible && id.equals(auctionId) ? Optional.of(form) : Optional.empty();
+    /** Returns whether the card is on screen with this auction. */
+    boolean isShowing(String id) {
+        return card != null && card.getScene() != null && Visibility.isVisible(card) && id.equals(auctionId);
     }
 
     @Override

@@ -1,8 +1,14 @@
 /**
- * The Auctions screen: board, detail and start form; the bid ticket is in {@code ticket}, sales of many lots in {@code sale}.
- * <p>The models ({@code AuctionsModel} with {@code BoardRows} and {@code AuctionBook}, {@code AwaitedBids}, {@code StartModel}) know no control; {@code Bidding} and
- * {@code Starting} lead a bid and a new auction from the person to the answer; the other classes show them.
- * <p>Invariants: no price is older than the own last bid; the reserve is shown nowhere.
- * <p>Limits: {@code AuctionsModel.FOLLOWED_MAX} and {@code BOOKS_MAX}, {@code AuctionBook.LINES_MAX}, {@code AuctionInbox.EVENTS_MAX}.
+ * The Auctions screen and the bid card beside the ring. The cards and the bid control are in {@code bidform}, and sales
+ * of many lots are in {@code sale}.
+ *
+ * <p>{@code AuctionsModel}, {@code BoardRows}, {@code AuctionBook}, {@code AuctionViews}, {@code AwaitedBids},
+ * {@code StoredBids} and {@code StartModel} use no controls. {@code BidController} and {@code StartController} follow a
+ * bid and a new auction from the user to the answer.
+ *
+ * <p>No price is older than the user's last bid, and the reserve is shown nowhere.
+ *
+ * <p>The limits are {@code AuctionsModel.FOLLOWED_MAX} and {@code BOOKS_MAX}, {@code AuctionBook.LINES_MAX},
+ * {@code AuctionInbox.EVENTS_MAX} and {@code StoredBids.AUCTIONS_MAX}.
  */
 package org.gavel.desktop.screens.auctions;

@@ -10,6 +10,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
@@ -67,7 +68,7 @@ public final class BidForm extends VBox {
      */
     public BidForm(BidFormModel model, Runnable onBid, Consumer<Boolean> onAnswer) {
         this.model = model;
-        Layouts.load(this, "bid-form.fxml");
+        Fxml.loadInto(this, "bid-form.fxml");
         setUpAmount(onBid);
         setUpQuestion(onAnswer);
         bid.setTooltip(new Tooltip(KeyNames.in(
@@ -208,7 +209,7 @@ public final class BidForm extends VBox {
         bid.setAccessibleText(model.buttonText() + " on " + model.title());
         bid.setDisable(!model.canSubmit());
         message.setText(model.message());
-        Layouts.style(message, "label", "small", model.isError() ? "bad-text" : model.isGood() ? "good-text" : "subtle");
+        BiddingStyles.set(message, "label", "small", model.isError() ? "bad-text" : model.isGood() ? "good-text" : "subtle");
     }
 
     /**

@@ -9,6 +9,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
@@ -27,7 +28,7 @@ public final class BidHistory extends VBox {
     private Label none;
 
     public BidHistory() {
-        Layouts.load(this, "bid-history.fxml");
+        Fxml.loadInto(this, "bid-history.fxml");
         list.setId(Ids.Auctions.LADDER);
         list.setCellFactory(any -> new BidCell());
     }
@@ -73,12 +74,12 @@ public final class BidHistory extends VBox {
             }
             boolean accepted = bid.rejection().isEmpty();
             bidder.setText(ReadingOrder.leftToRight(bid.bidder()));
-            Layouts.style(bidder, "label", bid.bidder().equals(HistoryRow.YOU) ? "strong" : "other");
+            BiddingStyles.set(bidder, "label", bid.bidder().equals(HistoryRow.YOU) ? "strong" : "other");
             note.setText(accepted ? "High bid" : "Rejected");
             Visibility.show(bid.highest() || !accepted, note);
             when.setText("#" + bid.seq() + " at " + Durations.clock(bid.timeMs()));
             amount.setText(bid.amount());
-            Layouts.style(amount, "label", "amount", bid.highest() ? "strong" : accepted ? "other" : "subtle");
+            BiddingStyles.set(amount, "label", "amount", bid.highest() ? "strong" : accepted ? "other" : "subtle");
             details.setText(bid.bidder() + " bid " + bid.amount() + ", number " + bid.seq() + " in the auction's order, "
                     + (accepted ? "accepted" : "rejected: " + bid.rejection()));
             setAccessibleText(details.getText());

@@ -13,9 +13,11 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
@@ -44,7 +46,7 @@ public final class ItemBrowser<F> extends VBox {
     private CustomTextField search;
 
     @FXML
-    private HBox filters;
+    private FlowPane filters;
 
     @FXML
     private ToggleButton asTable;
@@ -60,7 +62,7 @@ public final class ItemBrowser<F> extends VBox {
      * @param changed called when the search, the filter or the layout has changed
      */
     public ItemBrowser(String noun, List<F> choices, Node table, Consumer<String> onSelect, Runnable changed) {
-        Layouts.load(this, "item-browser.fxml");
+        Fxml.loadInto(this, "item-browser.fxml");
         this.table = table;
         this.changed = changed;
         grid = new ItemGrid(noun, onSelect);
@@ -82,10 +84,13 @@ public final class ItemBrowser<F> extends VBox {
         buttons.get(filter).setSelected(true);
         area.getChildren().setAll(grid);
         widthProperty().addListener((property, was, now) -> placeFilters());
-        filters.widthProperty().addListener((property, was, now) -> placeFilters());
     }
 
     private void placeFilters() {
+        filters.setPrefWrapLength(buttons.values().stream()
+                .filter(Node::isManaged)
+                .mapToDouble(button -> Math.ceil(button.prefWidth(-1)) + filters.getHgap())
+                .sum());
         double others = bar.getChildren().stream()
                 .filter(part -> part != search && part != filters && part.isManaged())
                 .mapToDouble(part -> part.prefWidth(-1) + bar.getSpacing())
@@ -93,6 +98,7 @@ public final class ItemBrowser<F> extends VBox {
         boolean fits = getWidth() - others - filters.prefWidth(-1)
                 >= SEARCH_EM_MIN * search.getFont().getSize();
         if (fits != (filters.getParent() == bar)) {
+            filters.setMinWidth(fits ? USE_PREF_SIZE : 0);
             (fits ? bar : this).getChildren().add(1, filters);
         }
     }
@@ -134,6 +140,7 @@ public final class ItemBrowser<F> extends VBox {
             first = false;
         }
         Visibility.show(total <= CARDS_MAX, asTable);
+        placeFilters();
         Node wanted = total <= CARDS_MAX && !asTable.isSelected() ? grid : table;
         if (wanted != list()) {
             boolean focused = list().isFocusWithin();

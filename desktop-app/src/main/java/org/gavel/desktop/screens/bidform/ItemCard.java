@@ -4,6 +4,7 @@ import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -44,7 +45,7 @@ final class ItemCard extends VBox {
     private ItemView shown;
 
     ItemCard() {
-        Layouts.load(this, "item-card.fxml");
+        Fxml.loadInto(this, "item-card.fxml");
     }
 
     ItemView item() {
@@ -65,11 +66,11 @@ final class ItemCard extends VBox {
         badge.setText(item.badge().label());
         badge.setVisible(item.badge() != Badge.NONE);
         badgeIcon.setIconCode(item.badge().icon());
-        Layouts.style(badge, "label", "chip", item.badge().tone(), item.badge() == Badge.WON ? "solid" : "tinted");
+        BiddingStyles.set(badge, "label", "chip", item.badge().tone(), item.badge() == Badge.WON ? "solid" : "tinted");
         price.setText(item.price().amount());
         bids.setText(item.price().bidsText());
         time.setText(item.clock().phrase());
-        Layouts.style(time, "label", "item-time", item.clock().needsAttention() ? "soon" : "later");
+        BiddingStyles.set(time, "label", "item-time", item.clock().needsAttention() ? "soon" : "later");
         setAccessibleText(item.spoken());
     }
 }

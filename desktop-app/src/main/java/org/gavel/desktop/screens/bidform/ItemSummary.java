@@ -8,6 +8,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -57,7 +58,7 @@ public final class ItemSummary extends VBox {
 
     /** @param idPrefix starts the IDs of the parts, such as lot-title and lot-price */
     public ItemSummary(String idPrefix) {
-        Layouts.load(this, "item-summary.fxml");
+        Fxml.loadInto(this, "item-summary.fxml");
         label.setId(idPrefix + "-label");
         title.setId(idPrefix + "-title");
         price.setId(idPrefix + "-price");
@@ -70,7 +71,7 @@ public final class ItemSummary extends VBox {
 
     /** Chooses a layout with a small picture and no description, or the full one. */
     public void brief(boolean brief) {
-        Layouts.style(this, "item-summary", brief ? "brief" : "full");
+        BiddingStyles.set(this, "item-summary", brief ? "brief" : "full");
         Visibility.show(!brief, description);
         title.setWrapText(!brief);
     }
@@ -93,7 +94,7 @@ public final class ItemSummary extends VBox {
         price.setText(item.price().amount());
         timeCaption.setText(item.clock().caption());
         time.setText(item.clock().figure());
-        Layouts.style(
+        BiddingStyles.set(
                 time,
                 "label",
                 item.clock().leftMs() < 0 ? "item-state" : "item-countdown",
@@ -101,7 +102,7 @@ public final class ItemSummary extends VBox {
         status.setText(ReadingOrder.leftToRight(item.status()));
         wholeStatus.setText(status.getText());
         statusIcon.setIconCode(item.badge().icon());
-        Layouts.style(status, "label", "item-status", item.badge() == Badge.WON ? "won" : item.badge().tone());
+        BiddingStyles.set(status, "label", "item-status", item.badge() == Badge.WON ? "won" : item.badge().tone());
     }
 
     private void mark(Badge badge) {

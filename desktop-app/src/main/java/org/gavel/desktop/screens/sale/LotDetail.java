@@ -12,8 +12,8 @@ import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidHistory;
 import org.gavel.desktop.screens.bidform.ItemSummary;
 import org.gavel.desktop.screens.bidform.ItemView;
-import org.gavel.desktop.screens.bidform.Layouts;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
 
 /** The detail panel of one lot: its status, the bid control, its photo and its bids. */
@@ -48,7 +48,7 @@ final class LotDetail extends VBox {
         this.desk = desk;
         this.bids = bids;
         this.pictures = pictures;
-        Layouts.load(this, "lot-detail.fxml");
+        Fxml.loadInto(this, "lot-detail.fxml");
         form = new BidForm(new BidFormModel(), () -> bids.submit(row), yes -> bids.answerQuestion(row, yes));
         body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, photo) : List.of(summary, form, photo));
         star.setOnAction(event -> onStar.accept(row.number()));

@@ -4,7 +4,7 @@
  * and {@code SaleForm} creates a sale from an organiser's lot list.
  *
  * <p>{@code SaleModel}, {@code SaleDraft}, {@code ProjectorView}, {@code ClerkLine}, {@code ClerkKey},
- * {@code LotMarks}, {@code LotText} and {@code DisplayedPrice} use no controls. {@code LotBids},
+ * {@code LotMarks}, {@code LotText}, {@code LotViews} and {@code DisplayedPrice} use no controls. {@code LotBids},
  * {@code ClerkController} and {@code SaleStart} send the user's requests and handle the answers.
  *
  * <p>An unchanged lot keeps its row. One click bids the amount that the user saw, on the lot that the user saw. The
