@@ -31,6 +31,8 @@ final class PowerCut {
     private final long cutMs;
     private final Map<String, BidCount> before = new LinkedHashMap<>();
     private final Map<String, Outcome> after = new LinkedHashMap<>();
+    /** The time left that each auction showed while the power was off. */
+    private final Map<String, String> stoppedClocks = new LinkedHashMap<>();
     /** The last answer from before the cut. The market keeps it until a node answers again. */
     private ClusterStatus oldAnswer;
 
@@ -52,9 +54,6 @@ final class PowerCut {
         if (restoredMs == NOT_YET && view.alive() == 0) {
             countBefore(view, board); // An answer may have been in flight when the power went.
         }
-        if (view.power().isCut() && view.alive() == 0 && !view.power().isStarting()) {
-            return;
-        }
         if (restoredMs == NOT_YET && (view.power().isStarting() || !view.power().isCut())) {
             restoredMs = view.nowMs();
         }
@@ -63,7 +62,7 @@ final class PowerCut {
         }
         managedMs = managedMs == NOT_YET ? view.nowMs() : managedMs;
         if (view.market().status() != null && view.market().status() != oldAnswer) {
-            before.forEach((id, count) -> outcome(count, view, board).ifPresent(found -> after.putIfAbsent(id, found)));
+            before.forEach((id, count) -> outcome(count, view).ifPresent(found -> after.putIfAbsent(id, found)));
         }
         if (recoveredMs == NOT_YET && before.keySet().stream().allMatch(id -> isBack(id, view))) {
             recoveredMs = view.nowMs();
@@ -78,6 +77,9 @@ final class PowerCut {
                 // The manager's list is a heartbeat old, while the board has each bid as soon as it is accepted.
                 long seen = line(board, info).map(PowerCut::bids).orElse(0L);
                 keepLarger(new BidCount(info, Math.max(info.bids(), seen)));
+                line(board, info)
+                        .filter(line -> line.paused() && line.ends().contains(":"))
+                        .ifPresent(line -> stoppedClocks.put(info.auctionId(), line.ends()));
             }
         }
     }
@@ -91,7 +93,7 @@ final class PowerCut {
                 || view.group(auctionId).filter(group -> !group.electing()).isPresent();
     }
 
-    private Optional<Outcome> outcome(BidCount count, ClusterView view, List<BoardLine> board) {
+    private Optional<Outcome> outcome(BidCount count, ClusterView view) {
         String title = PlainText.line(count.listed().title());
         AuctionInfo info = count.in(view.market()).orElse(null);
         if (info == null) {
@@ -103,22 +105,19 @@ final class PowerCut {
             case "cancelled" -> Optional.of(new Outcome(count.keptIn(info), title + " was cancelled."));
             case "running" ->
                 info.isReported()
-                        ? Optional.of(new Outcome(count.keptIn(info), title + " resumed" + terms(info, view, board)))
+                        ? Optional.of(new Outcome(count.keptIn(info), title + " resumed" + terms(info, view)))
                         : Optional.empty();
             default -> Optional.empty();
         };
     }
 
-    private static String terms(AuctionInfo info, ClusterView view, List<BoardLine> board) {
+    private String terms(AuctionInfo info, ClusterView view) {
         if (info.isSale()) {
             return ".";
         }
-        String left = line(board, info)
-                .map(BoardLine::ends)
-                .filter(ends -> ends.contains(":"))
-                .map(ends -> " with " + ends + " left")
-                .orElse("");
-        return " at " + MoneyFormat.of(view, info.auctionId()).format(info.priceCents()) + left + ".";
+        String price = MoneyFormat.of(view, info.auctionId()).format(info.priceCents());
+        String clock = stoppedClocks.get(info.auctionId());
+        return " at " + price + (clock == null ? "." : ", counting down from " + clock + ".");
     }
 
     private static Optional<BoardLine> line(List<BoardLine> board, AuctionInfo info) {

@@ -95,7 +95,9 @@ final class PowerCutModel {
         List<PowerCut.Outcome> outcomes = cut.outcomes();
         String auctions = outcomes.isEmpty()
                 ? "No auction was running."
-                : outcomes.size() == 1 ? outcomes.get(0).sentence() : "This covers all " + outcomes.size() + " auctions.";
+                : outcomes.size() == 1
+                        ? outcomes.get(0).sentence()
+                        : "This covers all " + outcomes.size() + " auctions.";
         long bids = cut.bidsBefore();
         if (bids == 0) {
             return new PowerReport(
@@ -114,7 +116,7 @@ final class PowerCutModel {
         return new PowerReport(
                 Stage.ALL_KEPT,
                 "Every bid survived.",
-                "A quorum stores each bid on disk before it is accepted.\n" + auctions,
+                "Bids are accepted only once they are on disk.\n" + auctions,
                 figures);
     }
 
