@@ -305,9 +305,12 @@ final class DiagramPainter {
         }
         boolean isBold = symbol == Symbol.NOMINATION || symbol == Symbol.AUCTIONEER || symbol == Symbol.MANAGER;
         Palette.Ink ink = isBold || symbol == Symbol.CLIENT ? Palette.Ink.TEXT : Palette.Ink.MUTED;
-        double left = x - Math.min(symbol.isLarge() ? 14 : 10, palette.width(mark.note(), isBold) / 2);
+        double width = palette.width(mark.note(), isBold);
+        // The commit and the answer come last in their box, so their notes extend to the left.
+        boolean endsBid = Way.of(mark.entry().event()) == Way.BID && !mark.entry().event().isSending();
+        double left = endsBid ? x - width + 8 : x - Math.min(symbol.isLarge() ? 14 : 10, width / 2);
         double distance = Pen.radius(symbol) + Pen.TEXT_HEIGHT / 2 + 3;
-        double side = freerSide(mark, palette.width(mark.note(), isBold), arrows);
+        double side = freerSide(mark, width, arrows);
         for (double noteY : new double[] {y + side * distance, y - side * distance}) {
             if (noteY >= Plot.LANES_TOP + 3 && label(mark.note(), left, noteY, ink, isBold)) {
                 return;

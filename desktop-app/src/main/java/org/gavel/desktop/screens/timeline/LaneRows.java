@@ -8,7 +8,9 @@ final class LaneRows {
     private static final double MINOR_SHARE = 0.55;
 
     private static final double ROW_MIN = 24;
-    private static final double ROW_MAX = 96;
+    private static final double ROW_MAX = 110;
+    /** If most lanes are out of view anyway, squeezing the busy ones gains nothing. */
+    private static final double ROW_SCROLLED = 52;
 
     private final double[] tops;
 
@@ -17,7 +19,8 @@ final class LaneRows {
         long major = lanes.size() - minor;
         double minorRow = clamp(availableHeight / Math.max(1, major + minor * MINOR_SHARE)) * MINOR_SHARE;
         minorRow = Math.max(ROW_MIN, minorRow);
-        double majorRow = clamp((availableHeight - minor * minorRow) / Math.max(1, major));
+        boolean scrollsFar = lanes.size() * ROW_MIN > 1.5 * availableHeight && minor > 0;
+        double majorRow = scrollsFar ? ROW_SCROLLED : clamp((availableHeight - minor * minorRow) / Math.max(1, major));
         tops = new double[lanes.size() + 1];
         for (int lane = 0; lane < lanes.size(); lane++) {
             tops[lane + 1] = tops[lane] + (lanes.get(lane).isMinor() ? minorRow : majorRow);

@@ -38,10 +38,8 @@ final class Outages {
     /** The app saw a node go down, or saw it return if the kind is {@link #RESTARTED}. */
     private record Observation(Uid node, long atMs, String kind) {}
 
-    private record Down(Observation observation, long incarnation) {}
-
     private final List<Observation> observed = new ArrayList<>();
-    private final Map<Uid, Down> down = new HashMap<>();
+    private final Map<Uid, Observation> down = new HashMap<>();
     private Set<Uid> living = Set.of();
 
     static boolean isEnd(TimelineEntry entry) {
@@ -62,18 +60,11 @@ final class Outages {
                 .collect(Collectors.toSet());
         boolean changed = !living.equals(before);
         for (NodeView node : view.nodes()) {
-            Down known = down.get(node.uid());
             NodePower power = view.power().of(node.uid());
             if (node.health() == Health.DEAD && power != NodePower.ABSENT) {
                 changed |= observeDown(node, view.nowMs(), power == NodePower.OFF ? POWER_OFF : kind(node.why()));
-            } else if (known != null && node.health() != Health.DEAD) {
-                down.remove(node.uid());
-                if (known.incarnation() == node.status().incarnation()) {
-                    // The same process answers again, so it was only frozen or cut off.
-                    observed.remove(known.observation());
-                } else {
-                    observed.add(new Observation(node.uid(), view.nowMs(), RESTARTED));
-                }
+            } else if (node.health() != Health.DEAD && down.remove(node.uid()) != null) {
+                observed.add(new Observation(node.uid(), view.nowMs(), RESTARTED));
             }
         }
         observed.subList(0, Math.max(0, observed.size() - OBSERVED_MAX)).clear();
@@ -82,16 +73,16 @@ final class Outages {
 
     /** The cause of a silence may become known later. The time remains that of the first observation. */
     private boolean observeDown(NodeView node, long nowMs, String kind) {
-        Down known = down.get(node.uid());
-        if (known != null && !isMoreExact(kind, known.observation().kind())) {
+        Observation known = down.get(node.uid());
+        if (known != null && !isMoreExact(kind, known.kind())) {
             return false;
         }
-        long atMs = known == null ? nowMs - node.downMs() : known.observation().atMs();
+        long atMs = known == null ? nowMs - node.downMs() : known.atMs();
         if (known != null) {
-            observed.remove(known.observation());
+            observed.remove(known);
         }
         Observation end = new Observation(node.uid(), atMs, kind);
-        down.put(node.uid(), new Down(end, known == null ? node.status().incarnation() : known.incarnation()));
+        down.put(node.uid(), end);
         return observed.add(end);
     }
 
@@ -147,6 +138,8 @@ final class Outages {
         private long firstSignMs = NEVER;
         /** How the node ended; null while it is only suspected. */
         private String kind;
+        /** The app itself saw the process end, so any later sign of life comes from a new process. */
+        private boolean seenToEnd;
 
         Evidence(Uid node, List<TimelineEntry> concluded) {
             this.node = node;
@@ -170,9 +163,9 @@ final class Outages {
             if (!observation.kind().equals(RESTARTED)) {
                 firstSignMs = Math.min(firstSignMs, observation.atMs());
                 ended(observation.kind());
-            } else if (kind != null) {
-                restarted();
-                concluded.add(TimelineEntry.concluded(observation.atMs(), node, RESTARTED, "is running again"));
+                seenToEnd |= !observation.kind().equals(SILENT);
+            } else {
+                alive(observation.atMs());
             }
         }
 
@@ -185,8 +178,17 @@ final class Outages {
             } else if (kind != null && entry.atMs() - firstSignMs <= SKEW_MS) {
                 firstSignMs = entry.atMs() + 1;
             } else {
-                firstSignMs = NEVER;
-                kind = null;
+                alive(entry.atMs());
+            }
+        }
+
+        /** A node that was merely silent was frozen or cut off, so its lifeline has no gap. */
+        private void alive(long atMs) {
+            if (seenToEnd) {
+                finish();
+                concluded.add(TimelineEntry.concluded(atMs, node, RESTARTED, "is running again"));
+            } else {
+                forget();
             }
         }
 
@@ -206,8 +208,13 @@ final class Outages {
             if (kind != null) {
                 concluded.add(TimelineEntry.concluded(firstSignMs, node, kind, words(kind)));
             }
+            forget();
+        }
+
+        private void forget() {
             firstSignMs = NEVER;
             kind = null;
+            seenToEnd = false;
         }
 
         private static String words(String kind) {

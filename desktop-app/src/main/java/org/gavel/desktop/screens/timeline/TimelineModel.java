@@ -155,6 +155,7 @@ final class TimelineModel {
     Diagram diagramOf(Election election) {
         List<TimelineEntry> own = ElectionEpisodes.find(entries, List.of(election), wording).stream()
                 .flatMap(episode -> episode.entries().stream())
+                .filter(entry -> Symbol.of(entry) != Symbol.ROUTINE)
                 .toList();
         Set<Object> lanes = own.stream().map(TimelineEntry::lane).collect(Collectors.toSet());
         List<Uid> parties = nodes.stream().filter(lanes::contains).toList();

@@ -153,6 +153,20 @@ class DiagramLayoutTest {
                 .allMatch(span -> span.state() == Diagram.State.DOWN);
     }
 
+    @Test
+    void shouldNotBreakTheLifelineOfANodeThatWasOnlyFrozen() {
+        simulate(9);
+        SimulatedNode frozen = world.manager();
+        frozen.pause(6_000);
+        world.run(500);
+        buffer.lost(frozen.uid().toString(), frozen.self().incarnation(), "no response", nowMs());
+        model.absorb(new Tick(cluster.absorb(buffer.take(nowMs())), List.of(), List.of(), false));
+        model.update();
+        assertThat(last(model.diagram(), Symbol.CRASH).note()).isEqualTo(frozen.name() + " stopped responding");
+        pass(12_000);
+        assertThat(last(model.diagram(), Symbol.CRASH).entry().event().node()).isEqualTo(killed);
+    }
+
     private static long messages(TimelineModel model) {
         return model.diagram().arrows().stream().filter(arrow -> arrow.to() != null).count();
     }
