@@ -44,6 +44,17 @@ public final class SecondProcess {
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
 
+    /**
+     * These options shorten the start. The optimising compiler waits ten times longer than usual, so that it does not
+     * compete with the window for code that runs only at the start, and loading JavaFX triggers no full collection.
+     */
+    private static final List<String> QUICK_START = List.of(
+            "-XX:Tier4InvocationThreshold=50000",
+            "-XX:Tier4MinInvocationThreshold=6000",
+            "-XX:Tier4CompileThreshold=150000",
+            "-XX:Tier4BackEdgeThreshold=400000",
+            "-XX:MetaspaceSize=96m");
+
     private SecondProcess() {}
 
     /** Returns whether this is the first process and a second one would be useful. */
@@ -115,6 +126,7 @@ public final class SecondProcess {
                 .toList());
         if (SmallMemory.isToBeBounded(given)) {
             flags.addAll(JvmFlags.beside(given, SmallMemory.FLAGS));
+            flags.addAll(QUICK_START);
         }
         if (java >= WARNS_SINCE) {
             flags.addAll(PERMISSIONS);

@@ -1,0 +1,46 @@
+package org.gavel.desktop.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.gavel.desktop.feed.FeedMode;
+import org.gavel.desktop.model.ClusterModel;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.shell.bars.Header;
+import org.gavel.desktop.testing.FakeFeed;
+import org.junit.jupiter.api.Test;
+
+/** Tests what the header and the title say, without a window. */
+class HeaderTest {
+    private final FakeFeed feed = FakeFeed.ringOf(3);
+    private final ClusterModel model = new ClusterModel();
+
+    @Test
+    void shouldClaimNothingBeforeANodeHasReported() {
+        Header header = Header.of(feed, ClusterView.EMPTY);
+        assertThat(header.status()).isEqualTo("Searching");
+        assertThat(header.nodes()).isEmpty();
+        assertThat(header.manager().text()).isEmpty();
+    }
+
+    @Test
+    void shouldNotCallALostClusterLive() {
+        ClusterView live = model.absorb(feed.take());
+        assertThat(Header.of(feed, live).status()).isEqualTo("Live");
+        assertThat(Header.details(feed, live)).contains(feed.place(), "Membership view 1.1", "0 dropped");
+
+        feed.pass(60_000);
+        Header lost = Header.of(feed, model.absorb(feed.take()));
+        assertThat(lost.status()).isEqualTo("No connection");
+        assertThat(lost.nodes()).isEqualTo("0 of 3 nodes responding");
+        assertThat(lost.manager().agreement()).isNotEqualTo(Header.Agreement.AGREED);
+    }
+
+    @Test
+    void shouldNameTheBidderInTheTitleOnlyWhereOneCanBid() {
+        feed.cluster("hall");
+        assertThat(Header.title(feed, "Sam")).isEqualTo("hall – Sam – Gavel");
+        assertThat(Header.title(feed, "")).isEqualTo("hall – Gavel");
+        feed.mode(FeedMode.REPLAY);
+        assertThat(Header.title(feed, "Sam")).isEqualTo("hall (replay) – Gavel");
+    }
+}
