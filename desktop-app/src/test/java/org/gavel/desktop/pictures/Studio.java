@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
@@ -77,7 +78,7 @@ final class Studio implements AutoCloseable {
     <T> T inWorld(Function<World, T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         simulation.stage(world -> result.completeAsync(() -> work.apply(world), Runnable::run));
-        return result.join();
+        return result.orTimeout(ANSWER_MS_MAX, TimeUnit.MILLISECONDS).join();
     }
 
     /** Returns the client of another bidder. Call it on the simulation's thread. */

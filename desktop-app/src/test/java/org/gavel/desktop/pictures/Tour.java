@@ -192,7 +192,7 @@ final class Tour {
     }
 
     private static SaleLot lot(int number, String title, String description, long euros) {
-        return new SaleLot(Integer.toString(number), title, description, euros * 100, 5_00, 0, null, null);
+        return new SaleLot(Integer.toString(number), title, description, euros * 100, 5_00, 0, "", "");
     }
 
     private void learn() {
