@@ -91,33 +91,18 @@ public final class Ids {
         public static final String SECONDS = "question-seconds";
         public static final String INSPECTOR_NAME = "inspector-name";
         public static final String INSPECTOR_ROWS = "inspector-rows";
-        public static final String EVENTS = "cluster-events";
-        public static final String ELECTION = "election-sentence";
-        public static final String CLOSE_ELECTION = "election-close";
         public static final String INSPECTOR_ELECTION = "inspector-election";
         public static final String PORT_FIELD = "port-field";
         public static final String PORT_QUESTION = "port-question";
-        public static final String AUCTIONS = "cluster-auctions";
-        public static final String NO_AUCTIONS = "cluster-no-auctions";
-        public static final String NEW_AUCTION = "cluster-new-auction";
-        public static final String SHOW_AUCTIONS = "cluster-show-auctions";
-        public static final String SHOW_EVENTS = "cluster-show-events";
-        public static final String ALL_NODES = "all-nodes";
         public static final String POWER_CUT = "power-cut";
         public static final String SWITCH_ON = "switch-on";
         public static final String POWER_QUESTION = "power-question";
         public static final String EXPORT = "cluster-export";
-        public static final String AUCTION_NOTICE = "cluster-auction-notice";
 
         private Cluster() { }
 
         public static String node(Uid uid) {
             return "node-" + uid;
-        }
-
-        /** The inspector's tab of a protocol. */
-        public static String tab(String protocol) {
-            return "inspector-tab-" + protocol;
         }
     }
 

@@ -23,7 +23,7 @@ import org.gavel.protocol.identity.Uid;
 
 /** Uses the app as the manual describes it, and offers each screen and main state to a camera. */
 final class Tour {
-    static final String STEPS = "election-steps";
+    private static final String STEPS = "election-steps";
     static final String RESULT = "election-result";
     private static final long AUCTION_MS = 600_000;
     private static final int GROUP_NODES = 4;
@@ -100,9 +100,7 @@ final class Tour {
 
     private void election() {
         killAuctioneer();
-        TestWindow.await("the steps are shown", () -> studio.shows(STEPS));
-        TestWindow.await("a token is discarded", () -> studio.text("election-caption").contains("discards"));
-        studio.press("election-play");
+        pauseAtDiscard();
         studio.realTime(false);
         take("election");
         studio.press("election-skip");
@@ -110,9 +108,17 @@ final class Tour {
         studio.pass(2_000);
         take("result");
         studio.press("election-replay");
-        TestWindow.await("the replay is shown", () -> studio.shows(Ids.REPLAY_LEAVE) && studio.shows(STEPS));
+        TestWindow.await("the replay is shown", () -> studio.shows(Ids.REPLAY_LEAVE));
+        pauseAtDiscard();
         take("replay");
         TestWindow.run(studio.app().past()::leave);
+    }
+
+    private void pauseAtDiscard() {
+        TestWindow.await(
+                "a token is discarded",
+                () -> studio.shows(STEPS) && studio.text("election-caption").contains("discards"));
+        studio.press("election-play");
     }
 
     private void powerCut() {
@@ -156,7 +162,6 @@ final class Tour {
                 SaleWord.paddle(17, "Ada"),
                 SaleWord.paddle(4, "Mika"),
                 SaleWord.begin(),
-                SaleWord.next("1"),
                 SaleWord.bid("1", 20_00, 17),
                 SaleWord.bid("1", 25_00, 4),
                 SaleWord.sold("1"),

@@ -18,9 +18,11 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.model.replay.ReplayFeed;
+import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +84,7 @@ class ModesTest {
             TestWindow.await("three nodes", () -> window.window().view().get().nodes().size() == 3);
             assertThat(text(window, Ids.MODE_CHIP)).matches("Replay|Paused at .*");
             assertThat(isSeen(window, Ids.REPLAY_BAR)).isTrue();
-            assertThat(isSeen(window, Ids.SIMULATION_BAR)).isFalse();
+            assertThat(robot.lookup("#" + Ids.SIMULATION_BAR).tryQuery()).isEmpty();
             turn(window, Ids.REPLAY_SCRUB, 0);
             robot.clickOn("#" + Ids.REPLAY_STEP);
             TestWindow.await("at the first event, standing", () -> window.window().view().get().lastSentence().contains("first")
@@ -103,10 +105,9 @@ class ModesTest {
         try (TestWindow window = TestWindow.open(feed)) {
             TestWindow.await("it says why nobody is seen", () -> robot.lookup("No nodes at this point in the recording").tryQuery().isPresent());
             for (String id : List.of(Ids.Cluster.START_DEMO, Ids.Cluster.COPY_COMMAND)) {
-                assertThat(TestWindow.call(() -> window.find(id, Button.class).getParent().isVisible())).as(id).isFalse();
+                assertThat(TestWindow.call(() -> Visibility.isVisible(window.find(id, Button.class)))).as(id).isFalse();
             }
-            assertThat(isSeen(window, Ids.Cluster.NEW_AUCTION)).isFalse();
-            assertThat(text(window, Ids.Cluster.NO_AUCTIONS)).startsWith("Recordings contain nodes and events, but no auctions");
+            assertThat(robot.lookup("#" + ClusterIds.GUIDE).match(Visibility::isVisible).tryQuery()).isEmpty();
             robot.type(javafx.scene.input.KeyCode.N);
             assertThat(robot.lookup("#" + Ids.Auctions.START_FORM).tryQuery()).isEmpty();
         }

@@ -10,6 +10,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
@@ -62,7 +63,7 @@ class PresentationTest {
                 press(window, KeyCode.CONTROL, KeyCode.PLUS);
             }
             assertThat(window.window().preferences().get().fontPx()).isEqualTo(40);
-            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, Ids.Cluster.INSPECTOR))
+            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, ClusterIds.SIDE))
                     .noneMatch(part -> isSeen(window, part));
             assertThat(bounds(window, ring).getHeight()).isGreaterThan(1.5 * before);
             for (int i = 0; i < NODES; i++) {
@@ -77,7 +78,7 @@ class PresentationTest {
             }
             press(window, KeyCode.ESCAPE);
             TestWindow.await("as before", () -> !window.stage().isFullScreen());
-            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, Ids.Cluster.INSPECTOR))
+            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, ClusterIds.SIDE))
                     .allMatch(part -> isSeen(window, part));
         }
     }
