@@ -59,7 +59,9 @@ record NodeNote(String state, String detail) {
                         ? "was the " + node.role().word()
                         : "down for " + NodeWords.roughTime(node.downMs());
             case SUSPECTED, UNKNOWN ->
-                electing ? node.role().word() : "last seen " + NodeWords.roughTime(node.seenMsAgo()) + " ago";
+                electing || node.health() == Health.SUSPECTED
+                        ? node.role().word()
+                        : "last seen " + NodeWords.roughTime(node.seenMsAgo()) + " ago";
             case STARTING -> node.health().isLiving() ? phase(node) : "";
             case MANAGER -> electing ? "" : "assigns idle nodes";
             case AUCTIONEER -> auction.isEmpty() ? "takes the bids" : auction;

@@ -22,6 +22,10 @@ final class NodeShape extends Group {
     /** From this radius in pixels, a shape holds its ID. Smaller shapes hold only their sign. */
     private static final double ID_FROM = 18;
 
+    /** Below this radius in pixels, a node that is not idle is enlarged, so that it can be found among many. */
+    private static final double ENLARGED_BELOW = 10;
+
+    private static final double ENLARGEMENT = 1.4;
     private static final double FOCUS_SCALE = 1.16;
     private static final String CIRCLE = "M -44 0 A 44 44 0 1 0 44 0 A 44 44 0 1 0 -44 0 Z";
     private static final String SMALL_CIRCLE = "M -34 0 A 34 34 0 1 0 34 0 A 34 34 0 1 0 -34 0 Z";
@@ -85,8 +89,6 @@ final class NodeShape extends Group {
 
     void setRadius(double pixels) {
         radius = pixels;
-        scale.setX(pixels / RADIUS);
-        scale.setY(pixels / RADIUS);
         arrange();
     }
 
@@ -110,6 +112,9 @@ final class NodeShape extends Group {
     }
 
     private void arrange() {
+        double factor = radius / RADIUS * (radius < ENLARGED_BELOW && kind != Kind.IDLE ? ENLARGEMENT : 1);
+        scale.setX(factor);
+        scale.setY(factor);
         boolean both = radius >= BOTH_FROM;
         // A sign that says that the node is out of service matters more than the ID.
         boolean troubled = kind == Kind.CRASHED || kind == Kind.SUSPECTED || kind == Kind.UNKNOWN || kind == Kind.OFF;

@@ -26,6 +26,7 @@ public final class RingLayout {
     private static final double LINE_HEIGHT_EM = 1.3;
     private static final double LOG_HEIGHT_EM = 1;
     private static final double RAY_LABEL_EM = 5.2;
+    private static final double RAY_LINES = 36;
     private static final double RAY_FONT_MIN = 8;
     private static final double MESSAGE_FONT_MIN = 11;
     private static final double RADIUS_MIN = 40;
@@ -70,7 +71,7 @@ public final class RingLayout {
             below = this.count % 2 != 0 ? MARGIN : low ? LINE_HEIGHT_EM * em + MARGIN : above;
             beside = SIDE_LABEL_EM * em + MARGIN;
         } else {
-            em = Math.floor(Math.max(RAY_FONT_MIN, Math.min(wanted, Math.PI * room * 0.68 / this.count)));
+            em = Math.floor(Math.max(RAY_FONT_MIN, Math.min(wanted, room / Math.max(RAY_LINES, this.count / 2.1))));
             above = RAY_LABEL_EM * em + MARGIN;
             below = above;
             beside = above;

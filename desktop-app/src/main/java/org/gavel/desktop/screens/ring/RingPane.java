@@ -12,6 +12,7 @@ import javafx.animation.AnimationTimer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.css.PseudoClass;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
@@ -39,6 +40,7 @@ public final class RingPane extends Pane {
     /** The half width, in font sizes, that the label of the top node needs between the controls. */
     private static final double TOP_LABEL_EM = 2.3;
 
+    private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
     private static final long NS_PER_MS = 1_000_000;
 
     /** The kinds of node and the other marks that are in the picture. */
@@ -187,6 +189,8 @@ public final class RingPane extends Pane {
     protected void layoutChildren() {
         if (room == null || room.width() != getWidth() || room.height() != getHeight()) {
             draw();
+            // The CSS pass of this frame is over, and the new lines would be drawn without their styles.
+            applyCss();
         }
         if (labelsStale) {
             labelsStale = false;
@@ -304,6 +308,7 @@ public final class RingPane extends Pane {
             figures.get(uid).seat(seating.layout(), seating.seat(uid));
         }
         select(selected);
+        pseudoClassStateChanged(CROWDED, !seating.layout().levelLabels());
         // In a large ring, pulses are everywhere. A bitmap of the rest saves redrawing it in every frame.
         backdrop.setCache(!seating.layout().levelLabels());
         applyCss();

@@ -15,6 +15,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.image.WritableImage;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.shape.Shape;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
@@ -75,6 +76,7 @@ class RingPicturesTest {
                     }
                     labels.add(label);
                 }
+                assertThat(((Shape) ring.lookup(".band")).getFill()).as("styled in the first frame").isNull();
                 Bounds centre = bounds(ring.lookup(".ring-centre"));
                 assertThat(ring.lookupAll(".core")).hasSize(nodes).noneMatch(core -> centre.intersects(bounds(core)));
             });
@@ -90,7 +92,10 @@ class RingPicturesTest {
         draw(crisis(8, List.of(token(0.5, Flight.Fate.PASSED, ""))), 18, width, height, ring -> {
             Bounds pill = bounds(ring.lookup(".token"));
             Bounds passed = bounds(ring.figure(Statuses.uid(2)).lookup(".core"));
-            assertThat(pill.intersects(passed)).isFalse();
+            // The node is round, and the round ends of the pill leave a fifth of its height free at the corners.
+            double awayX = Math.max(0, Math.abs(pill.getCenterX() - passed.getCenterX()) - pill.getWidth() / 2);
+            double awayY = Math.max(0, Math.abs(pill.getCenterY() - passed.getCenterY()) - pill.getHeight() / 2);
+            assertThat(Math.hypot(awayX, awayY)).isGreaterThan(passed.getWidth() / 2 - pill.getHeight() / 5);
         });
     }
 
