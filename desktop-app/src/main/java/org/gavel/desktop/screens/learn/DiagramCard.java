@@ -36,6 +36,9 @@ final class DiagramCard {
     private Label title;
 
     @FXML
+    private Label past;
+
+    @FXML
     private Label caption;
 
     @FXML
@@ -82,6 +85,7 @@ final class DiagramCard {
     void show(DiagramPlayback current, boolean tall, UnaryOperator<String> amounts) {
         playback = current;
         controls.setVisible(playback.canStepBack() || playback.canStepForward());
+        past.setVisible(playback.isInThePast());
         back.setDisable(!playback.canStepBack());
         step.setDisable(!playback.canStepForward());
         play.setText(playback.isPlaying() ? "Pause" : playback.canStepForward() ? "Play" : "Replay");

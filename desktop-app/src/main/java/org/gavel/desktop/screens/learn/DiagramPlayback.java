@@ -14,6 +14,9 @@ final class DiagramPlayback {
     /** The number of frames that the student has had time to read. */
     private int seen;
 
+    /** The number of frames that had been recorded when an election last covered the diagram. */
+    private int overtaken;
+
     private long nowMs;
     private long readAtMs;
     private boolean playing = true;
@@ -27,6 +30,7 @@ final class DiagramPlayback {
     void update(List<Diagram> recorded, long timeMs, boolean covered) {
         frames = recorded;
         nowMs = timeMs;
+        overtaken = covered ? frames.size() : overtaken;
         if (covered || nowMs < readAtMs) {
             return;
         }
@@ -55,6 +59,11 @@ final class DiagramPlayback {
     /** Returns whether there are frames that the student has not yet had time to read. */
     boolean isBehind() {
         return seen < frames.size();
+    }
+
+    /** Returns whether the ring already shows a later moment than the current frame. */
+    boolean isInThePast() {
+        return index + 1 < Math.max(seen, overtaken);
     }
 
     boolean isPlaying() {

@@ -37,6 +37,7 @@ class DiagramPlaybackTest {
         after(0);
         playback.update(FRAMES, LONG_MS, true);
         assertThat(playback.current().caption()).isEqualTo("sent");
+        assertThat(playback.isInThePast()).isTrue();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -12,6 +13,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,35 @@ class LearnScreenTest {
 
     private static String page(TestWindow window) {
         return window.find(Ids.Learn.PAGE, ScrollPane.class).getAccessibleText();
+    }
+
+    @Test
+    @Tag("full")
+    void shouldWithholdTheAnswerWhileTheElectionIsStepped() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+            press(window, Ids.Learn.lesson(1));
+            press(window, Ids.Learn.NEXT);
+            press(window, Ids.Learn.choice(1));
+            Scene scene = window.window().scene();
+            TestWindow.await("a token is discarded", () -> {
+                if (scene.lookup("#election-caption") instanceof Label caption
+                        && caption.getText().contains("discards")) {
+                    return true;
+                }
+                if (scene.lookup("#election-step") instanceof Button step) {
+                    step.fire();
+                }
+                return false;
+            });
+            assertThat(page(window)).doesNotContain("You predicted");
+            TestWindow.await("the answer follows the last step", () -> {
+                if (scene.lookup("#election-skip") instanceof Button skip) {
+                    skip.fire();
+                }
+                return page(window).contains("You predicted");
+            });
+        }
     }
 
     @Test
