@@ -226,11 +226,6 @@ public final class Ids {
         public static final String OPEN_RECORDING = "open-recording";
 
         private Timeline() { }
-
-        /** The legend's switch for elections, take-overs or bids. */
-        public static String way(String word) {
-            return "way-" + word;
-        }
     }
 
     /** The Charts screen. */

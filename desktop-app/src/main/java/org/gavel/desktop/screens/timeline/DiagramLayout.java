@@ -250,7 +250,6 @@ final class DiagramLayout {
             case ROUTINE -> event.kind().equals("dead") ? "Gives up on " + wording.name(event.subject()) : event.kind();
             case DOT ->
                 switch (event.kind()) {
-                    case "committed" -> event.message() == 0 ? "Committed" : "";
                     case "promised" -> "Quorum";
                     case "fenced" -> "Steps down";
                     case "take-over-failed" -> "Failover failed";

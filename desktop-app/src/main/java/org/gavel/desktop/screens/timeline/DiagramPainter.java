@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.canvas.GraphicsContext;
 import org.gavel.desktop.ui.TimeOfDay;
@@ -306,8 +307,8 @@ final class DiagramPainter {
         boolean isBold = symbol == Symbol.NOMINATION || symbol == Symbol.AUCTIONEER || symbol == Symbol.MANAGER;
         Palette.Ink ink = isBold || symbol == Symbol.CLIENT ? Palette.Ink.TEXT : Palette.Ink.MUTED;
         double width = palette.width(mark.note(), isBold);
-        // The commit and the answer come last in their box, so their notes extend to the left.
-        boolean endsBid = Way.of(mark.entry().event()) == Way.BID && !mark.entry().event().isSending();
+        // The answer comes last in its box, so its note extends to the left.
+        boolean endsBid = symbol == Symbol.CLIENT && !mark.entry().event().isSending();
         double left = endsBid ? x - width + 8 : x - Math.min(symbol.isLarge() ? 14 : 10, width / 2);
         double distance = Pen.radius(symbol) + Pen.TEXT_HEIGHT / 2 + 3;
         double side = freerSide(mark, width, arrows);
@@ -343,9 +344,21 @@ final class DiagramPainter {
     private boolean label(String text, double x, double y, Palette.Ink ink, boolean isBold) {
         boolean isFree = claim(new Rectangle2D(x - 2, y - Pen.TEXT_HEIGHT / 2, palette.width(text, isBold) + 4, Pen.TEXT_HEIGHT));
         if (isFree) {
+            if (crossesLifeline(y)) {
+                g.setFill(palette.colour(Palette.Ink.CARD));
+                g.fillRoundRect(x - 3, y - Pen.TEXT_HEIGHT / 2, palette.width(text, isBold) + 6, Pen.TEXT_HEIGHT, 6, 6);
+            }
             pen.text(text, x, y, ink, isBold);
         }
         return isFree;
+    }
+
+    /** In low lanes, a note lies on the neighbouring lifeline. A crash's note lies exactly where its own one was. */
+    private boolean crossesLifeline(double y) {
+        return y > Plot.LANES_TOP
+                && IntStream.range(0, diagram.lanes().size())
+                        .mapToDouble(lane -> Math.abs(plot.y(lane) - y))
+                        .anyMatch(distance -> distance > 0 && distance < Pen.TEXT_HEIGHT / 2 + 2);
     }
 
     private boolean claim(Rectangle2D bounds) {

@@ -9,7 +9,7 @@ import org.gavel.desktop.model.Election;
  *
  * @param title such as "Bid €55" or "Election"
  * @param detail such as "accepted in 2 ms"
- * @param answer what the client was told, such as "Accepted"; empty for an election
+ * @param answer the answer that the client receives, such as "Accepted"; empty for an election
  * @param entries the entries that belong to it, oldest first; never empty
  * @param phases the phases of an election, in order; empty for a bid
  * @param election the election, or null for a bid

@@ -29,6 +29,8 @@ final class LaneHeaders extends Pane {
     /** A lower lane has room for one line only. */
     private static final double TWO_LINES_HEIGHT = 36;
 
+    private static final String YOU = "Bidder (you)";
+
     /** What a header shows. The kind is null for a client. */
     private record Content(String name, RoleMark.Kind kind, String role, String id, boolean isMinor) {}
 
@@ -64,7 +66,7 @@ final class LaneHeaders extends Pane {
                 RoleMark.Kind kind = node == null ? RoleMark.Kind.UNKNOWN : RoleMark.Kind.of(node, view);
                 next.add(new Content(lane.name(), kind, node == null ? "Gone" : kind.word(), uid.shortForm(), lane.isMinor()));
             } else {
-                next.add(new Content(lane.name(), null, lane.name().equals(user) ? "Bidder (you)" : "Bidder", "", false));
+                next.add(new Content(lane.name(), null, lane.name().equals(user) ? YOU : "Bidder", "", false));
             }
         }
         if (!next.equals(contents)) {
@@ -116,7 +118,8 @@ final class LaneHeaders extends Pane {
             lines.setAlignment(Pos.CENTER_LEFT);
             header.getChildren().add(lines);
         } else {
-            String brief = content.isMinor() || content.id().isEmpty() ? content.role() : content.id();
+            // A bidder's icon tells the role, which leaves the room to the name.
+            String brief = content.isMinor() ? content.role() : content.role().equals(YOU) ? "(you)" : content.id();
             header.getChildren().addAll(name, Labels.untruncated(brief, "caption"));
         }
         header.getStyleClass().add("lane-header");
