@@ -122,7 +122,7 @@ final class Captions {
     Caption rounds(List<Uid> discarded, List<Uid> left) {
         String rest = left.size() == 1 ? left.get(0).shortForm() + " travels on" : left.size() + " tokens travel on";
         if (discarded.isEmpty()) {
-            return new Caption(rest, RULE);
+            return new Caption(left.isEmpty() ? "The tokens are passed on" : rest, RULE);
         }
         String ended = discarded.size() == 1
                 ? discarded.get(0).shortForm() + " meets a higher ID and is discarded"

@@ -34,16 +34,16 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
                 .toList();
     }
 
-    /** Returns whether the previous leader's machine answered that nothing listens on its port, as after a crash. */
-    private boolean isPortClosed() {
-        return verdicts().stream().anyMatch(event -> event.sentence().contains(HintKind.PORT_UNREACHABLE.sentence()));
+    /** Returns whether a verdict rests on more than silence: the process has ended, or nothing listens on its port. */
+    static boolean showsCrash(TraceEvent verdict) {
+        return verdict.isProofOfEnd() || verdict.sentence().contains(HintKind.PORT_UNREACHABLE.sentence());
     }
 
     Cause cause() {
         List<TraceEvent> verdicts = verdicts();
         if (former.isNobody()) {
             return Cause.FIRST;
-        } else if (verdicts.stream().anyMatch(TraceEvent::isProofOfEnd) || isPortClosed()) {
+        } else if (verdicts.stream().anyMatch(ElectionEvidence::showsCrash)) {
             return Cause.ENDED;
         } else if (events.stream().anyMatch(event -> event.kind().equals("draining"))) {
             return Cause.YIELDED;

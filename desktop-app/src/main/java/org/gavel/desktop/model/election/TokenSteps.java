@@ -166,9 +166,10 @@ final class TokenSteps {
                 .map(Hop::candidate)
                 .distinct()
                 .toList();
-        List<Uid> left = tokens.values().stream()
-                .filter(token -> token.fate() == Fate.PASSED)
-                .map(TokenState::candidate)
+        List<Uid> left = hops.stream()
+                .filter(hop -> hop.round() == last + 1 && !hop.candidate().isNobody())
+                .map(Hop::candidate)
+                .distinct()
                 .toList();
         List<TraceEvent> events =
                 due.stream().flatMap(hop -> hop.events().stream()).toList();

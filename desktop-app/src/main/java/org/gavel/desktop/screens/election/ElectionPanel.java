@@ -53,7 +53,7 @@ public final class ElectionPanel {
     /** Returns the view as it is presented. Call this with every tick while the ring is on show. */
     public ClusterView present(ClusterView view) {
         Optional<ReplayControls> recording = inLesson ? Optional.empty() : ReplayControls.of(desk.feed());
-        player.playFirstElections(recording.isPresent());
+        player.inRecording(recording.isPresent());
         player.reduceMotion(desk.preferences().get().reducedMotion());
         ClusterView presented = player.present(view);
         recording.ifPresent(controls -> hold.update(controls, player.current().map(Playback::script)));
@@ -80,6 +80,7 @@ public final class ElectionPanel {
 
     private void fit() {
         slot.getChildren().forEach(card -> card.pseudoClassStateChanged(COMPACT, isCompact()));
+        result.compact(isCompact());
     }
 
     private boolean isCompact() {

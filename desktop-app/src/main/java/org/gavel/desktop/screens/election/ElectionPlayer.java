@@ -23,6 +23,8 @@ final class ElectionPlayer {
     static final long FRESH_MS = 10_000;
     /** No more time than this passes in one frame, so that a stutter does not cut a caption short. */
     private static final long FRAME_MAX_MS = 500;
+    /** A recording at its highest speed advances less than this in one frame, so a longer stride is a jump. */
+    static final long JUMP_MS = 3_000;
 
     private final LongSupplier clockMs;
     private final List<Playback> queue = new ArrayList<>();
@@ -32,7 +34,7 @@ final class ElectionPlayer {
     private Playback current;
     private boolean playing = true;
     private boolean still;
-    private boolean playsFirstElections;
+    private boolean inRecording;
     private Pace pace = Pace.NORMAL;
     private long lastMs;
     private ClusterView latest = ClusterView.EMPTY;
@@ -57,10 +59,14 @@ final class ElectionPlayer {
         long nowMs = clockMs.getAsLong();
         long absentMs = nowMs - lastMs;
         long passedMs = Math.min(FRAME_MAX_MS, absentMs);
+        boolean jumped = inRecording && view.nowMs() - latest.nowMs() > JUMP_MS;
         lastMs = nowMs;
         latest = view;
-        if (absentMs > FRESH_MS && playing) {
+        if (absentMs > FRESH_MS && playing || jumped) {
             skipAll();
+        }
+        if (jumped) {
+            dismissOutcome();
         }
         admit(view);
         if (view.power().isCut() && view.alive() == 0) {
@@ -91,7 +97,7 @@ final class ElectionPlayer {
                 settled.put(script.id(), true);
                 queue.removeIf(playback -> playback.script().id() == script.id());
             } else if (!settled.containsKey(script.id())) {
-                boolean wanted = playsFirstElections || !script.former().isNobody();
+                boolean wanted = inRecording || !script.former().isNobody();
                 boolean old = script.isFinished() && view.nowMs() - script.endedMs() > FRESH_MS;
                 settled.put(script.id(), !wanted);
                 if (wanted && !old) {
@@ -178,9 +184,12 @@ final class ElectionPlayer {
         pace = newPace;
     }
 
-    /** Sets whether to play the elections that replace nobody, as when a cluster or an auction starts. */
-    void playFirstElections(boolean on) {
-        playsFirstElections = on;
+    /**
+     * Sets whether the views come from a recording. There the user can jump ahead, and may want to see the elections
+     * that replace nobody, as when a cluster or an auction starts.
+     */
+    void inRecording(boolean on) {
+        inRecording = on;
     }
 
     /** Shows each step's end at once, for users who prefer reduced motion. */

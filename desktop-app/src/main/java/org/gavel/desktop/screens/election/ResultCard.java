@@ -4,6 +4,7 @@ import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -40,6 +41,11 @@ final class ResultCard {
 
     Region root() {
         return root;
+    }
+
+    /** Puts the Replay button below the figures, to leave the words more room, or else beside them. */
+    void compact(boolean compact) {
+        GridPane.setConstraints(replay, compact ? 0 : 1, compact ? 1 : 0);
     }
 
     void show(ResultModel result) {

@@ -179,6 +179,17 @@ class ElectionPlayerTest {
     }
 
     @Test
+    void shouldLeaveAnElectionBehindWhenARecordingJumpsAhead() {
+        player.inRecording(true);
+        killAuctioneer();
+        awaitFinishedScript();
+        cluster.run(world -> world.run(ElectionPlayer.JUMP_MS));
+        cluster.frame();
+        assertThat(player.current()).isEmpty();
+        assertThat(player.outcome()).isEmpty();
+    }
+
+    @Test
     void shouldPlayNothingForAFollowersCrash() {
         cluster.onEachFrame(view -> assertThat(player.current()).isEmpty());
         cluster.run(world -> world.followers(auctionId).get(0).kill());
@@ -187,8 +198,8 @@ class ElectionPlayerTest {
     }
 
     @Test
-    void shouldPlayTheFirstElectionOfAnAuctionOnRequest() {
-        player.playFirstElections(true);
+    void shouldPlayTheFirstElectionOfAnAuctionInARecording() {
+        player.inRecording(true);
         List<Stage> stages = new ArrayList<>();
         cluster.onEachFrame(view -> {
             player.current().ifPresent(shown -> stages.add(shown.step().stage()));
