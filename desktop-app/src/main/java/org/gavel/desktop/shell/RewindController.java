@@ -120,7 +120,11 @@ final class RewindController implements Rewind {
             return;
         } else if (!replaying) {
             recorder.replay(live.feed().cluster(), live.view().get().elections().all())
-                    .ifPresent(this::enter);
+                    .ifPresent(replay -> {
+                        // Otherwise the first frame shows the beginning of the recording.
+                        replay.seek(election.fromMs());
+                        enter(replay);
+                    });
         }
         activeReplay().ifPresent(there -> there.to(election));
         live.open(ScreenId.CLUSTER);

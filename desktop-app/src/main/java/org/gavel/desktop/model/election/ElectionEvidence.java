@@ -35,7 +35,7 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
     }
 
     /** Returns whether a verdict rests on more than silence: the process has ended, or nothing listens on its port. */
-    static boolean showsCrash(TraceEvent verdict) {
+    public static boolean showsCrash(TraceEvent verdict) {
         return verdict.isProofOfEnd() || verdict.sentence().contains(HintKind.PORT_UNREACHABLE.sentence());
     }
 

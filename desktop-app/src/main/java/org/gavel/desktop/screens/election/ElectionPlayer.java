@@ -12,9 +12,9 @@ import org.gavel.desktop.model.election.Stage;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 
 /**
- * Plays the elections of one ring, one after the other, and returns the view as it is presented. It only decides what is
- * shown: the cluster and the bidding continue at their own pace. It runs on its own clock, so that it continues while a
- * simulation is paused. It knows no control.
+ * Plays the elections of one ring, one after the other, and returns the view as it is presented. It only decides what
+ * is shown: the cluster and the bidding continue at their own pace. It runs on its own clock, so that it continues
+ * while a simulation is paused. It knows no control.
  */
 final class ElectionPlayer {
     /** With more elections than this to be shown, the oldest that wait are skipped, so that the ring keeps up. */
