@@ -1,8 +1,6 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
-import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.HistoryRow;
@@ -26,16 +24,15 @@ final class AuctionViews {
                 status(row));
     }
 
-    /** Returns what a recording knows of an auction. It has neither the time left nor the bidders. */
-    static ItemView recorded(GroupView group, ClusterView view) {
-        String price = MoneyFormat.of(view, group.auctionId()).format(group.priceCents());
+    /** Returns what a recording knows of an auction, which is only its ID. */
+    static ItemView recorded(String auctionId) {
         return new ItemView(
-                group.auctionId(),
-                new ItemView.About("Recorded", group.auctionId(), "", ""),
-                new ItemView.Price(group.bids() == 0 ? "Start price" : "Current bid", price, group.bids()),
+                auctionId,
+                new ItemView.About("Replay", auctionId, "", ""),
+                ItemView.Price.UNKNOWN,
                 new ItemView.Clock(ItemView.Section.OPEN, -1, false),
                 Badge.NONE,
-                "This is a replay.");
+                "A replay shows nodes, not prices.");
     }
 
     static ItemView.Clock clock(AuctionRow row) {

@@ -53,7 +53,7 @@ final class AwaitedBids {
                 .findFirst();
         if (line.isPresent()) {
             BidLine ordered = line.get();
-            String prefix = amount + " (#" + ordered.seq() + ") was ";
+            String prefix = amount + " was ";
             return Optional.of(new Resolution(
                     bid,
                     ordered.accepted(),

@@ -75,7 +75,7 @@ final class BidCard extends VBox {
         Optional<GroupView> group = view.group(desk.selectedAuction().get())
                 .or(() -> view.groups().stream().findFirst());
         group.ifPresentOrElse(
-                recorded -> show(AuctionViews.recorded(recorded, view), true, false),
+                recorded -> show(AuctionViews.recorded(recorded.auctionId()), true, false),
                 () -> showNothing("No auction is running at this point of the replay."));
         form.showBidder(desk.settings().name(), 0);
         offer("", false, () -> {});

@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidStanding;
@@ -114,14 +113,13 @@ final class BidController {
         if (!view.isStale()) {
             return "";
         }
-        return (view.power().isCut() ? "Bidding is paused until the power is back." : "The auction is not responding.")
-                + ownBidStatus(row);
+        return view.power().isCut() ? "Bidding is paused until the power is back." : "The auction is not responding.";
     }
 
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
     private String delayMessage(AuctionRow row, ClusterView view) {
         if (row.state().equals(AuctionRow.STANDS_STILL)) {
-            return auctions.standstill(row.auctionId()) + ". The clock is stopped." + ownBidStatus(row);
+            return auctions.standstill(row.auctionId()) + ".";
         }
         if (row.state().equals("pending")
                 || row.bids() == 0 && auctions.book(row.auctionId()).isEmpty()) {
@@ -129,17 +127,9 @@ final class BidController {
         }
         boolean noQuorum =
                 row.state().equals("paused") || view.alive() * 2 <= view.nodes().size();
-        return (noQuorum
-                        ? "The auction is paused because too few of its computers are responding."
-                        : "Another computer is taking over the auction.")
-                + " The clock is stopped." + ownBidStatus(row);
-    }
-
-    /** Returns a sentence on how the user's own bid stands during the delay, or an empty string. */
-    private static String ownBidStatus(AuctionRow row) {
-        return row.iLead()
-                ? " Your bid of " + row.price() + " is still the highest."
-                : row.mine() == Mine.OUTBID ? " The high bidder is " + row.leader() + "." : "";
+        return noQuorum
+                ? "The auction is paused because too few of its computers are responding."
+                : "Another computer is taking over the auction.";
     }
 
     /** Bids the minimum with the usual safeguards, and leaves the focus where it is. */

@@ -226,20 +226,14 @@ public final class BidFormModel {
     }
 
     public void answered(BidResult result) {
-        String prefix = result.seq() > 0 ? "Bid #" + result.seq() + " " : "Bid ";
         if (result.accepted()) {
-            become(
-                    Phase.ACCEPTED,
-                    prefix + "accepted"
-                            + (result.seq() > 0
-                                    ? ""
-                                    : ": the auction ended with your bid of " + format(result.priceCents())));
+            become(Phase.ACCEPTED, "Your bid of " + format(result.priceCents()) + " was accepted");
             acceptedCents = result.seq() > 0 ? result.priceCents() : -1;
             suggested = true;
         } else {
             become(
                     Phase.REJECTED,
-                    prefix + "rejected: " + (result.reason() == null ? "no reason given" : standing.money().reformat(result.reason())));
+                    "Bid rejected: " + (result.reason() == null ? "no reason given" : standing.money().reformat(result.reason())));
         }
     }
 
@@ -307,10 +301,14 @@ public final class BidFormModel {
         if (phase == Phase.SENDING) {
             return waiting.isEmpty() ? "Sending…" : "Sending… " + waiting;
         }
+        if (phase == Phase.ACCEPTED) {
+            // The line above the form says who is winning, and a delay matters more than an earlier answer.
+            return !isOpen() ? standing.closedWhy() : waiting.isEmpty() ? statusText + "." : waiting;
+        }
         if (!statusText.isEmpty()) {
-            String more = phase == Phase.ACCEPTED ? acceptedCents < 0 ? "" : sinceThen() : "";
-            String answer = statusText + more;
-            return waiting.isEmpty() || !isOpen() ? answer : answer + (answer.endsWith(".") ? " " : ". ") + waiting;
+            return waiting.isEmpty() || !isOpen()
+                    ? statusText
+                    : statusText + (statusText.endsWith(".") ? " " : ". ") + waiting;
         }
         if (!isOpen()) {
             return standing.closedWhy();
@@ -324,25 +322,13 @@ public final class BidFormModel {
                 : standing.minimumCents() >= 0 ? "Min bid is " + format(standing.minimumCents()) : "";
     }
 
-    /**
-     * Describes what has happened since the bid was accepted. The answer stays on screen, but the bid is winning only
-     * until the next one arrives.
-     */
-    private String sinceThen() {
-        if (!isOpen()) {
-            return " at " + format(acceptedCents) + ". " + standing.closedWhy();
-        }
-        if (standing.priceCents() > acceptedCents && !standing.leads()) {
-            return " at " + format(acceptedCents) + ". You have since been outbid.";
-        }
-        return (standing.belowReserve() ? ": you are the high bidder at " : ": you are winning at ")
-                + format(Math.max(acceptedCents, standing.priceCents()))
-                + (standing.belowReserve() ? ", but the reserve is not met" : "");
-    }
-
-    /** Returns whether the bid was accepted and is winning. */
+    /** Returns whether the message reports an accepted bid that is winning. */
     public boolean isGood() {
-        return phase == Phase.ACCEPTED && standing.leads() && !standing.belowReserve();
+        return phase == Phase.ACCEPTED
+                && standing.leads()
+                && !standing.belowReserve()
+                && isOpen()
+                && standing.waiting().isEmpty();
     }
 
     /** Returns whether the message should be styled as an error. */

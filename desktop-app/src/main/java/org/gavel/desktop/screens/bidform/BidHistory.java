@@ -77,7 +77,7 @@ public final class BidHistory extends VBox {
             BiddingStyles.set(bidder, "label", bid.bidder().equals(HistoryRow.YOU) ? "strong" : "other");
             note.setText(accepted ? "High bid" : "Rejected");
             Visibility.show(bid.highest() || !accepted, note);
-            when.setText("#" + bid.seq() + " at " + Durations.clock(bid.timeMs()));
+            when.setText("at " + Durations.clock(bid.timeMs()));
             amount.setText(bid.amount());
             BiddingStyles.set(amount, "label", "amount", bid.highest() ? "strong" : accepted ? "other" : "subtle");
             details.setText(bid.bidder() + " bid " + bid.amount() + ", number " + bid.seq() + " in the auction's order, "

@@ -11,7 +11,7 @@ import org.gavel.desktop.model.MoneyFormat;
  * @param leads whether the user is the high bidder
  * @param belowReserve whether the price is below the reserve
  * @param closedWhy a sentence on why bidding is closed; empty if it is open
- * @param waiting a message on why answers are delayed and how the user's bid stands; empty if there is no delay
+ * @param waiting a message on why answers are delayed ; empty if there is no delay
  * @param money the format of the auction's amounts
  */
 public record BidStanding(

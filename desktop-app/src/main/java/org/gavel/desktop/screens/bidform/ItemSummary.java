@@ -34,6 +34,9 @@ public final class ItemSummary extends VBox {
     private Label description;
 
     @FXML
+    private VBox figures;
+
+    @FXML
     private Label priceCaption;
 
     @FXML
@@ -86,7 +89,9 @@ public final class ItemSummary extends VBox {
         }
         shown = item;
         picture.show(item.about());
-        label.setText(item.about().label() + " · " + item.price().bidsText());
+        boolean priced = !item.price().equals(ItemView.Price.UNKNOWN);
+        label.setText(item.about().label() + (priced ? " · " + item.price().bidsText() : ""));
+        Visibility.show(priced, figures);
         title.setText(ReadingOrder.leftToRight(item.about().title()));
         description.setText(item.about().description());
         wholeDescription.setText(item.about().description());

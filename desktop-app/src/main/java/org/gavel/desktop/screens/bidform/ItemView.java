@@ -34,6 +34,9 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      * @param bids the number of accepted bids
      */
     public record Price(String caption, String amount, long bids) {
+        /** Stands for a price of which nothing is known, not even whether there are bids. */
+        public static final Price UNKNOWN = new Price("", "", -1);
+
         String bidsText() {
             return bids == 0 ? "No bids" : bids + (bids == 1 ? " bid" : " bids");
         }

@@ -29,7 +29,7 @@ class AwaitedBidsTest {
         book.absorb(Auctions.bid("lamp-1", 5, 2_000, Auctions.ME, "mika", 6_000), 2_000);
         assertThat(awaited.settled(id -> book)).singleElement().satisfies(resolution -> {
             assertThat(resolution.accepted()).isTrue();
-            assertThat(resolution.sentence()).isEqualTo("Your bid of 60.00 (#5) was accepted");
+            assertThat(resolution.sentence()).isEqualTo("Your bid of 60.00 was accepted");
         });
         assertThat(awaited.settled(id -> book)).as("reported once").isEmpty();
     }

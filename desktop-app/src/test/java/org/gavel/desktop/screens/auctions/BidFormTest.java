@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.testing.Statuses;
@@ -26,7 +27,7 @@ class BidFormTest extends AuctionsWindow {
     }
 
     @Test
-    void shouldSendOneBidForADoubleClickAndShowItsSequenceNumber() {
+    void shouldSendOneBidForADoubleClick() {
         openOnLamp();
         type("60");
         TestWindow.await(
@@ -39,7 +40,7 @@ class BidFormTest extends AuctionsWindow {
                 .isFalse();
 
         house.bids.get(0).answer().complete(answer(41, "accepted", 6_000, ""));
-        TestWindow.await("the answer", () -> message().equals("Bid #41 accepted: you are winning at €60"));
+        TestWindow.await("the answer", () -> message().equals("Your bid of €60 was accepted."));
         assertThat(house.bids).hasSize(1);
     }
 
@@ -56,7 +57,7 @@ class BidFormTest extends AuctionsWindow {
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         TestWindow.run(() -> window.window().selectedAuction().set("vase-2"));
         house.bids.get(0).answer().complete(answer(9, "rejected", 7_000, "bid at least 75.00"));
-        TestWindow.await("a notice shows the answer", () -> robot.lookup("Bid #9 rejected: bid at least €75")
+        TestWindow.await("a notice shows the answer", () -> robot.lookup("Bid rejected: bid at least €75")
                 .tryQuery()
                 .isPresent());
     }
@@ -70,10 +71,10 @@ class BidFormTest extends AuctionsWindow {
         robot.clickOn("#" + Ids.Auctions.BID);
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         house.bids.get(0).answer().complete(answer(41, "accepted", 6_000, ""));
-        TestWindow.await("the answer", () -> message().equals("Bid #41 accepted: you are winning at €60"));
+        TestWindow.await("the answer", () -> message().equals("Your bid of €60 was accepted."));
         feed.market(Auctions.market(
                 feed.nowMs(), Auctions.info("lamp-1", 4711, "lamp", "running", 4_000, null, 0, 60_000)));
-        TestWindow.await("an empty bid form", () -> !message().contains("#41"));
+        TestWindow.await("an empty bid form", () -> !message().contains("accepted"));
     }
 
     @Test
@@ -153,7 +154,7 @@ class BidFormTest extends AuctionsWindow {
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         assertThat(focused()).isEqualTo(Ids.Auctions.AMOUNT);
         house.bids.get(0).answer().complete(answer(41, "accepted", 6_000, ""));
-        TestWindow.await("the answer", () -> message().startsWith("Bid #41"));
+        TestWindow.await("the answer", () -> message().endsWith("accepted."));
         robot.write("70");
         assertThat(window.find(Ids.Auctions.AMOUNT, TextField.class).getText())
                 .as("the next bid")
@@ -173,7 +174,7 @@ class BidFormTest extends AuctionsWindow {
         assertThat(window.find(Ids.Auctions.BID, Button.class).isDisabled()).isTrue();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 7, 9_000, Auctions.ME, "mika", 6_000));
         TestWindow.await("the late answer", () -> message()
-                .equals("Your bid of €60 (#7) was accepted: you are winning at €60"));
+                .equals("Your bid of €60 was accepted."));
     }
 
     @Tag("full")
@@ -200,7 +201,9 @@ class BidFormTest extends AuctionsWindow {
                 "the pause is explained",
                 () -> message()
                         .equals(
-                                "The auction is paused because too few of its computers are responding. The clock is stopped. Your bid of €60 is still the highest."));
+                                "The auction is paused because too few of its computers are responding."));
+        assertThat(TestWindow.call(() -> window.find("auction-status", Label.class).getText()))
+                .isEqualTo("You are winning.");
     }
 
     @Test
@@ -225,10 +228,10 @@ class BidFormTest extends AuctionsWindow {
         robot.clickOn("#" + Ids.Auctions.BID);
         house.listeners.get("lamp-1").onNotice("reconnecting", "the active has probably ended");
         TestWindow.await("it waits", () -> message()
-                .startsWith("Sending… Another computer is taking over the auction. The clock is stopped."));
+                .startsWith("Sending… Another computer is taking over the auction."));
         house.listeners.get("lamp-1").onNotice("resumed", "going on");
         house.bids.get(0).answer().complete(answer(9, "rejected", 7_000, "bid at least 75.00"));
-        TestWindow.await("the reason", () -> message().equals("Bid #9 rejected: bid at least €75"));
+        TestWindow.await("the reason", () -> message().equals("Bid rejected: bid at least €75"));
     }
 
     @Test

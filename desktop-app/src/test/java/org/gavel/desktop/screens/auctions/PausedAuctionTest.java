@@ -35,7 +35,7 @@ class PausedAuctionTest extends AuctionsWindow {
     void shouldNameTheMissingNodesAndWarnBeforeARelease() {
         open(false, waiting());
         TestWindow.await(
-                "the bid form explains the pause", () -> message().startsWith(SENTENCE + ". The clock is stopped."));
+                "the bid form explains the pause", () -> message().startsWith(SENTENCE + "."));
         assertThat(TestWindow.call(() ->
                         window.find(Ids.Auctions.DETAIL_STATE, Label.class).getText()))
                 .isEqualTo("no quorum");

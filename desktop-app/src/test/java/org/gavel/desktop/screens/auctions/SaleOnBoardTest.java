@@ -75,7 +75,7 @@ class SaleOnBoardTest extends AuctionsWindow {
 
         deliver(lots.bid(1, SampleSale.ME, 2_100).info());
         house.said.get(0).answer().complete(answer(41, "accepted", 2_100, ""));
-        TestWindow.await("the answer", () -> message().equals("Bid #41 accepted: you are winning at 21.00"));
+        TestWindow.await("the answer", () -> message().equals("Your bid of 21.00 was accepted."));
         TestWindow.await(
                 "the summary is updated",
                 () -> window.find(Ids.Sale.MINE, Label.class).getText().endsWith("Winning 1 for 21.00"));

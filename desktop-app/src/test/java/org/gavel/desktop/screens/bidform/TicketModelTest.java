@@ -56,7 +56,7 @@ class TicketModelTest {
         ticket.submit();
         ticket.answered(result(41, "{\"type\":\"bid\",\"result\":\"rejected\",\"reason\":\"minimum is 130.00\"}"));
         waiting("Another computer takes the auction over.");
-        assertThat(ticket.message()).isEqualTo("Bid #41 rejected: minimum is 130.00. Another computer takes the auction over.");
+        assertThat(ticket.message()).isEqualTo("Bid rejected: minimum is 130.00. Another computer takes the auction over.");
     }
 
     @Test
@@ -112,7 +112,7 @@ class TicketModelTest {
         assertThat(ticket.choose("vase-2", 2, "Vase")).isFalse();
 
         ticket.answered(accepted(41, 12_500));
-        assertThat(ticket.message()).isEqualTo("Bid #41 accepted: you are winning at 125.00");
+        assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was accepted.");
         assertThat(ticket.phase()).isEqualTo(Phase.ACCEPTED);
         assertThat(ticket.submit()).as("the second half of a double click").isEmpty();
     }
@@ -123,7 +123,7 @@ class TicketModelTest {
         ticket.type("125");
         ticket.submit();
         ticket.answered(accepted(0, 12_500));
-        assertThat(ticket.message()).isEqualTo("Bid accepted: the auction ended with your bid of 125.00");
+        assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was accepted.");
     }
 
     @Test
@@ -132,20 +132,20 @@ class TicketModelTest {
         ticket.submit();
         ticket.answered(accepted(41, 12_500));
         market(12_500, true);
-        assertThat(ticket.message()).isEqualTo("Bid #41 accepted: you are winning at 125.00");
+        assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was accepted.");
         market(14_000, false);
-        assertThat(ticket.message()).isEqualTo("Bid #41 accepted at 125.00. You have since been outbid.");
+        assertThat(ticket.isGood()).isFalse();
         closed("The auction has ended: sold to noa for 140.00");
-        assertThat(ticket.message()).isEqualTo("Bid #41 accepted at 125.00. The auction has ended: sold to noa for 140.00");
+        assertThat(ticket.message()).isEqualTo("The auction has ended: sold to noa for 140.00");
     }
 
     @Test
-    void shouldTellARejectionWithItsPlaceAndReason() {
+    void shouldGiveTheReasonOfARejection() {
         ticket.type("125");
         ticket.submit();
         ticket.answered(result(42, "{\"type\":\"bid\",\"result\":\"rejected\",\"reason\":\"bid at least 130.00\",\"minimumCents\":13000}"));
         market(12_500, false);
-        assertThat(ticket.message()).isEqualTo("Bid #42 rejected: bid at least 130.00");
+        assertThat(ticket.message()).isEqualTo("Bid rejected: bid at least 130.00");
         assertThat(ticket.isError()).isTrue();
         assertThat(ticket.canSubmit()).isFalse();
         ticket.type("130");
@@ -186,7 +186,7 @@ class TicketModelTest {
         ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN), nowMs);
 
         assertThat(ticket.submit()).isEmpty();
-        assertThat(ticket.message()).startsWith("Bid #41 accepted");
+        assertThat(ticket.message()).endsWith("was accepted.");
     }
 
     @Test
@@ -232,19 +232,19 @@ class TicketModelTest {
         ticket.unanswered();
         assertThat(ticket.message()).startsWith("No answer yet to your bid of 125.00.").contains("may still be accepted");
         assertThat(ticket.canSubmit()).isFalse();
-        ticket.settled(true, "Your bid of 125.00 (#7) was accepted");
-        assertThat(ticket.message()).isEqualTo("Your bid of 125.00 (#7) was accepted: you are winning at 125.00");
+        ticket.settled(true, "Your bid of 125.00 was accepted");
+        assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was accepted.");
         ticket.type("130");
         assertThat(ticket.canSubmit()).isTrue();
     }
 
     @Test
-    void shouldTellWhoeverLeadsThatTheReserveIsNotMet() {
+    void shouldLetAHighBidderBelowTheReserveRaiseWithoutAQuestion() {
         ticket.type("125");
         ticket.submit();
         ticket.answered(accepted(41, 12_500));
         ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN), nowMs);
-        assertThat(ticket.message()).isEqualTo("Bid #41 accepted: you are the high bidder at 125.00, but the reserve is not met");
+        assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was accepted.");
         assertThat(ticket.isGood()).isFalse();
         ticket.type("140");
         assertThat(ticket.submit()).as("to raise it is no slip").contains(14_000L);
