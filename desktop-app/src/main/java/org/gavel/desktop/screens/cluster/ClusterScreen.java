@@ -148,6 +148,12 @@ public final class ClusterScreen implements Screen {
 
     private void present(ClusterView live) {
         presented = election.present(live);
+        if (power.isWanted() && election.wantsSlot()) {
+            // The power card covers the captions, so the ring must not play the elections after a power cut.
+            election.skip();
+            election.dismissResult();
+            presented = election.present(live);
+        }
         guide.update(presented);
         draw();
     }

@@ -356,7 +356,7 @@ class ClusterScreenTest {
         open(feed, TestWindow.preferences().withDark(true), false, RING);
         feed.pass(3_100);
         TestWindow.await("two sides", () -> window.window().view().get().sides().size() == 2);
-        assertThat(TestWindow.call(() -> window.window().scene().getRoot().lookupAll(".side").size())).isEqualTo(RING);
+        assertThat(TestWindow.call(() -> window.find(Ids.Cluster.RING, Node.class).lookupAll(".side").size())).as("one arc for each side").isEqualTo(2);
         assertThat(TestWindow.call(() -> window.window().scene().getRoot().lookupAll(".banner").size())).isEqualTo(1);
         picture("cluster-two-sides");
     }
@@ -365,7 +365,7 @@ class ClusterScreenTest {
     void shouldGreyTheWholeRingWhenNobodyIsHeard() throws IOException {
         open();
         feed.pass(6_000);
-        TestWindow.await("all grey", () -> window.window().scene().getRoot().lookupAll(".node-figure.stale").size() == RING);
+        TestWindow.await("all grey", () -> window.window().scene().getRoot().lookupAll(".node-figure.unknown").size() == RING);
         assertThat(TestWindow.call(() -> window.find(Ids.ALIVE_COUNT, Label.class).getText())).isEqualTo("0 of 6 nodes responding");
         picture("cluster-stale");
     }
