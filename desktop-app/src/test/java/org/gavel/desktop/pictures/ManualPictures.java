@@ -34,9 +34,12 @@ class ManualPictures {
     /** Transitions that a change of screen or theme starts are over after this many ticks. */
     private static final int SETTLE_TICKS = 8;
 
-    private static final int ANIMATION_WIDTH = 1_120;
-    private static final int ANIMATION_HEIGHT = 720;
+    private static final int ANIMATION_WIDTH = 1_200;
+    private static final int ANIMATION_HEIGHT = 740;
     private static final long ANIMATION_BYTES_MAX = 1_500_000;
+    /** The frame rate is limited, so that a fast machine does not write a larger file. */
+    private static final long FRAME_MS = 90;
+
     private static final long BEFORE_MS = 2_000;
     private static final long ELECTION_MS_MAX = 60_000;
     private static final long RESULT_MS = 4_000;
@@ -89,7 +92,8 @@ class ManualPictures {
     }
 
     private static void addFrame(Studio studio, AnimatedGif gif) {
-        studio.awaitTicks(1);
+        long dueMs = (nowMs() / FRAME_MS + 1) * FRAME_MS;
+        TestWindow.await("the next frame is due", () -> nowMs() >= dueMs);
         Image frame = snapshot(studio.app().scene());
         int[] pixels = new int[ANIMATION_WIDTH * ANIMATION_HEIGHT];
         frame.getPixelReader()

@@ -19,6 +19,7 @@ import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.shell.MainWindow;
+import org.gavel.desktop.shell.Pump;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
@@ -96,8 +97,17 @@ final class Studio implements AutoCloseable {
 
     /** Lets simulated time pass, faster than real time. */
     void pass(long ms) {
-        for (long leftMs = ms; leftMs > 0; leftMs -= SLICE_MS) {
-            long sliceMs = Math.min(leftMs, SLICE_MS);
+        pass(ms, SLICE_MS);
+    }
+
+    /** Lets simulated time pass at about its real pace, so that the ring's animations keep up with it. */
+    void watch(long ms) {
+        pass(ms, Pump.PERIOD_MS);
+    }
+
+    private void pass(long ms, long perTickMs) {
+        for (long leftMs = ms; leftMs > 0; leftMs -= perTickMs) {
+            long sliceMs = Math.min(leftMs, perTickMs);
             inWorld(world -> {
                 world.run(sliceMs);
                 return null;

@@ -41,6 +41,7 @@ final class Tour {
 
     /** Visits every state, in the order in which a new user would meet them. */
     void run() {
+        studio.watch(1_500);
         take("guide");
         bidOnLamp();
         take("cluster");
@@ -68,7 +69,7 @@ final class Tour {
         bid("Ada", auctionId, 45_00);
         bid("Mika", auctionId, 50_00);
         studio.press(ClusterIds.GUIDE_BID);
-        studio.pass(3_000);
+        studio.watch(7_000);
     }
 
     /** Kills the auctioneer, and lets the clock run so that the election is played. */
@@ -105,7 +106,7 @@ final class Tour {
         take("election");
         studio.press("election-skip");
         studio.passUntil("the result is shown", () -> studio.shows(RESULT));
-        studio.pass(2_000);
+        studio.watch(2_000);
         take("result");
         studio.press("election-replay");
         TestWindow.await("the replay is shown", () -> studio.shows(Ids.REPLAY_LEAVE));
@@ -130,6 +131,7 @@ final class Tour {
         take("power-off");
         studio.press(PowerSwitch.RESTORE_ID);
         studio.pass(15_000);
+        studio.watch(1_500);
         take("power-restored");
     }
 
@@ -168,10 +170,11 @@ final class Tour {
                 SaleWord.next("2"),
                 SaleWord.bid("2", 80_00, 4),
                 SaleWord.bid("2", 95_00, 17));
+        // No time passes in between, or the simulation's automatic bidders would change the prices.
         for (SaleWord command : commands) {
             accepted(studio.answer(studio.app().house().say(id, command)));
-            studio.pass(1_000);
         }
+        studio.pass(2_000);
         TestWindow.run(() -> studio.app().selectedAuction().set(id));
         studio.pass(1_000);
         if (TestWindow.call(() -> studio.shows(Ids.Sale.OPEN))) {
@@ -190,7 +193,7 @@ final class Tour {
 
     private Scene projector() {
         return Window.getWindows().stream()
-                .filter(window -> window instanceof Stage && window.getScene().lookup("#" + Ids.Sale.ROOM) != null)
+                .filter(window -> window instanceof Stage && window.getScene().lookup("#" + Ids.Sale.ROOM_PRICE) != null)
                 .findFirst()
                 .orElseThrow()
                 .getScene();

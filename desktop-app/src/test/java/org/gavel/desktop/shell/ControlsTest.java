@@ -122,7 +122,7 @@ class ControlsTest {
         } finally {
             Locale.setDefault(before);
         }
-        assertThat(words).contains("125.00", "\u200Eأحمد is winning · 41 bids").noneMatch(text -> text.chars().anyMatch(c -> Character.isDigit(c) && c > '9'));
+        assertThat(words).contains("125.00", "\u200EHigh bidder: أحمد").noneMatch(text -> text.chars().anyMatch(c -> Character.isDigit(c) && c > '9'));
     }
 
     @ParameterizedTest

@@ -119,6 +119,8 @@ class MainWindowTest {
 
     @Test
     void shouldNameEachClaimWhenNodesDisagreeOnTheirManager() {
+        // The Cluster screen would hold the new claim back while it waits for the election's events.
+        TestWindow.run(() -> window.window().open(ScreenId.PREFERENCES));
         feed.say(Statuses.with(Statuses.member(3, 6), "inm", Statuses.uid(3).toString(), List.of(), false));
         TestWindow.await("a warning and both claims", () -> text("leader-agreement").equals("nodes disagree") && text(Ids.LEADER_BADGE).contains("birch")
             && text(Ids.LEADER_BADGE).contains(Statuses.name(3)));

@@ -80,9 +80,9 @@ public final class HelpSheet {
         ColumnConstraints half = new ColumnConstraints();
         half.setPercentWidth(HALF_PERCENT);
         columns.getColumnConstraints().addAll(half, half);
-        columns.addRow(0, column(LEFT), column(RIGHT));
-        VBox content = new VBox(Labels.of("Single-letter shortcuts are off while you type.", "subtle"), columns);
-        Overlay sheet = new Overlay(Ids.HELP_SHEET, "Keyboard shortcuts", content, WIDTH_EM);
+        Label note = Labels.of("Single-letter shortcuts are off while you type.", "caption", "help-note");
+        columns.addRow(0, new VBox(column(LEFT), note), column(RIGHT));
+        Overlay sheet = new Overlay(Ids.HELP_SHEET, "Keyboard shortcuts", columns, WIDTH_EM);
         sheet.addButton("Glossary", () -> GlossarySheet.show(desk));
         sheet.setInitialFocus(sheet.addButton("Close", () -> {}));
         desk.overlays().show(sheet);
