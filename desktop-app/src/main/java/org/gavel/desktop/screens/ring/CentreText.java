@@ -66,12 +66,11 @@ record CentreText(
     /** Describes a ring in which no living node serves an auction. One may still wait for its nodes to return. */
     private static CentreText withoutNodes(ClusterView view, String chosen, List<BoardLine> board) {
         ElectionScene scene = view.elections().scene();
-        String trouble = view.power().isCut()
-                ? "The power is off"
-                : view.power().isStarting() ? "Nodes are starting" : view.isStale() ? "Connection lost" : "";
+        boolean powerless = view.power().isCut() || view.power().isStarting();
+        String trouble = view.isStale() && !powerless ? "Connection lost" : "";
         String state = scene.isShown() ? scene.headline() : trouble;
         String tone = scene.isShown() ? ELECTING : trouble.isEmpty() ? PLAIN : PAUSED;
-        String idle = view.nodes().isEmpty() ? "" : "No auction is running";
+        String idle = view.nodes().isEmpty() || powerless ? "" : "No auction is running";
         return board.stream()
                 .filter(line -> line.paused() && line.tone() != BoardLine.Tone.OVER)
                 .min(Comparator.comparing(line -> !line.auctionId().equals(chosen)))

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.ring;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
@@ -42,14 +43,12 @@ final class LabelPlacer {
             boxes.add(box(labels.get(seat), seat, Form.NAME));
             turns.add(labels.get(seat).isRestartable() ? 0 : seat, seat);
         }
+        // If one note beside the ring has no room on one line, all of them take two.
+        if (chooseForms(labels, turns, boxes, Form.WIDE)) {
+            chooseForms(labels, turns, boxes, Form.TWO_LINES);
+        }
         for (int seat : turns) {
             NodeLabel label = labels.get(seat);
-            for (Form form : Form.values()) {
-                boxes.set(seat, box(label, seat, form));
-                if (fits(seat, boxes)) {
-                    break;
-                }
-            }
             label.getTransforms().clear();
             label.relocate(
                     Math.rint(boxes.get(seat).getMinX()) - Math.rint(layout.seatX(seat)),
@@ -58,13 +57,37 @@ final class LabelPlacer {
         return boxes;
     }
 
+    /**
+     * Gives each label the fullest form that fits, and returns whether one beside the ring needs two lines.
+     *
+     * @param fullest the first form that labels beside the ring try
+     */
+    private boolean chooseForms(List<NodeLabel> labels, List<Integer> turns, List<Bounds> boxes, Form fullest) {
+        boolean wrapped = false;
+        for (int seat : turns) {
+            boolean beside = !isUpright(seat);
+            for (Form form : EnumSet.range(beside ? fullest : Form.WIDE, Form.NAME)) {
+                boxes.set(seat, box(labels.get(seat), seat, form));
+                if (fits(seat, boxes)) {
+                    wrapped |= beside && form == Form.TWO_LINES && !labels.get(seat).isRestartable();
+                    break;
+                }
+            }
+        }
+        return wrapped;
+    }
+
+    private boolean isUpright(int seat) {
+        return seat == 0 || 2 * seat == layout.count();
+    }
+
     private Bounds box(NodeLabel label, int seat, Form form) {
         double cos = Math.cos(layout.angle(seat));
         double sin = Math.sin(layout.angle(seat));
         double x = layout.seatX(seat);
         double y = layout.seatY(seat);
         double reach = layout.haloRadius();
-        if (Math.abs(cos) < 0.01) {
+        if (isUpright(seat)) {
             label.shape(form, HPos.CENTER, NAME_MAX_EM * layout.em());
             double top = sin < 0 ? y - reach - label.getHeight() : y + reach;
             return new BoundingBox(x - label.getWidth() / 2, top, label.getWidth(), label.getHeight());

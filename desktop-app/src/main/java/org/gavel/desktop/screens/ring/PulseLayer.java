@@ -12,7 +12,7 @@ import org.gavel.desktop.model.ClusterView;
 
 /** Draws heartbeats as dots that travel along faint lines. The dots are reused, so a frame only moves them. */
 final class PulseLayer extends Group {
-    private static final long TRAVEL_MS = 900;
+    private static final long TRAVEL_MS = 600;
     /** A ring of 100 nodes with a manager has 200 links. Without one, all nodes monitor each other. */
     private static final int LINKS_MAX = 256;
 
@@ -74,7 +74,7 @@ final class PulseLayer extends Group {
             dot.setManaged(false);
             getChildren().add(dot);
         }
-        dot.setRadius(Math.max(2, seating.layout().nodeRadius() / 11));
+        dot.setRadius(Math.max(2, seating.layout().nodeRadius() / 13));
         dot.setVisible(true);
         pulses.add(new Pulse(dot, seating.direct(link.from(), link.to()), clockMs));
     }

@@ -295,7 +295,9 @@ public final class RingPane extends Pane {
         }
         seating = new Seating(layoutBelow(top), room.order());
         setStyle("-fx-font-size: " + seating.layout().em() + "px;");
-        List.of(tokens, bids).forEach(layer -> layer.setStyle("-fx-font-size: " + seating.layout().messageEm() + "px;"));
+        String messageFont = "-fx-font-size: " + seating.layout().messageEm() + "px;";
+        tokens.setStyle(messageFont);
+        bids.setStyle(messageFont);
         // Figures that stay are not touched, so that they keep the focus.
         figures.entrySet()
                 .removeIf(each ->

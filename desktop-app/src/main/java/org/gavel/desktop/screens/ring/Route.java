@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.ring;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 
@@ -13,27 +12,40 @@ final class Route {
 
     private final double[] xs;
     private final double[] ys;
-    /** The distance of each point from the first, along the line. */
-    private final double[] along;
+    /** The distance between two neighbouring points. */
+    private final double spacing;
 
     private final double start;
     private final double end;
 
-    private Route(double[] xs, double[] ys) {
-        this.xs = xs;
-        this.ys = ys;
-        along = new double[xs.length];
-        for (int i = 1; i < xs.length; i++) {
-            along[i] = along[i - 1] + Math.hypot(xs[i] - xs[i - 1], ys[i] - ys[i - 1]);
+    /** Spreads the points evenly along the line through the given ones, so that a frame finds a place at once. */
+    private Route(double[] givenXs, double[] givenYs) {
+        int last = givenXs.length - 1;
+        double[] along = new double[last + 1];
+        for (int i = 1; i <= last; i++) {
+            along[i] = along[i - 1] + Math.hypot(givenXs[i] - givenXs[i - 1], givenYs[i] - givenYs[i - 1]);
         }
         start = 0;
-        end = along[along.length - 1];
+        end = along[last];
+        spacing = end / last;
+        xs = new double[last + 1];
+        ys = new double[last + 1];
+        int next = 1;
+        for (int i = 0; i <= last; i++) {
+            while (next < last && along[next] < i * spacing) {
+                next++;
+            }
+            double piece = along[next] - along[next - 1];
+            double within = piece == 0 ? 0 : (i * spacing - along[next - 1]) / piece;
+            xs[i] = givenXs[next - 1] + (givenXs[next] - givenXs[next - 1]) * within;
+            ys[i] = givenYs[next - 1] + (givenYs[next] - givenYs[next - 1]) * within;
+        }
     }
 
     private Route(Route whole, double start, double end) {
         xs = whole.xs;
         ys = whole.ys;
-        along = whole.along;
+        spacing = whole.spacing;
         this.start = start;
         this.end = end;
     }
@@ -137,11 +149,8 @@ final class Route {
     }
 
     private double at(double[] values, double share) {
-        double distance = start + length() * share;
-        int found = Arrays.binarySearch(along, distance);
-        int next = Math.max(1, Math.min(along.length - 1, found < 0 ? -found - 1 : found));
-        double piece = along[next] - along[next - 1];
-        double within = piece == 0 ? 0 : (distance - along[next - 1]) / piece;
-        return values[next - 1] + (values[next] - values[next - 1]) * within;
+        double position = spacing == 0 ? 0 : (start + length() * share) / spacing;
+        int before = Math.max(0, Math.min(values.length - 2, (int) position));
+        return values[before] + (values[before + 1] - values[before]) * (position - before);
     }
 }
