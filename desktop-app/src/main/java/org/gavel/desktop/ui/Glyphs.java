@@ -2,7 +2,7 @@ package org.gavel.desktop.ui;
 
 import javafx.scene.shape.SVGPath;
 
-/** Small shapes, drawn around the origin within about 20 by 20 units. All but {@link #GAVEL} are meant to be stroked. */
+/** Small shapes of about 20 by 20 units around the origin. All but {@link #GAVEL} are meant to be stroked. */
 public final class Glyphs {
     public static final String GAVEL = "M -3 -9 L 5 -1 L 7 -3 L 9 -1 L 2 6 L 0 4 L 2 2 L -1 -1 L -8 6 L -10 4 L -3 -3"
             + " L -6 -6 L -8 -4 L -10 -6 L -3 -13 L -1 -11 Z M -10 9 L 5 9 L 5 11 L -10 11 Z";
