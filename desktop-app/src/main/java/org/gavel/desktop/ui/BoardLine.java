@@ -45,4 +45,10 @@ public record BoardLine(
         return new BoardLine(
                 auctionId, title, money.format(priceCents), count, "", "", "", "", Tone.PLAIN, "", false, money);
     }
+
+    /** Returns the number in {@link #bids}, or -1 if it is unknown. */
+    public long bidCount() {
+        String digits = bids.replaceAll("\\D", "");
+        return digits.isEmpty() ? -1 : Long.parseLong(digits);
+    }
 }

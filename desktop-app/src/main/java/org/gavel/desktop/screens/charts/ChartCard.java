@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.charts;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -13,13 +14,17 @@ import org.gavel.desktop.model.Election;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.glossary.Glossary;
 import org.gavel.desktop.ui.glossary.GlossaryTerm;
+import org.gavel.node.text.Durations;
 
-/** One chart with its title and its present value. A value that is not live is never shown as the present one. */
+/** One chart with its title and its latest value. A value that is not live is grey, and stands beside its age. */
 final class ChartCard extends VBox {
+    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
+
     private final String title;
     private final String unit;
     private final TimeSeries series;
     private final Label value = Labels.untruncated("", "headline", "now");
+    private final Label age = Labels.of("", "caption");
     private final Label empty = Labels.wrapping("", "subtle", "small", "no-points");
     private final Plot plot;
 
@@ -36,7 +41,7 @@ final class ChartCard extends VBox {
         GlossaryTerm.attach(name, Glossary.usedIn(title).stream().findFirst().orElse(""));
         Region space = new Region();
         HBox.setHgrow(space, Priority.ALWAYS);
-        HBox head = new HBox(name, space, value);
+        HBox head = new HBox(name, space, age, value);
         head.getStyleClass().add("chart-head");
         StackPane body = new StackPane(plot, empty);
         body.setMinSize(0, 0);
@@ -55,11 +60,13 @@ final class ChartCard extends VBox {
         List<TimeSeries.Point> points = series.since(fromMs);
         plot.show(points, markers, fromMs, toMs);
         empty.setVisible(points.isEmpty());
-        String present = series.last()
-                .filter(point -> series.isLive())
-                .map(point -> String.format(Locale.ROOT, "%.1f", point.value()) + unit)
-                .orElse("");
-        value.setText(present.isEmpty() ? "–" : present);
-        plot.setAccessibleText(title + ": " + (present.isEmpty() ? "no present value" : present));
+        TimeSeries.Point last = series.last().orElse(null);
+        value.setText(last == null ? "" : String.format(Locale.ROOT, "%.1f", last.value()) + unit);
+        value.pseudoClassStateChanged(STALE, !series.isLive());
+        age.setText(
+                last == null
+                        ? "not measured yet"
+                        : series.isLive() ? "" : Durations.clock(toMs - last.atMs()) + " ago");
+        plot.setAccessibleText((title + ": " + value.getText() + " " + age.getText()).strip());
     }
 }

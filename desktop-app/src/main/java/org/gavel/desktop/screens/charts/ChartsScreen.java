@@ -96,9 +96,9 @@ public final class ChartsScreen implements Screen {
                         this::replay),
                 new ChartCard(
                         "Round trip",
-                        "Between neighbours; acks wait up to " + LinkSettings.DEFAULTS.ackDelayMs() + " ms",
+                        "In ms; includes ack delays of up to " + LinkSettings.DEFAULTS.ackDelayMs() + " ms",
                         " ms",
-                        "Neighbours measure this only when they have something to acknowledge.",
+                        "The ring is idle. Neighbours measure this when they exchange messages other than heartbeats.",
                         model.roundTrip(),
                         this::replay),
                 new ChartCard(
@@ -110,7 +110,7 @@ public final class ChartsScreen implements Screen {
                         this::replay),
                 new ChartCard(
                         "Heartbeat age",
-                        "Longest silence of a live node",
+                        "Longest silence of a live node, in s",
                         " s",
                         waiting,
                         model.heartbeatAge(),
@@ -142,6 +142,7 @@ public final class ChartsScreen implements Screen {
         }
         bidTimes.addAll(tick.remembered());
         bidTimes.addAll(tick.events());
+        bidTimes.watch(desk.board().get(), tick.view().nowMs());
         if ((model.tick(tick.view()) || tick.reset()) && grid.getScene() != null) {
             draw();
         }

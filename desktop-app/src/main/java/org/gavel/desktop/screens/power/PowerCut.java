@@ -75,7 +75,7 @@ final class PowerCut {
         if (market.list() != null) {
             for (AuctionInfo info : market.list().auctions()) {
                 // The manager's list is a heartbeat old, while the board has each bid as soon as it is accepted.
-                long seen = line(board, info).map(PowerCut::bids).orElse(0L);
+                long seen = line(board, info).map(BoardLine::bidCount).orElse(0L);
                 keepLarger(new BidCount(info, Math.max(info.bids(), seen)));
                 line(board, info)
                         .filter(line -> line.paused() && line.ends().contains(":"))
@@ -124,11 +124,6 @@ final class PowerCut {
         return board.stream()
                 .filter(line -> line.auctionId().equals(info.auctionId()))
                 .findFirst();
-    }
-
-    private static long bids(BoardLine line) {
-        String digits = line.bids().replaceAll("\\D", "");
-        return digits.isEmpty() ? 0 : Long.parseLong(digits);
     }
 
     private static boolean hasManager(ClusterView view) {

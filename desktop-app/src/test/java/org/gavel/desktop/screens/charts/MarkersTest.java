@@ -6,8 +6,10 @@ import java.util.List;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
@@ -62,6 +64,16 @@ class MarkersTest {
         assertThat(new MarkerNames(400, ms -> ms, text -> 80).place(markers))
                 .extracting(MarkerNames.Name::text)
                 .containsExactly("cedar took over", "Power off", "3 elections");
+    }
+
+    @Test
+    void shouldMarkABidThatWasNotTracedButNoBidFromBeforeTheAppOpened() {
+        BidTimes bids = new BidTimes();
+        bids.watch(List.of(BoardLine.of("lamp-1", "Lamp", 5_000, 3, MoneyFormat.PLAIN)), 1_000);
+        bids.watch(List.of(BoardLine.of("lamp-1", "Lamp", 5_500, 4, MoneyFormat.PLAIN)), 2_000);
+        bids.addAll(List.of(committed(2_950, "committed entry 9 (bid of 60.00 accepted)")));
+        bids.watch(List.of(BoardLine.of("lamp-1", "Lamp", 6_000, 5, MoneyFormat.PLAIN)), 3_000);
+        assertThat(bids.between(0, 9_000)).containsExactly(2_000L, 2_950L);
     }
 
     @Test
