@@ -117,7 +117,7 @@ final class PowerCut {
         }
         String price = MoneyFormat.of(view, info.auctionId()).format(info.priceCents());
         String clock = stoppedClocks.get(info.auctionId());
-        return " at " + price + (clock == null ? "." : ", counting down from " + clock + ".");
+        return " at " + price + (clock == null ? "." : " with " + clock + " left.");
     }
 
     private static Optional<BoardLine> line(List<BoardLine> board, AuctionInfo info) {
