@@ -16,7 +16,6 @@ import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.explain.ElectionAccount;
-import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 
 /** The view model of the Activity list: bids, leaders, auctions and crashes in plain sentences. */
@@ -54,10 +53,6 @@ final class ActivityModel {
         }
         running.clear();
         running.addAll(stillRunning);
-    }
-
-    void onKilled(Uid uid) {
-        nodes.onKilled(uid);
     }
 
     /** A replacement follower is assigned too, so only an assignment to a new auction is a start. */

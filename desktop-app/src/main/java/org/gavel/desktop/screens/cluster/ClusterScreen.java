@@ -79,7 +79,7 @@ public final class ClusterScreen implements Screen {
     public Parent build(Desk itsDesk) {
         desk = itsDesk;
         root = Fxml.load(this, "cluster.fxml");
-        actions = new NodeActions(desk, this::onKilled);
+        actions = new NodeActions(desk, uid -> guide.onKilled(uid));
         election = ElectionPanel.forCluster(desk);
         power = new PowerPanel(desk);
         guide = new Guide(desk, bids, actions);
@@ -210,12 +210,6 @@ public final class ClusterScreen implements Screen {
     }
 
     // ---------------------------------------------------------------- following the user
-
-    /** The other nodes have no proof of a crash on another machine, but this app knows what it did. */
-    private void onKilled(Uid uid) {
-        guide.onKilled(uid);
-        side.onKilled(uid);
-    }
 
     private void onSelected(Uid uid) {
         ring.select(uid);

@@ -12,6 +12,7 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.identity.Uid;
@@ -24,7 +25,7 @@ final class NodeChanges {
     /** Like changes within this time share an entry, so that a power cut does not fill the list. */
     private static final long TOGETHER_MS = 3_000;
 
-    /** What happened to a node. A failure is called a crash only if the process is known to have ended. */
+    /** What happened to a node. A failure is called a crash only if the evidence shows one. */
     private enum What {
         JOINED(Kind.UP, " joined the ring"),
         RETURNED(Kind.UP, " came back"),
@@ -63,19 +64,12 @@ final class NodeChanges {
     private final Map<Uid, Long> joinedMs = new HashMap<>();
 
     private final Set<Uid> returned = new HashSet<>();
-    private final Set<Uid> killed = new HashSet<>();
-
-    /** Records that this app has killed the node. */
-    void onKilled(Uid uid) {
-        killed.add(uid);
-    }
 
     void absorb(Tick tick) {
         if (tick.reset()) {
             changes.clear();
             List.of(before, failures, joinedMs).forEach(Map::clear);
             returned.clear();
-            killed.clear();
         }
         for (TraceEvent event : tick.events()) {
             if (event.protocol().equals("discovery") && event.kind().equals("joined") && joinedMs.size() < CHANGES_MAX) {
@@ -87,15 +81,12 @@ final class NodeChanges {
         failures.forEach((uid, failure) -> {
             if (failure.what == What.SILENT && tick.view().power().of(uid) == NodePower.OFF) {
                 failure.what = What.POWER_OFF;
-            } else if (killed.remove(uid)) {
-                failure.what = What.CRASHED;
             }
         });
         before.clear();
         tick.view().nodes().forEach(node -> before.put(node.uid(), node));
         failures.keySet().retainAll(before.keySet());
         returned.retainAll(before.keySet());
-        killed.retainAll(before.keySet());
     }
 
     private void compare(NodeView node, long nowMs) {
@@ -122,7 +113,7 @@ final class NodeChanges {
         failure.atMs = Math.min(failure.atMs, event.atMs());
         if (event.isShutdownNotice()) {
             failure.what = What.SHUT_DOWN;
-        } else if (event.isProofOfEnd() && failure.what == What.SILENT) {
+        } else if (ElectionEvidence.showsCrash(event) && failure.what == What.SILENT) {
             failure.what = What.CRASHED;
         }
     }

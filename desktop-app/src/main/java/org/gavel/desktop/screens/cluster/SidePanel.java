@@ -60,10 +60,6 @@ final class SidePanel extends VBox {
         activityModel.absorb(tick);
     }
 
-    void onKilled(Uid uid) {
-        activityModel.onKilled(uid);
-    }
-
     void show(ClusterView presented) {
         chooser.show(desk.board().get(), bids.auctionId());
         if (election.wantsSide() != hadTokens) {

@@ -79,13 +79,6 @@ class ActivityModelTest {
     }
 
     @Test
-    void shouldCallAKillFromThisAppACrashEvenWithoutProofFromTheNodes() {
-        activity.onKilled(Statuses.uid(2));
-        feed.lose(Statuses.member(2, RING), "it is silent");
-        assertThat(lines()).containsExactly("amber crashed / It was idle");
-    }
-
-    @Test
     void shouldGiveNodesThatFailTogetherOneEntry() {
         for (int i = 1; i <= 3; i++) {
             feed.lose(Statuses.member(i, RING), "it is silent");
