@@ -153,7 +153,8 @@ final class RulePage extends BorderPane {
         List.of(again, keep, timeline).forEach(button -> button.setDisable(waits));
         keep.setText(run.isKept() ? "Without the rule" : "With the rule");
         List<StyledLine> now = styledLines();
-        if (now.equals(shown)) {
+        // The text waits for the election on the ring, so that it does not tell the outcome first.
+        if (now.equals(shown) || stage.isPresentingElection()) {
             return;
         }
         int before = now.size() > shown.size() && now.subList(0, shown.size()).equals(shown) ? shown.size() : 0;
