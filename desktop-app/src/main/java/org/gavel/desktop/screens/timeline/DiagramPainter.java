@@ -26,6 +26,9 @@ final class DiagramPainter {
     /** Each label is compared with all others, so their number is limited. */
     private static final int OCCUPIED_MAX = 600;
 
+    /** A box reaches at least this far below its last lane, so that it encloses the notes. */
+    private static final double NOTE_ROOM = 30;
+
     private static final double[] TOKEN_POSITIONS = {0.5, 0.35, 0.65, 0.22, 0.78};
 
     private final GraphicsContext g;
@@ -90,7 +93,8 @@ final class DiagramPainter {
         double x = Math.round(plot.x(box.fromX())) + 0.5;
         double width = Math.round(plot.x(box.toX())) + 0.5 - x;
         double top = Plot.BOX_TOP + 0.5;
-        double bottom = Math.max(Plot.LANES_TOP, plot.y(box.lastLane()) + Math.round(plot.rows().height(box.lastLane()) / 2) + 4) + 0.5;
+        double below = Math.max(NOTE_ROOM, Math.round(plot.rows().height(box.lastLane()) / 2));
+        double bottom = Math.max(Plot.LANES_TOP, plot.y(box.lastLane()) + below) + 0.5;
         g.setGlobalAlpha(WASH);
         g.setFill(palette.colour(ink));
         g.fillRoundRect(x, top, width, bottom - top, 14, 14);

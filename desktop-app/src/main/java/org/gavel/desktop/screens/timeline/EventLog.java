@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.collections.ObservableList;
@@ -54,8 +55,12 @@ final class EventLog {
         });
     }
 
-    /** Replaces only the lines that differ, because a list that is filled again forgets its selection. */
-    void show(List<TimelineEntry> lines, boolean scrollToEnd) {
+    /**
+     * Replaces only the lines that differ, because a list that is filled again forgets its selection.
+     *
+     * @param followed the newest line that passes this test is scrolled to the bottom, if there is one
+     */
+    void show(List<TimelineEntry> lines, Predicate<TimelineEntry> followed) {
         ObservableList<TimelineEntry> rows = list.getItems();
         List<TimelineEntry> selected = List.copyOf(list.getSelectionModel().getSelectedItems());
         changing = true;
@@ -76,8 +81,12 @@ final class EventLog {
             wordingVersion = wording.version();
             list.refresh();
         }
-        if (scrollToEnd && !rows.isEmpty()) {
-            list.scrollTo(rows.size() - 1);
+        for (int i = rows.size() - 1; i >= 0; i--) {
+            if (followed.test(rows.get(i))) {
+                int inView = Math.max(1, (int) (list.getHeight() / list.getFixedCellSize()));
+                list.scrollTo(Math.max(0, i - inView + 1));
+                return;
+            }
         }
     }
 

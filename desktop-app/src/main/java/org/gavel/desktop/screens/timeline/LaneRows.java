@@ -12,18 +12,25 @@ final class LaneRows {
     /** If most lanes are out of view anyway, squeezing the busy ones gains nothing. */
     private static final double ROW_SCROLLED = 52;
 
-    private final double[] tops;
+    /** The room above the first minor lane, for the notes and the frames of the groups. */
+    private static final double GAP = 14;
 
-    LaneRows(List<Diagram.Lane> lanes, double availableHeight) {
+    private final double[] tops;
+    private final double[] heights;
+
+    LaneRows(List<Diagram.Lane> lanes, double plotHeight) {
         long minor = lanes.stream().filter(Diagram.Lane::isMinor).count();
+        double availableHeight = plotHeight - (minor > 0 ? GAP : 0);
         long major = lanes.size() - minor;
         double minorRow = clamp(availableHeight / Math.max(1, major + minor * MINOR_SHARE)) * MINOR_SHARE;
         minorRow = Math.max(ROW_MIN, minorRow);
         boolean scrollsFar = lanes.size() * ROW_MIN > 1.5 * availableHeight && minor > 0;
         double majorRow = scrollsFar ? ROW_SCROLLED : clamp((availableHeight - minor * minorRow) / Math.max(1, major));
         tops = new double[lanes.size() + 1];
+        heights = new double[lanes.size()];
         for (int lane = 0; lane < lanes.size(); lane++) {
-            tops[lane + 1] = tops[lane] + (lanes.get(lane).isMinor() ? minorRow : majorRow);
+            heights[lane] = lanes.get(lane).isMinor() ? minorRow : majorRow;
+            tops[lane + 1] = tops[lane] + heights[lane] + (minor > 0 && lane == major - 1 ? GAP : 0);
         }
     }
 
@@ -36,11 +43,11 @@ final class LaneRows {
     }
 
     double centre(int lane) {
-        return (tops[lane] + tops[lane + 1]) / 2;
+        return tops[lane] + heights[lane] / 2;
     }
 
     double height(int lane) {
-        return tops[lane + 1] - tops[lane];
+        return heights[lane];
     }
 
     double totalHeight() {

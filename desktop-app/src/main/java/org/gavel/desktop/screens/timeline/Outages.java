@@ -15,6 +15,7 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -151,7 +152,7 @@ final class Outages {
                 firstSignMs = Math.min(firstSignMs, entry.atMs());
                 if (entry.event().isShutdownNotice()) {
                     ended(SHUT_DOWN);
-                } else if (entry.event().isProofOfEnd()) {
+                } else if (ElectionEvidence.showsCrash(entry.event())) {
                     ended(CRASHED);
                 }
             } else if (entry.kind().equals("cleared") && kind == null) {

@@ -54,7 +54,7 @@ public record PrintedDiagram(Region picture, int leftOut) {
             pane.setPrefSize(0, height);
             pane.show(diagram, view, "");
             pane.viewport().resize(plotWidth);
-            pane.viewport().zoom(zoom, 0);
+            pane.viewport().zoom(zoom / pane.viewport().zoom(), 0);
             pane.viewport().moveTo(firstX + row * plotWidth / zoom);
             picture.getChildren().add(pane);
         }

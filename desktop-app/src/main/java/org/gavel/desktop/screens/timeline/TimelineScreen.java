@@ -40,6 +40,8 @@ public final class TimelineScreen implements Screen {
     private static final double LINE_EM = 2.1;
     /** The diagram's share of the height at first. */
     private static final double DIAGRAM_SHARE = 0.74;
+    /** In a narrower screen, measured in font sizes, some buttons show only their icons. */
+    private static final double WIDE_EM = 60;
     /** New events are laid out every so many ticks, which is four times a second. */
     private static final int UPDATE_TICKS = 5;
 
@@ -77,6 +79,8 @@ public final class TimelineScreen implements Screen {
     private ToggleButton logShown;
     @FXML
     private FontIcon logArrow;
+    @FXML
+    private Label logHint;
     @FXML
     private Label count;
     @FXML
@@ -141,7 +145,16 @@ public final class TimelineScreen implements Screen {
                 select(TimelineEntry.of(election));
             }
         });
+        root.widthProperty().addListener((property, before, width) -> fitTools());
+        desk.letters().addListener((property, before, px) -> fitTools());
         lines.fixedCellSizeProperty().bind(desk.letters().map(px -> Math.rint(px.intValue() * LINE_EM)));
+    }
+
+    private void fitTools() {
+        boolean isWide = root.getWidth() >= WIDE_EM * desk.letters().get();
+        follow.setText(isWide ? "Follow" : "");
+        pause.setText(isWide ? "Pause" : "");
+        Visibility.show(isWide, logHint);
     }
 
     @Override
@@ -178,7 +191,9 @@ public final class TimelineScreen implements Screen {
         showDiagram();
         model.protocols().stream().filter(offeredProtocols::add).forEach(this::offer);
         List<TimelineEntry> shown = model.log();
-        log.show(shown, diagram.selected() == null && diagram.viewport().isFollowing());
+        boolean follows = diagram.selected() == null && diagram.viewport().isFollowing();
+        // The log stays with what the diagram shows, and not with the bookkeeping that comes after an election.
+        log.show(shown, entry -> follows && (entry.election() != null || model.diagram().mark(entry.number()).isPresent()));
         count.setText(String.format(Locale.ROOT, "%,d of %,d events", shown.size(), model.total()));
     }
 

@@ -1,16 +1,21 @@
 package org.gavel.desktop.screens.timeline;
 
+import java.util.List;
+
 /** The part of the diagram that is in view: its zoom, its left edge, and whether it follows the newest events. */
 final class Viewport {
     static final double ZOOM_MIN = 0.1;
     static final double ZOOM_MAX = 6;
     private static final double MARGIN = 24;
+    /** Following zooms out by itself only as far as labels remain. */
+    private static final double FOLLOW_ZOOM_MIN = 0.55;
 
     private Diagram diagram = Diagram.EMPTY;
     private double width;
     private double zoom = 1;
     private double fromX;
     private boolean following = true;
+    private boolean zoomChosen;
 
     /** Shows a new layout. Unless the view follows, the first mark in view keeps its place on the screen. */
     void show(Diagram next) {
@@ -43,6 +48,7 @@ final class Viewport {
     /** Zooms around a point, which is given as a share of the width. */
     void zoom(double factor, double share) {
         double fixedX = fromX + share * span();
+        zoomChosen = true;
         zoom = Math.max(ZOOM_MIN, Math.min(ZOOM_MAX, zoom * factor));
         fromX = fixedX - share * span();
         clamp();
@@ -60,7 +66,13 @@ final class Viewport {
         moveTo((box.fromX() + box.toX() - span()) / 2);
     }
 
+    /** Until the user zooms, following keeps the whole of the newest group in view. */
     private void clamp() {
+        if (following && !zoomChosen) {
+            List<Diagram.Box> boxes = diagram.boxes();
+            double needed = boxes.isEmpty() ? 0 : diagram.width() - boxes.get(boxes.size() - 1).fromX() + MARGIN / 2;
+            zoom = needed <= width ? 1 : Math.max(FOLLOW_ZOOM_MIN, width / needed);
+        }
         fromX = following ? lastFromX() : Math.max(0, Math.min(lastFromX(), fromX));
     }
 
