@@ -21,12 +21,12 @@ class GlossaryTermTest {
                     "the ring", () -> window.window().view().get().nodes().size() == 3);
             Node before = TestWindow.call(() -> window.window().scene().getFocusOwner());
             Set<String> definitions = new HashSet<>();
-            for (int i = 0; i < 2; i++) {
+            for (int i = 0; i < 3; i++) {
                 robot.push(KeyCode.SHIFT, KeyCode.F1);
                 definitions.add(TestWindow.call(
                         () -> window.window().scene().getFocusOwner().getAccessibleHelp()));
             }
-            assertThat(definitions).hasSize(2).contains(Glossary.line("successor"));
+            assertThat(definitions).hasSize(3).contains(Glossary.line("successor"));
             robot.push(KeyCode.ESCAPE);
             assertThat(TestWindow.call(() -> window.window().scene().getFocusOwner()))
                     .isEqualTo(before);
