@@ -16,7 +16,7 @@ import org.gavel.desktop.ui.Visibility;
 /** The detail panel of one auction: its status, the bid control, the price over time and the bids. */
 final class AuctionDetail extends VBox {
     private static final double FULL_FROM_EM = 40;
-    private static final double CHART_FROM_EM = 43;
+    private static final double CHART_FROM_EM = 48;
     private static final double LARGE_FROM_EM = 64;
 
     private final Desk desk;

@@ -193,6 +193,7 @@ final class BidController {
     void bidAgain(String auctionId, BidForm form) {
         if (model.auctionId().equals(auctionId)) {
             model.fillMinimum();
+            model.endHold();
             form.refresh();
             form.focusAmount();
         }

@@ -20,6 +20,7 @@ final class BoardTable extends TableView<AuctionRow> {
     private static final double PRICE_EM = 5.7;
     private static final int LEADER = 2;
     private static final int BIDS = 3;
+    private static final int ENDS = 4;
 
     /** Which auctions are looked at. */
     enum Choice {
@@ -49,7 +50,7 @@ final class BoardTable extends TableView<AuctionRow> {
     }
 
     /** Of these the auction's detail tells, too. */
-    private final FittingColumns<AuctionRow> columns = new FittingColumns<>(this, BIDS, LEADER);
+    private final FittingColumns<AuctionRow> columns = new FittingColumns<>(this, BIDS, LEADER, ENDS);
     private boolean refreshing;
 
     BoardTable(Consumer<String> onSelected) {

@@ -115,6 +115,11 @@ public final class BidFormModel {
         readAtMs = nowMs + READ_MS;
     }
 
+    /** Allows a submission at once, because the user has asked for the current amount. */
+    public void endHold() {
+        readAtMs = Long.MIN_VALUE;
+    }
+
     /** Returns whether the amount follows the minimum bid. */
     public boolean isSuggested() {
         return suggested;

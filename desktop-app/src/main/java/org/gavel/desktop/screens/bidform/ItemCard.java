@@ -10,7 +10,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** One item in the grid: its picture, title, description, price, time and the user's status. */
 final class ItemCard extends VBox {
-    /** A longer ID would leave no room for the title. Its end tells auctions of one item apart. */
+    /** A longer ID would leave no room for the description. Its end tells auctions of one item apart. */
     private static final int LABEL_CHARS_MAX = 12;
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");

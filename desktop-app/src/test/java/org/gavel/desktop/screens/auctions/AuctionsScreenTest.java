@@ -8,7 +8,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
@@ -96,8 +95,6 @@ class AuctionsScreenTest extends AuctionsWindow {
         TestWindow.await("the notice", () -> robot.lookup("Bid again").tryQuery().isPresent());
         robot.type(KeyCode.SPACE).type(KeyCode.ENTER);
         assertThat(window.window().front().id()).as("keys are not the notice's").isEqualTo(ScreenId.TIMELINE);
-        feed.pass(BidFormModel.READ_MS);
-        TestWindow.await("the new amount can have been read", () -> window.window().view().get().nowMs() == feed.nowMs());
         robot.clickOn("Bid again");
         TestWindow.await("the ticket holds the minimum", () -> window.window().front().id() == ScreenId.AUCTIONS
             && window.find(Ids.Auctions.AMOUNT, TextField.class).getText().equals("€75"));

@@ -20,6 +20,8 @@ import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.SampleItems;
+import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.testing.LiveWindow;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
@@ -86,19 +88,19 @@ class LiveAuctionTest {
             rival.watch(auctionId, ear);
 
             long first = bidByKeyboard();
-            await("the first bid leads", () -> message().endsWith("accepted: you are winning at " + Money.format(first)));
+            await("the first bid leads", () -> message().equals(accepted(first)));
             BidResult higher = rival.bid(auctionId, 2 * first, null).join();
             assertThat(higher.accepted()).isTrue();
             bidAgainFromTheNotice(higher.minimumCents());
 
-            List<BidLine> before = ladder();
-            assertThat(before).extracting(BidLine::amountCents).containsExactly(higher.minimumCents(), 2 * first, first);
-            assertThat(before).allMatch(BidLine::accepted);
+            List<HistoryRow> before = ladder();
+            assertThat(before).extracting(HistoryRow::amount).containsExactly(amount(higher.minimumCents()), amount(2 * first), amount(first));
+            assertThat(before).allMatch(bid -> bid.rejection().isEmpty());
             killTheActiveUnderABid(auctionId);
 
-            assertThat(ladder()).as("what was accepted before is there, at its place").endsWith(before.toArray(BidLine[]::new)).hasSize(4);
+            assertThat(ladder()).as("what was accepted before is there, at its place").extracting(HistoryRow::seq).endsWith(before.stream().map(HistoryRow::seq).toArray(Long[]::new)).hasSize(4);
             await("the rival is told the same, once each", () -> ear.bids.size() == 4);
-            assertThat(ear.bids).extracting(Told::seq).containsExactlyElementsOf(ladder().stream().map(BidLine::seq).sorted().toList());
+            assertThat(ear.bids).extracting(Told::seq).containsExactlyElementsOf(ladder().stream().map(HistoryRow::seq).sorted().toList());
             assertThat(rival.bid(auctionId, 2 * LAST_CENTS, null).join().accepted()).as("the auction goes on").isTrue();
         }
     }
@@ -154,11 +156,11 @@ class LiveAuctionTest {
     private void bidAgainFromTheNotice(long minimumCents) {
         await("the notice", () -> robot.lookup("Bid again").tryQuery().isPresent());
         robot.clickOn("Bid again");
-        String words = "Bid " + Money.format(minimumCents) + " on ";
+        String words = "Bid " + amount(minimumCents);
         await("the ticket holds what would do", () -> live.window().find(Ids.Auctions.BID, Button.class).getText().startsWith(words));
         assertThat(focused()).isEqualTo(Ids.Auctions.AMOUNT);
         robot.push(KeyCode.CONTROL, KeyCode.ENTER);
-        await("it leads again", () -> message().contains("accepted: you are winning at"));
+        await("it leads again", () -> message().equals(accepted(minimumCents)));
     }
 
     /**
@@ -190,10 +192,18 @@ class LiveAuctionTest {
             signal("-CONT", uid);
         }
         live.see("a successor", v -> leading(v, Role.ACTIVE) != null && !leading(v, Role.ACTIVE).uid().equals(active.uid()));
-        await("the successor accepts the same bid", () -> message().contains("accepted: you are winning at 2000.00"));
+        await("the successor accepts the same bid", () -> message().equals(accepted(LAST_CENTS)));
         TestWindow.run(() -> live.window().window().open(ScreenId.AUCTIONS));
-        await("nothing keeps the auction from going on", () -> message().endsWith("accepted: you are winning at 2000.00"));
-        await("it stands on the ladder", () -> ladder().get(0).amountCents() == LAST_CENTS);
+        await("nothing keeps the auction from going on", () -> message().equals(accepted(LAST_CENTS)));
+        await("it stands on the ladder", () -> ladder().get(0).amount().equals(amount(LAST_CENTS)));
+    }
+
+    private static String amount(long cents) {
+        return SampleItems.MONEY.format(cents);
+    }
+
+    private static String accepted(long cents) {
+        return "Your bid of " + amount(cents) + " was accepted.";
     }
 
     private void signal(String which, Uid node) throws IOException {
@@ -227,8 +237,8 @@ class LiveAuctionTest {
         return message.getText();
     }
 
-    private List<BidLine> ladder() {
+    private List<HistoryRow> ladder() {
         ListView<?> ladder = live.window().find(Ids.Auctions.LADDER, ListView.class);
-        return TestWindow.call(() -> ladder.getItems().stream().map(BidLine.class::cast).toList());
+        return TestWindow.call(() -> ladder.getItems().stream().map(HistoryRow.class::cast).toList());
     }
 }

@@ -39,6 +39,7 @@ class SellerTest extends AuctionsWindow {
                             0,
                             "{\"type\":\"open\",\"result\":\"accepted\",\"priceCents\":4000,\"minimumCents\":4000,\"bids\":0}"));
         }
+        feed.pass(100);
         feed.market(Auctions.market(feed.nowMs(), Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000)));
         TestWindow.await("the auction is followed", () -> house.listeners.containsKey("lamp-1"));
         if (early == null) {
