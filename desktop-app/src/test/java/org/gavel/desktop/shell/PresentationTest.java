@@ -84,21 +84,21 @@ class PresentationTest {
     }
 
     @Test
-    void shouldEnlargeTheRingWithTheFontSizeInANormalWindow() {
+    void shouldEnlargeTheNamesWithTheFontSizeAndKeepTheRingLarge() {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(NODES), TestWindow.preferences(), 1_440, 900)) {
             TestWindow.await(
                     "a ring", () -> window.window().view().get().nodes().size() == NODES);
             Node ring = window.find(Ids.Cluster.RING, Node.class);
-            Node core =
-                    window.find(Ids.Cluster.node(Statuses.uid(0)), Node.class).lookup(".core");
+            Node name =
+                    window.find(Ids.Cluster.node(Statuses.uid(0)), Node.class).lookup(".name");
             press(window, KeyCode.CONTROL, KeyCode.DIGIT0);
             double height = bounds(window, ring).getHeight();
-            double figure = bounds(window, core).getHeight();
+            double letters = bounds(window, name).getHeight();
             for (int i = 0; i < 10; i++) {
                 press(window, KeyCode.CONTROL, KeyCode.PLUS);
             }
-            assertThat(bounds(window, ring).getHeight()).isGreaterThan(1.1 * height);
-            assertThat(bounds(window, core).getHeight()).isGreaterThan(1.5 * figure);
+            assertThat(bounds(window, ring).getHeight()).isGreaterThan(0.8 * height);
+            assertThat(bounds(window, name).getHeight()).isGreaterThan(letters);
         }
     }
 

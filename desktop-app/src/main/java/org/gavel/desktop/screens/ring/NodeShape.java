@@ -117,7 +117,11 @@ final class NodeShape extends Group {
         scale.setY(factor);
         boolean both = radius >= BOTH_FROM;
         // A sign that says that the node is out of service matters more than the ID.
-        boolean troubled = kind == Kind.CRASHED || kind == Kind.SUSPECTED || kind == Kind.UNKNOWN || kind == Kind.OFF;
+        boolean troubled =
+                switch (kind) {
+                    case CRASHED, SUSPECTED, UNKNOWN, STARTING, OFF -> true;
+                    default -> false;
+                };
         id.setVisible(both || radius >= ID_FROM && !troubled);
         sign.setVisible(kind != Kind.IDLE && (both || !id.isVisible()));
         doubt.setVisible(kind == Kind.SUSPECTED);
