@@ -31,8 +31,8 @@ class ManualPictures {
     private static final Path PROJECT = Path.of("..");
     private static final Path PICTURES = PROJECT.resolve("docs/pictures");
     private static final Pattern REFERENCE = Pattern.compile("pictures/([\\w-]+\\.png)");
-    /** Transitions that a change of screen or theme starts are over after this many ticks. */
-    private static final int SETTLE_TICKS = 8;
+    /** Transitions that a change of screen or theme starts are over after this time. */
+    private static final long SETTLE_MS = 400;
 
     private static final int ANIMATION_WIDTH = 1_200;
     private static final int ANIMATION_HEIGHT = 740;
@@ -70,7 +70,6 @@ class ManualPictures {
             Tour tour = new Tour(studio, (state, scene) -> {});
             tour.bidOnLamp();
             studio.realTime(true);
-            studio.awaitTicks(SETTLE_TICKS);
             long beginMs = nowMs();
             while (nowMs() < beginMs + BEFORE_MS) {
                 addFrame(studio, gif);
@@ -141,7 +140,7 @@ class ManualPictures {
                 scene.getStylesheets().setAll(main.getStylesheets());
             }
         });
-        studio.awaitTicks(SETTLE_TICKS);
+        studio.watch(SETTLE_MS);
         return snapshot(scene);
     }
 

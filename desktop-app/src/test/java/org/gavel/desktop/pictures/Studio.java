@@ -112,7 +112,7 @@ final class Studio implements AutoCloseable {
                 world.run(sliceMs);
                 return null;
             });
-            awaitTicks(1);
+            awaitTick();
         }
     }
 
@@ -131,8 +131,8 @@ final class Studio implements AutoCloseable {
         simulation.paused(!on);
     }
 
-    void awaitTicks(int count) {
-        long wanted = ticks + count;
+    private void awaitTick() {
+        long wanted = ticks + 1;
         TestWindow.await("the window is updated", () -> ticks >= wanted);
     }
 

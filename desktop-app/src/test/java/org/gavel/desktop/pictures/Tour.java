@@ -153,6 +153,7 @@ final class Tour {
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL);
         SaleRequest request = SaleRequest.of("spring", "Spring auction", terms);
         String id = studio.answer(studio.app().house().startSale(request)).auctionId();
+        studio.pass(3_000);
         List<SaleWord> commands = List.of(
                 SaleWord.lots(List.of(
                         lot(1, "Fruit basket", "Apples, pears and plums from the school garden", 20),
