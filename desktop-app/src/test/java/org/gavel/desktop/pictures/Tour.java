@@ -208,7 +208,9 @@ final class Tour {
         studio.open(ScreenId.LEARN);
         take("lessons");
         studio.press(Ids.Learn.lesson(1));
-        TestWindow.await("the lesson asks its question", () -> studio.shows(Ids.Learn.choice(1)));
+        studio.press(Ids.Learn.NEXT);
+        studio.press(Ids.Learn.choice(1));
+        pauseAtDiscard();
         take("learn");
     }
 
