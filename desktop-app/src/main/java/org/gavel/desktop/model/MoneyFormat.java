@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import org.gavel.protocol.auction.Money;
 
 /**
- * Writes and reads every amount of the app. The result does not depend on the computer's region, so all bidders see
- * the same text.
+ * Writes and reads every amount of the app. The result does not depend on the computer's region, so all bidders see the
+ * same text.
  *
  * @param currency a symbol or code, such as € or CHF; empty if the auction names none
  */

@@ -128,7 +128,8 @@ public final class RingOrder {
 
     private void putManagerFirst(Map<String, NodeStatus> members) {
         seats.stream()
-                .filter(uid -> members.containsKey(uid) && Role.of(members.get(uid).role()) == Role.INM)
+                .filter(uid ->
+                        members.containsKey(uid) && Role.of(members.get(uid).role()) == Role.INM)
                 .findFirst()
                 .ifPresent(manager -> {
                     seats.remove(manager);

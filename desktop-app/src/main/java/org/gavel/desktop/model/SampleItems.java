@@ -6,8 +6,8 @@ import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.auction.Item;
 
 /**
- * Recognises the items that nodes offer when they have no items file. These are priced in euros. An items file names
- * no currency, so its items are shown without one.
+ * Recognises the items that nodes offer when they have no items file. These are priced in euros. An items file names no
+ * currency, so its items are shown without one.
  */
 public final class SampleItems {
     /** The format of the sample items' prices. */

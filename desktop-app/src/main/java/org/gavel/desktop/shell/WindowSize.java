@@ -72,8 +72,8 @@ final class WindowSize {
     }
 
     /**
-     * Restores the saved bounds. If there are none that fit, it shrinks the window to the screen, where JavaFX
-     * centres it.
+     * Restores the saved bounds. If there are none that fit, it shrinks the window to the screen, where JavaFX centres
+     * it.
      */
     static void place(Stage stage, String last, Rectangle2D screenBounds) {
         WindowPlace place = WindowPlace.parse(last).orElse(null);

@@ -13,7 +13,9 @@ public final class AppIcon {
     /** Gives the window its icon. The system chooses the size. */
     public static void install(Stage stage) {
         for (int size : SIZES_PX) {
-            stage.getIcons().add(new Image(AppIcon.class.getResource("icon-" + size + ".png").toExternalForm()));
+            stage.getIcons()
+                    .add(new Image(
+                            AppIcon.class.getResource("icon-" + size + ".png").toExternalForm()));
         }
     }
 }

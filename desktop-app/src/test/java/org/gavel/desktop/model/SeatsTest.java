@@ -124,8 +124,12 @@ class SeatsTest {
     }
 
     private static boolean followsTheSuccessors(ClusterView view) {
-        List<String> next = new ArrayList<>(order(view).stream().map(Uid::toString).toList());
+        List<String> next =
+                new ArrayList<>(order(view).stream().map(Uid::toString).toList());
         Collections.rotate(next, -1);
-        return view.nodes().stream().map(node -> node.status().successor()).toList().equals(next);
+        return view.nodes().stream()
+                .map(node -> node.status().successor())
+                .toList()
+                .equals(next);
     }
 }

@@ -38,7 +38,10 @@ class AnimatedGifTest {
     }
 
     private static String delay(ImageReader reader, int frame) throws IOException {
-        IIOMetadataNode tree = (IIOMetadataNode) reader.getImageMetadata(frame).getAsTree("javax_imageio_gif_image_1.0");
-        return ((IIOMetadataNode) tree.getElementsByTagName("GraphicControlExtension").item(0)).getAttribute("delayTime");
+        IIOMetadataNode tree =
+                (IIOMetadataNode) reader.getImageMetadata(frame).getAsTree("javax_imageio_gif_image_1.0");
+        return ((IIOMetadataNode)
+                        tree.getElementsByTagName("GraphicControlExtension").item(0))
+                .getAttribute("delayTime");
     }
 }

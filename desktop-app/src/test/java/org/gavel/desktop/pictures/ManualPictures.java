@@ -50,7 +50,9 @@ class ManualPictures {
     void pictures() throws IOException {
         Set<String> missing = referenced();
         tour(1_440, 900, name -> missing.remove(name + ".png") ? PICTURES.resolve(name + ".png") : null);
-        assertThat(missing).as("pictures of states that the tour does not visit").isEmpty();
+        assertThat(missing)
+                .as("pictures of states that the tour does not visit")
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -96,7 +98,15 @@ class ManualPictures {
         Image frame = snapshot(studio.app().scene());
         int[] pixels = new int[ANIMATION_WIDTH * ANIMATION_HEIGHT];
         frame.getPixelReader()
-                .getPixels(0, 0, ANIMATION_WIDTH, ANIMATION_HEIGHT, PixelFormat.getIntArgbInstance(), pixels, 0, ANIMATION_WIDTH);
+                .getPixels(
+                        0,
+                        0,
+                        ANIMATION_WIDTH,
+                        ANIMATION_HEIGHT,
+                        PixelFormat.getIntArgbInstance(),
+                        pixels,
+                        0,
+                        ANIMATION_WIDTH);
         gif.add(nowMs(), pixels);
     }
 
@@ -117,7 +127,8 @@ class ManualPictures {
     private static void tour(int width, int height, Function<String, Path> files) {
         try (Studio studio = new Studio(width, height)) {
             new Tour(studio, (state, scene) -> {
-                        boolean current = TestWindow.call(() -> studio.app().preferences().get().dark());
+                        boolean current = TestWindow.call(
+                                () -> studio.app().preferences().get().dark());
                         for (boolean dark : List.of(current, !current)) {
                             Path file = files.apply(state + (dark ? "-dark" : "-light"));
                             if (file != null) {

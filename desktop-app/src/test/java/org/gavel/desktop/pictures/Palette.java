@@ -22,7 +22,8 @@ final class Palette {
      * @param pixels how many pixels have each RGB colour
      */
     Palette(Map<Integer, Integer> pixels) {
-        int[] all = pixels.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
+        int[] all =
+                pixels.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
         long[] weights = new long[all.length];
         long[] distances = new long[all.length];
         for (int i = 0; i < all.length; i++) {

@@ -53,7 +53,8 @@ final class Studio implements AutoCloseable {
             return world.runUntil(world::isSettled, ANSWER_MS_MAX);
         });
         ClusterFeed feed = new WithoutControls();
-        FeedSettings settings = new FeedSettings(feed.cluster(), 45_454, "loopback", List.of(), BIDDER_UID, BIDDER, null);
+        FeedSettings settings =
+                new FeedSettings(feed.cluster(), 45_454, "loopback", List.of(), BIDDER_UID, BIDDER, null);
         Preferences preferences = Preferences.defaults().withName(BIDDER).withDark(true);
         window = TestWindow.open(feed, settings, TestWindow.sameFeed(feed), preferences, false, width, height);
         TestWindow.run(() -> app().afterEachTick(() -> ticks++));
@@ -148,7 +149,9 @@ final class Studio implements AutoCloseable {
 
     /** Presses a button as soon as it is on show and enabled. */
     void press(String id) {
-        passUntil("#" + id + " can be pressed", () -> shows(id) && !window.find(id, Node.class).isDisabled());
+        passUntil(
+                "#" + id + " can be pressed",
+                () -> shows(id) && !window.find(id, Node.class).isDisabled());
         TestWindow.run(() -> window.find(id, ButtonBase.class).fire());
     }
 

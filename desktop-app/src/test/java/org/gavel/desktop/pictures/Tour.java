@@ -62,7 +62,9 @@ final class Tour {
     /** Starts an auction from the guide. Two other bidders bid, and then the user. */
     void bidOnLamp() {
         studio.press(ClusterIds.GUIDE_START);
-        studio.passUntil("the auction runs", () -> !studio.app().board().get().isEmpty() && !group().active().isNobody());
+        studio.passUntil(
+                "the auction runs",
+                () -> !studio.app().board().get().isEmpty() && !group().active().isNobody());
         studio.pass(4_000);
         String auctionId = group().auctionId();
         bid("Mika", auctionId, 40_00);
@@ -83,7 +85,8 @@ final class Tour {
     }
 
     private void bid(String bidder, String auctionId, long cents) {
-        accepted(studio.answer(studio.inWorld(world -> studio.bidder(world, bidder).bid(auctionId, cents, null))));
+        accepted(studio.answer(
+                studio.inWorld(world -> studio.bidder(world, bidder).bid(auctionId, cents, null))));
         studio.pass(3_000);
     }
 
@@ -194,7 +197,8 @@ final class Tour {
 
     private Scene projector() {
         return Window.getWindows().stream()
-                .filter(window -> window instanceof Stage && window.getScene().lookup("#" + Ids.Sale.ROOM_PRICE) != null)
+                .filter(window ->
+                        window instanceof Stage && window.getScene().lookup("#" + Ids.Sale.ROOM_PRICE) != null)
                 .findFirst()
                 .orElseThrow()
                 .getScene();

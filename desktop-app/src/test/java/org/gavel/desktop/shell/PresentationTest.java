@@ -63,8 +63,7 @@ class PresentationTest {
                 press(window, KeyCode.CONTROL, KeyCode.PLUS);
             }
             assertThat(window.window().preferences().get().fontPx()).isEqualTo(40);
-            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, ClusterIds.SIDE))
-                    .noneMatch(part -> isSeen(window, part));
+            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, ClusterIds.SIDE)).noneMatch(part -> isSeen(window, part));
             assertThat(bounds(window, ring).getHeight()).isGreaterThan(1.5 * before);
             for (int i = 0; i < NODES; i++) {
                 Label name = (Label) window.find(Ids.Cluster.node(Statuses.uid(i)), Node.class)
@@ -78,8 +77,7 @@ class PresentationTest {
             }
             press(window, KeyCode.ESCAPE);
             TestWindow.await("as before", () -> !window.stage().isFullScreen());
-            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, ClusterIds.SIDE))
-                    .allMatch(part -> isSeen(window, part));
+            assertThat(List.of(Ids.RAIL, Ids.TOP_BAR, ClusterIds.SIDE)).allMatch(part -> isSeen(window, part));
         }
     }
 

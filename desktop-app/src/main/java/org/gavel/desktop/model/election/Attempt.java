@@ -40,7 +40,9 @@ final class Attempt {
     private void read(TraceEvent event) {
         if (event.kind().equals("skipped")) {
             for (Hop hop : hops.values()) {
-                if (!hop.hasEnded() && hop.from().equals(event.node()) && hop.to().equals(event.subject())) {
+                if (!hop.hasEnded()
+                        && hop.from().equals(event.node())
+                        && hop.to().equals(event.subject())) {
                     hop.end(event);
                     lastEndedAt.put(event.node(), hop);
                 }
@@ -57,7 +59,8 @@ final class Attempt {
     /** Returns the hop that brought the token to a sender whose own events are missing, or null. */
     private Hop carrierTo(TraceEvent receipt) {
         return hops.values().stream()
-                .filter(hop -> hop.to().equals(receipt.peer()) && hop.candidate().equals(receipt.subject()))
+                .filter(hop ->
+                        hop.to().equals(receipt.peer()) && hop.candidate().equals(receipt.subject()))
                 .findFirst()
                 .orElse(null);
     }
@@ -86,7 +89,8 @@ final class Attempt {
     /** Returns the last nomination, preferring that of the node that is known to have won. */
     Optional<TraceEvent> nomination(Uid winner) {
         return all("nominated").stream()
-                .reduce((before, next) -> before.node().equals(winner) && !next.node().equals(winner) ? before : next);
+                .reduce((before, next) ->
+                        before.node().equals(winner) && !next.node().equals(winner) ? before : next);
     }
 
     /** Returns the nodes whose IDs travelled, and those that the nominee counted as candidates. */

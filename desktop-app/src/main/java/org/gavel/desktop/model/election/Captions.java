@@ -72,7 +72,8 @@ final class Captions {
                 : subject(senders, "sends its ID", "send their IDs") + " round the ring";
         if (evidence.isOfRing()) {
             return new Caption(
-                    headline, relayed ? "Only idle nodes are candidates. Nodes in an auction just relay tokens." : RULE);
+                    headline,
+                    relayed ? "Only idle nodes are candidates. Nodes in an auction just relay tokens." : RULE);
         }
         return new Caption(
                 headline,
@@ -93,7 +94,8 @@ final class Captions {
             return new Caption(receiver + " discards " + token + whyDiscarded(hop, rival), RULE);
         }
         boolean lower = rival.compareTo(hop.candidate()) < 0;
-        return new Caption(receiver + " passes " + token + " on" + (lower ? ", because its own ID is lower" : ""), RULE);
+        return new Caption(
+                receiver + " passes " + token + " on" + (lower ? ", because its own ID is lower" : ""), RULE);
     }
 
     Caption relay(List<Uid> relays, Uid candidate) {
@@ -156,8 +158,8 @@ final class Captions {
                 others.isEmpty()
                         ? name(nominee) + " has the promises that it needs"
                         : subject(others, "promises", "promise") + " to follow " + name(nominee),
-                (others.isEmpty() ? "" : "With its own promise, that is enough. ")
-                        + name(nominee) + " adopts the most up-to-date log.");
+                (others.isEmpty() ? "" : "With its own promise, that is enough. ") + name(nominee)
+                        + " adopts the most up-to-date log.");
     }
 
     Caption unreported() {

@@ -53,7 +53,8 @@ public final class ElectionTracker {
 
     private void addVerdict(TraceEvent event, long nowMs) {
         if (event.kind().equals("cleared")) {
-            verdicts.removeIf(old -> old.node().equals(event.node()) && old.subject().equals(event.subject()));
+            verdicts.removeIf(
+                    old -> old.node().equals(event.node()) && old.subject().equals(event.subject()));
         } else if (VERDICTS.contains(event.kind()) || event.kind().equals("draining")) {
             if (verdicts.size() >= VERDICTS_MAX) {
                 verdicts.poll();
@@ -145,17 +146,27 @@ public final class ElectionTracker {
 
     private void compare(long group, Office before, Office office, long nowMs) {
         Uid known = leaders.getOrDefault(group, Uid.NOBODY);
-        if (before.isHeldBy(known) && !office.living().contains(known) && office.members().contains(known)) {
+        if (before.isHeldBy(known)
+                && !office.living().contains(known)
+                && office.members().contains(known)) {
             running(group, nowMs);
         }
         for (Uid node : office.claimants()) {
-            boolean risen = before.members().contains(node) && !before.claimants().contains(node);
-            if (risen && !node.equals(known) && (!known.isNobody() || last(group, false).isPresent())) {
+            boolean risen =
+                    before.members().contains(node) && !before.claimants().contains(node);
+            if (risen
+                    && !node.equals(known)
+                    && (!known.isNobody() || last(group, false).isPresent())) {
                 running(group, nowMs).claim(node, nowMs);
             }
         }
-        boolean quiet = last(group, true).filter(over -> nowMs - over.activeMs() < PATIENCE_MS).isEmpty();
-        if (quiet && last(group, false).isEmpty() && !office.isHeldBy(known) && !office.holder().isNobody()) {
+        boolean quiet = last(group, true)
+                .filter(over -> nowMs - over.activeMs() < PATIENCE_MS)
+                .isEmpty();
+        if (quiet
+                && last(group, false).isEmpty()
+                && !office.isHeldBy(known)
+                && !office.holder().isNobody()) {
             leaders.put(group, office.holder());
         }
     }

@@ -98,7 +98,8 @@ public final class ScriptWriter {
         }
         Set<Uid> side = new HashSet<>(Set.of(evidence.leader()));
         all.stream()
-                .filter(event -> event.node().equals(evidence.leader()) && event.facts().parties() != null)
+                .filter(event ->
+                        event.node().equals(evidence.leader()) && event.facts().parties() != null)
                 .forEach(event -> side.addAll(event.facts().parties()));
         List<TraceEvent> receipts = all.stream().filter(TraceEvent::isReceipt).toList();
         int before;
@@ -131,9 +132,11 @@ public final class ScriptWriter {
 
     private void writeFailure() {
         List<TraceEvent> verdicts = evidence.verdicts();
-        long beganMs = evidence.events().stream().mapToLong(TraceEvent::atMs).min().orElse(0);
+        long beganMs =
+                evidence.events().stream().mapToLong(TraceEvent::atMs).min().orElse(0);
         // No node reports its own crash, so the step bears the time of the first sign of it.
-        steps.add(new Step("crash", Stage.CRASH, captions.failure(), READ_MS, beganMs, List.of(), List.of(), Cast.NONE));
+        steps.add(
+                new Step("crash", Stage.CRASH, captions.failure(), READ_MS, beganMs, List.of(), List.of(), Cast.NONE));
         if (!verdicts.isEmpty()) {
             List<TraceEvent> suspicions = verdicts.stream()
                     .filter(event -> event.kind().equals("suspected"))
@@ -228,7 +231,13 @@ public final class ScriptWriter {
             add("promised", Stage.PROMISES, caption, promised, List.of(), nominated(leader, List.of()));
         }
         Cast cast = new Cast(Set.of(), Map.of(leader, "just elected"), tokens);
-        add("leader", Stage.LEADER, captions.leader(), by(leader, "serving").stream().toList(), List.of(), cast);
+        add(
+                "leader",
+                Stage.LEADER,
+                captions.leader(),
+                by(leader, "serving").stream().toList(),
+                List.of(),
+                cast);
     }
 
     private Cast nominated(Uid nominee, List<Uid> promisers) {

@@ -127,8 +127,8 @@ final class TokenSteps {
             depart(chain.get(i));
             flights.add(landing(chain.get(i), new Span(i / count, (i + 1) / count), ""));
         }
-        Caption caption =
-                captions.relay(chain.stream().map(Hop::to).toList(), chain.get(0).candidate());
+        Caption caption = captions.relay(
+                chain.stream().map(Hop::to).toList(), chain.get(0).candidate());
         List<TraceEvent> events =
                 chain.stream().flatMap(hop -> hop.events().stream()).toList();
         add(key(chain.get(0)), caption, chain.size() == 1 ? PASS_MS : SEND_MS, events, flights);
@@ -244,7 +244,10 @@ final class TokenSteps {
     }
 
     private void add(String key, Caption caption, long durationMs, List<TraceEvent> events, List<Flight> flights) {
-        long atMs = events.stream().mapToLong(TraceEvent::atMs).max().orElse(hops.get(0).firstEvent().atMs());
+        long atMs = events.stream()
+                .mapToLong(TraceEvent::atMs)
+                .max()
+                .orElse(hops.get(0).firstEvent().atMs());
         Cast cast = new Cast(candidates, Map.of(), tokens());
         steps.add(new Step(
                 attempt.epoch() + "/" + key,

@@ -59,9 +59,10 @@ final class AuctionViews {
             case WON -> Badge.WON;
             case LOST -> Badge.LOST;
             case SELLING -> Badge.SELLING;
-            default -> !row.isOver() || row.terms().sale()
-                    ? Badge.NONE
-                    : row.result().startsWith("sold") ? Badge.SOLD : Badge.NOT_SOLD;
+            default ->
+                !row.isOver() || row.terms().sale()
+                        ? Badge.NONE
+                        : row.result().startsWith("sold") ? Badge.SOLD : Badge.NOT_SOLD;
         };
     }
 
@@ -99,7 +100,9 @@ final class AuctionViews {
                         bid.own() ? HistoryRow.YOU : bid.bidder(),
                         money.format(bid.amountCents()),
                         bid.accepted() && bid.amountCents() == row.priceCents(),
-                        bid.accepted() ? "" : bid.reason().isEmpty() ? "no reason given" : money.reformat(bid.reason())))
+                        bid.accepted()
+                                ? ""
+                                : bid.reason().isEmpty() ? "no reason given" : money.reformat(bid.reason())))
                 .toList();
     }
 
@@ -117,7 +120,9 @@ final class AuctionViews {
     static String participants(AuctionRow row, AuctionBook book) {
         List<String> names = book.participants().values().stream().sorted().toList();
         if (names.isEmpty()) {
-            return row.isOver() ? "" : book.isEmpty() && row.bids() > 0 ? "Loading participants…" : "No participants yet";
+            return row.isOver()
+                    ? ""
+                    : book.isEmpty() && row.bids() > 0 ? "Loading participants…" : "No participants yet";
         }
         return names.size() + (names.size() == 1 ? " participant: " : " participants: ") + String.join(", ", names);
     }

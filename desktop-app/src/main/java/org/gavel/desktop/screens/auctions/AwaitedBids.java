@@ -57,7 +57,10 @@ final class AwaitedBids {
             return Optional.of(new Resolution(
                     bid,
                     ordered.accepted(),
-                    prefix + (ordered.accepted() ? "accepted" : "rejected: " + bid.money().reformat(ordered.reason()))));
+                    prefix
+                            + (ordered.accepted()
+                                    ? "accepted"
+                                    : "rejected: " + bid.money().reformat(ordered.reason()))));
         }
         if (book.iLead() && book.priceCents() == bid.amountCents()) {
             // The events in between were replaced by a snapshot or by the auction's result.

@@ -91,7 +91,9 @@ final class BidController {
                 row.iLead(),
                 row.belowReserve(),
                 closedWhy(row, view),
-                row.isOver() || row.state().equals("running") && auctions.notice(id).isEmpty()
+                row.isOver()
+                                || row.state().equals("running")
+                                        && auctions.notice(id).isEmpty()
                         ? ""
                         : delayMessage(row, view),
                 row.terms().money());

@@ -143,7 +143,9 @@ final class StartController {
         if (item.isEmpty()) {
             desk.notify(Notice.warning(
                     "Could not start the auction",
-                    list == null ? "The manager has not answered yet. Try again in a moment." : "No items are available."));
+                    list == null
+                            ? "The manager has not answered yet. Try again in a moment."
+                            : "No items are available."));
             return;
         }
         String itemId = item.get().id();

@@ -209,7 +209,8 @@ public final class BidForm extends VBox {
         bid.setAccessibleText(model.buttonText() + " on " + model.title());
         bid.setDisable(!model.canSubmit());
         message.setText(model.message());
-        BiddingStyles.set(message, "label", "small", model.isError() ? "bad-text" : model.isGood() ? "good-text" : "subtle");
+        BiddingStyles.set(
+                message, "label", "small", model.isError() ? "bad-text" : model.isGood() ? "good-text" : "subtle");
     }
 
     /**

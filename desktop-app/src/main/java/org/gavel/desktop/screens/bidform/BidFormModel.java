@@ -8,9 +8,9 @@ import org.gavel.protocol.client.BidResult;
 /**
  * The state of the bid form: the typed amount, whether it is valid, and the outcome of the bid.
  *
- * <p>The amount follows the minimum bid until the user changes it; a typed amount is never overwritten.
- * The form is locked from sending until the answer. The client keeps the
- * bid's session and command number through every retry and failover, so one submission is exactly one bid.
+ * <p>The amount follows the minimum bid until the user changes it; a typed amount is never overwritten. The form is
+ * locked from sending until the answer. The client keeps the bid's session and command number through every retry and
+ * failover, so one submission is exactly one bid.
  */
 public final class BidFormModel {
     /** The time that a user needs to read a new amount. A user who bids sooner meant the previous one. */
@@ -238,7 +238,10 @@ public final class BidFormModel {
         } else {
             become(
                     Phase.REJECTED,
-                    "Bid rejected: " + (result.reason() == null ? "no reason given" : standing.money().reformat(result.reason())));
+                    "Bid rejected: "
+                            + (result.reason() == null
+                                    ? "no reason given"
+                                    : standing.money().reformat(result.reason())));
         }
     }
 
@@ -266,7 +269,8 @@ public final class BidFormModel {
     }
 
     public boolean canSubmit() {
-        boolean free = phase == Phase.EDITING || phase == Phase.REJECTED
+        boolean free = phase == Phase.EDITING
+                || phase == Phase.REJECTED
                 || phase == Phase.FAILED
                 || phase == Phase.ACCEPTED && acceptedCents >= 0 && amount().orElse(-1L) > acceptedCents;
         return free && !text.isEmpty() && isEnough();
@@ -358,7 +362,9 @@ public final class BidFormModel {
 
     private Optional<Long> amount() {
         try {
-            return text.isEmpty() ? Optional.empty() : Optional.of(standing.money().parse(text));
+            return text.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(standing.money().parse(text));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

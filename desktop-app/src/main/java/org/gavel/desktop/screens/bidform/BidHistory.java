@@ -80,8 +80,8 @@ public final class BidHistory extends VBox {
             when.setText("at " + Durations.clock(bid.timeMs()));
             amount.setText(bid.amount());
             BiddingStyles.set(amount, "label", "amount", bid.highest() ? "strong" : accepted ? "other" : "subtle");
-            details.setText(bid.bidder() + " bid " + bid.amount() + ", number " + bid.seq() + " in the auction's order, "
-                    + (accepted ? "accepted" : "rejected: " + bid.rejection()));
+            details.setText(bid.bidder() + " bid " + bid.amount() + ", number " + bid.seq()
+                    + " in the auction's order, " + (accepted ? "accepted" : "rejected: " + bid.rejection()));
             setAccessibleText(details.getText());
         }
     }

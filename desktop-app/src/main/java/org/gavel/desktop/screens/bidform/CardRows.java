@@ -19,7 +19,10 @@ final class CardRows extends Pane {
     }
 
     private double rowHeight() {
-        return getChildren().stream().mapToDouble(card -> card.prefHeight(-1)).max().orElse(0);
+        return getChildren().stream()
+                .mapToDouble(card -> card.prefHeight(-1))
+                .max()
+                .orElse(0);
     }
 
     @Override

@@ -97,7 +97,8 @@ public final class ItemGrid extends ScrollPane {
     }
 
     private void fill(SectionBox box, List<ItemView> items) {
-        List<ItemCard> wanted = items.stream().map(item -> cards.get(item.key())).toList();
+        List<ItemCard> wanted =
+                items.stream().map(item -> cards.get(item.key())).toList();
         if (!box.rows.getChildren().equals(wanted)) {
             box.rows.getChildren().setAll(wanted);
         }
@@ -134,7 +135,8 @@ public final class ItemGrid extends ScrollPane {
     private int stride(int direction) {
         CardRows rows = (CardRows) cards.get(selected).getParent();
         int place = rows.getChildren().indexOf(cards.get(selected));
-        return Math.min(rows.columns(), direction < 0 ? place + 1 : rows.getChildren().size() - place);
+        return Math.min(
+                rows.columns(), direction < 0 ? place + 1 : rows.getChildren().size() - place);
     }
 
     private void reveal(ItemCard card) {
@@ -143,7 +145,8 @@ public final class ItemGrid extends ScrollPane {
             Bounds place = content.sceneToLocal(card.localToScene(card.getLayoutBounds()));
             double heading = card.getParent().getLayoutY();
             double lowest = place.getMaxY() - getViewportBounds().getHeight();
-            setVvalue(Math.max(0, Math.min(place.getMinY() - heading, Math.max(getVvalue() * hidden, lowest))) / hidden);
+            setVvalue(
+                    Math.max(0, Math.min(place.getMinY() - heading, Math.max(getVvalue() * hidden, lowest))) / hidden);
         }
     }
 }

@@ -107,7 +107,11 @@ public final class ItemSummary extends VBox {
         status.setText(ReadingOrder.leftToRight(item.status()));
         wholeStatus.setText(status.getText());
         statusIcon.setIconCode(item.badge().icon());
-        BiddingStyles.set(status, "label", "item-status", item.badge() == Badge.WON ? "won" : item.badge().tone());
+        BiddingStyles.set(
+                status,
+                "label",
+                "item-status",
+                item.badge() == Badge.WON ? "won" : item.badge().tone());
     }
 
     private void mark(Badge badge) {

@@ -42,7 +42,9 @@ final class MarkerLayer extends Region {
         fromMs = newFromMs;
         toMs = newToMs;
         markers = all.subList(Math.max(0, all.size() - MARKERS_MAX), all.size());
-        bands.entrySet().removeIf(band -> !markers.contains(band.getKey()) && getChildren().remove(band.getValue()));
+        bands.entrySet()
+                .removeIf(band ->
+                        !markers.contains(band.getKey()) && getChildren().remove(band.getValue()));
         markers.forEach(marker -> bands.computeIfAbsent(marker, this::band));
     }
 
@@ -84,7 +86,8 @@ final class MarkerLayer extends Region {
         for (int i = 0; i < placed.size(); i++) {
             MarkerNames.Name name = placed.get(i);
             Label label = names.get(i);
-            label.getStyleClass().setAll("label", "marker-name", kind(name.markers().get(0)));
+            label.getStyleClass()
+                    .setAll("label", "marker-name", kind(name.markers().get(0)));
             label.setText(ReadingOrder.leftToRight(name.text()));
             label.applyCss();
             label.autosize();

@@ -62,7 +62,8 @@ final class MarkerNames {
                     ? group.get(0).name()
                     : group.size() + (areElections(group) ? " elections" : " events");
             double textWidth = widthOf.applyAsDouble(text);
-            double middle = (x(group.get(0).fromMs()) + x(group.get(group.size() - 1).toMs())) / 2;
+            double middle =
+                    (x(group.get(0).fromMs()) + x(group.get(group.size() - 1).toMs())) / 2;
             double left = Math.max(0, Math.min(width - textWidth, middle - textWidth / 2));
             int row = 0;
             while (row < ROWS && left < freeFrom[row]) {

@@ -72,7 +72,9 @@ final class ActivityModel {
     }
 
     private static List<AuctionInfo> auctions(ClusterView view) {
-        return view.market().status() == null ? List.of() : view.market().status().auctions();
+        return view.market().status() == null
+                ? List.of()
+                : view.market().status().auctions();
     }
 
     /**

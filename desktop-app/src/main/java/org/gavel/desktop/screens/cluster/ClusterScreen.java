@@ -114,11 +114,12 @@ public final class ClusterScreen implements Screen {
     }
 
     /**
-     * Returns the font size of the cards. A large font grows only as far as the window has room, because the cards would
-     * otherwise crowd out the ring. The window's height counts, so that a banner does not change the size.
+     * Returns the font size of the cards. A large font grows only as far as the window has room, because the cards
+     * would otherwise crowd out the ring. The window's height counts, so that a banner does not change the size.
      */
     private int fontPx() {
-        double height = root.getScene() == null ? root.getHeight() : root.getScene().getHeight();
+        double height =
+                root.getScene() == null ? root.getHeight() : root.getScene().getHeight();
         int fitting = (int) Math.min(root.getWidth() / WIDTH_MIN_EM, height / WINDOW_HEIGHT_MIN_EM);
         return Math.min(desk.letters().get(), Math.max(Preferences.FONT_PX, fitting));
     }
@@ -172,7 +173,9 @@ public final class ClusterScreen implements Screen {
     }
 
     private Node slotCard() {
-        guideInFront &= guide.isWanted() && !election.isPresenting() && !presented.power().isCut();
+        guideInFront &= guide.isWanted()
+                && !election.isPresenting()
+                && !presented.power().isCut();
         if (guideInFront) {
             return guide.node();
         }
@@ -267,7 +270,8 @@ public final class ClusterScreen implements Screen {
     private boolean takesBids() {
         return actions.anything()
                 && desk.board().get().stream()
-                        .anyMatch(line -> line.auctionId().equals(bids.auctionId()) && !line.next().isEmpty());
+                        .anyMatch(line -> line.auctionId().equals(bids.auctionId())
+                                && !line.next().isEmpty());
     }
 
     private void enterInspector() {

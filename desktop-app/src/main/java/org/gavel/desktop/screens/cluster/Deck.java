@@ -5,8 +5,8 @@ import javafx.scene.layout.Region;
 import org.gavel.desktop.ui.Visibility;
 
 /**
- * Shows one of several cards. Its size never depends on the card, so nothing around it moves when the card changes.
- * The class is public for FXML.
+ * Shows one of several cards. Its size never depends on the card, so nothing around it moves when the card changes. The
+ * class is public for FXML.
  */
 public final class Deck extends Region {
     private Node front;
@@ -16,7 +16,9 @@ public final class Deck extends Region {
         if (card == front) {
             return;
         }
-        if (front != null && getScene() != null && Visibility.isWithin(getScene().getFocusOwner(), front)) {
+        if (front != null
+                && getScene() != null
+                && Visibility.isWithin(getScene().getFocusOwner(), front)) {
             fallback.requestFocus();
         }
         front = card;

@@ -23,9 +23,10 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings) {
         return switch (mode) {
             case REPLAY -> "No nodes at this point in the recording";
             case SIMULATION -> "Starting the simulated nodes";
-            case LIVE -> isSearching()
-                    ? "No cluster found on port " + settings.port()
-                    : "Starting " + Wording.count(starting, "node") + " on this computer";
+            case LIVE ->
+                isSearching()
+                        ? "No cluster found on port " + settings.port()
+                        : "Starting " + Wording.count(starting, "node") + " on this computer";
         };
     }
 

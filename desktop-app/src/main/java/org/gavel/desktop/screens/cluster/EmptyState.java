@@ -104,11 +104,7 @@ final class EmptyState {
                 "Search",
                 "Cancel");
         Dialogs.askForText(
-                desk,
-                question,
-                field,
-                PreferencesModel::portComplaint,
-                typed -> !typed.isEmpty(),
-                typed -> desk.feeds().connect(desk.settings().withPort(Integer.parseInt(typed.strip()))));
+                desk, question, field, PreferencesModel::portComplaint, typed -> !typed.isEmpty(), typed -> desk.feeds()
+                        .connect(desk.settings().withPort(Integer.parseInt(typed.strip()))));
     }
 }

@@ -52,7 +52,8 @@ final class GuideCard {
         this.model = model;
         root = Fxml.load(this, "guide.fxml");
         lessons.setOnAction(event -> desk.open(ScreenId.LEARN));
-        hide.setOnAction(event -> desk.preferences().set(desk.preferences().get().withGuideHidden(true)));
+        hide.setOnAction(
+                event -> desk.preferences().set(desk.preferences().get().withGuideHidden(true)));
         for (Task task : Task.values()) {
             StepButton button = new StepButton(task);
             // A waiting step ignores the click instead of being disabled, because it must keep the keyboard focus.
@@ -81,7 +82,10 @@ final class GuideCard {
         progress.setText(model.progress());
         Visibility.show(current == null, lessons);
         shown.forEach(step -> buttons.get(step.task()).show(step, step.task() == current));
-        if (current != before && before != null && root.getScene() != null && root.getScene().getFocusOwner() == buttons.get(before)) {
+        if (current != before
+                && before != null
+                && root.getScene() != null
+                && root.getScene().getFocusOwner() == buttons.get(before)) {
             focus();
         }
     }

@@ -36,7 +36,8 @@ final class InspectorRows extends VBox {
             getChildren().remove(rows.size(), getChildren().size());
         }
         for (int i = 0; i < rows.size(); i++) {
-            boolean repeated = i > 0 && rows.get(i).meaning().equals(rows.get(i - 1).meaning());
+            boolean repeated =
+                    i > 0 && rows.get(i).meaning().equals(rows.get(i - 1).meaning());
             row(i).show(rows.get(i), explained && !repeated);
         }
         if (explained) {

@@ -13,11 +13,14 @@ enum InspectorSection {
             "An entry is committed once a majority of acceptors has acknowledged it, or a later entry, in the"
                     + " leader's own epoch. Only committed entries are applied."),
     HEARTBEAT(
-            "Heartbeats", "A peer is suspected after three missed heartbeats or a sign of a crash. Probes then check it."),
+            "Heartbeats",
+            "A peer is suspected after three missed heartbeats or a sign of a crash. Probes then check it."),
     MULTICAST(
-            "Multicast", "The leader numbers all commands, so every member and participant delivers the same sequence."),
+            "Multicast",
+            "The leader numbers all commands, so every member and participant delivers the same sequence."),
     RING("Ring", "The members form a ring in the order in which they joined."),
-    DISCOVERY("Discovery", "A joining node broadcasts hello until it is admitted. The manager broadcasts announcements."),
+    DISCOVERY(
+            "Discovery", "A joining node broadcasts hello until it is admitted. The manager broadcasts announcements."),
     LINK("Network", "A link numbers and acknowledges datagrams, resends lost ones and drops duplicates.");
 
     private final String title;

@@ -98,7 +98,9 @@ final class KillForecast {
     /** Returns the IDs of the auction's acceptors or learners, as the auctioneer reports them. */
     private List<String> holders(boolean acceptors) {
         NodeStatus.Details details = victim.status().details();
-        if (details == null || details.auctionLog() == null || details.auctionLog().holders() == null) {
+        if (details == null
+                || details.auctionLog() == null
+                || details.auctionLog().holders() == null) {
             return List.of();
         }
         return details.auctionLog().holders().stream()

@@ -72,7 +72,9 @@ final class NodeChanges {
             returned.clear();
         }
         for (TraceEvent event : tick.events()) {
-            if (event.protocol().equals("discovery") && event.kind().equals("joined") && joinedMs.size() < CHANGES_MAX) {
+            if (event.protocol().equals("discovery")
+                    && event.kind().equals("joined")
+                    && joinedMs.size() < CHANGES_MAX) {
                 joinedMs.put(event.node(), event.atMs());
             }
         }
@@ -107,7 +109,9 @@ final class NodeChanges {
 
     private void refine(TraceEvent event) {
         Change failure = failures.get(event.subject());
-        if (failure == null || !event.protocol().equals("heartbeat") || !event.kind().equals("dead")) {
+        if (failure == null
+                || !event.protocol().equals("heartbeat")
+                || !event.kind().equals("dead")) {
             return;
         }
         failure.atMs = Math.min(failure.atMs, event.atMs());
@@ -145,7 +149,8 @@ final class NodeChanges {
 
     private static ActivityEntry entry(List<Change> run, List<BoardLine> board) {
         Change first = run.get(0);
-        List<String> names = run.stream().map(change -> change.node.name()).distinct().toList();
+        List<String> names =
+                run.stream().map(change -> change.node.name()).distinct().toList();
         String who = names.size() == 1 ? names.get(0) : names.size() + " nodes";
         String detail;
         if (names.size() > 1) {

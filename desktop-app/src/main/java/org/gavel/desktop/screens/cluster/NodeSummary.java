@@ -61,8 +61,7 @@ record NodeSummary(NodeView node, ClusterView view) {
             return rows;
         }
         if (!node.health().isLiving()) {
-            rows.add(new InspectorRow(
-                    "Reason", Wording.capitalised(node.why()), "Why the node counts as down."));
+            rows.add(new InspectorRow("Reason", Wording.capitalised(node.why()), "Why the node counts as down."));
             rows.add(new InspectorRow(
                     "Values below", "From its last report", "A node that is down reports nothing new."));
             return rows;
@@ -115,9 +114,8 @@ record NodeSummary(NodeView node, ClusterView view) {
         NodeStatus.LogStatus auction = status.auction();
         int suspects = status.suspicions() == null ? 0 : status.suspicions().size();
         return switch (section) {
-            case ELECTION -> node.electing()
-                    ? "In progress"
-                    : "Epoch " + (auction == null ? status.epoch() : auction.epoch());
+            case ELECTION ->
+                node.electing() ? "In progress" : "Epoch " + (auction == null ? status.epoch() : auction.epoch());
             case REPLICATION -> replication();
             case HEARTBEAT -> suspects == 0 ? "Suspects no peer" : "Suspects " + Wording.count(suspects, "peer");
             case MULTICAST -> auction == null ? "Not in an auction" : "Delivered up to " + auction.commitIndex();

@@ -102,7 +102,8 @@ public final class ElectionPanel {
             player.outcome().ifPresent(outcome -> {
                 ElectionScript script = outcome.script();
                 String item = isCompact() ? "" : item(script);
-                result.show(ResultModel.of(script, outcome.view(), view.elections().of(script), item));
+                result.show(
+                        ResultModel.of(script, outcome.view(), view.elections().of(script), item));
             });
         }
     }

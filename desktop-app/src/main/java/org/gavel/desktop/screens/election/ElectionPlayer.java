@@ -134,7 +134,10 @@ final class ElectionPlayer {
             playing = true;
         }
         if (current != null && current.isStalled()) {
-            current = queue.stream().filter(other -> !other.isStalled()).findFirst().orElse(current);
+            current = queue.stream()
+                    .filter(other -> !other.isStalled())
+                    .findFirst()
+                    .orElse(current);
         }
     }
 

@@ -45,7 +45,8 @@ final class Projection {
     /** Returns the view as it is before an election that waits for its turn. */
     static ClusterView before(ClusterView view, ElectionScript script) {
         Projection projection = new Projection(view, script, Stage.CRASH, Cast.NONE, false);
-        return projection.project(projection.nodes(), view.tokens(), view.elections().scene());
+        return projection.project(
+                projection.nodes(), view.tokens(), view.elections().scene());
     }
 
     /**
@@ -55,7 +56,11 @@ final class Projection {
      */
     static ClusterView at(ClusterView view, Playback playback, double motion) {
         Projection projection = new Projection(
-                view, playback.script(), playback.step().stage(), playback.step().cast(), playback.isStalled());
+                view,
+                playback.script(),
+                playback.step().stage(),
+                playback.step().cast(),
+                playback.isStalled());
         List<TokenView> tokens = playback.step().flights().stream()
                 .filter(flight -> flight.isVisibleAt(motion) && !playback.isStalled())
                 .map(flight -> token(flight, flight.progressAt(motion)))
@@ -130,7 +135,9 @@ final class Projection {
             return former(node);
         } else if (script.nominees().contains(uid) && !isDecided() && node.role() == leaderRole()) {
             return node.with(roleBefore(node), node.auctionId(), node.health(), candidate);
-        } else if (uid.equals(script.former()) && script.isFinished() && !cast.candidates().contains(uid)) {
+        } else if (uid.equals(script.former())
+                && script.isFinished()
+                && !cast.candidates().contains(uid)) {
             return former(node);
         } else if (isReplacement(node)) {
             return node.with(Role.IDLE, "", node.health(), false);
@@ -141,7 +148,8 @@ final class Projection {
     /** Returns the previous leader, which may have restarted or rejoined since. */
     private NodeView former(NodeView node) {
         Health health = node.health();
-        if (script.cause() == Cause.ENDED && (isBeforeTokens() || !script.candidates().contains(node.uid()))) {
+        if (script.cause() == Cause.ENDED
+                && (isBeforeTokens() || !script.candidates().contains(node.uid()))) {
             health = Health.DEAD;
         } else if (script.cause() == Cause.SILENT && health.isLiving() && isBeforeTokens() && !caughtUp) {
             health = stage == Stage.CRASH ? Health.LATE : Health.SUSPECTED;
@@ -186,7 +194,8 @@ final class Projection {
         }
         List<NodeView> members = nodes.stream()
                 .filter(node -> node.auctionId().equals(group.auctionId()))
-                .filter(node -> group.members().contains(node.uid()) || node.uid().equals(script.former()))
+                .filter(node ->
+                        group.members().contains(node.uid()) || node.uid().equals(script.former()))
                 .toList();
         Uid active = members.stream()
                 .filter(node -> node.role() == Role.ACTIVE && node.health().isLiving())
@@ -236,7 +245,8 @@ final class Projection {
         Map<Uid, String> notes = new HashMap<>();
         if (stage == Stage.TOKENS && !cast.candidates().isEmpty()) {
             nodes.stream()
-                    .filter(node -> node.health().isLiving() && !cast.candidates().contains(node.uid()))
+                    .filter(node ->
+                            node.health().isLiving() && !cast.candidates().contains(node.uid()))
                     .forEach(node -> notes.put(node.uid(), whyNoCandidate(node)));
             notes.values().removeIf(String::isEmpty);
         }

@@ -19,11 +19,20 @@ final class ResultCard {
     private final Region root;
     private ResultModel shown;
 
-    @FXML private Label headline;
-    @FXML private Label detail;
-    @FXML private HBox figures;
-    @FXML private Button replay;
-    @FXML private Button close;
+    @FXML
+    private Label headline;
+
+    @FXML
+    private Label detail;
+
+    @FXML
+    private HBox figures;
+
+    @FXML
+    private Button replay;
+
+    @FXML
+    private Button close;
 
     ResultCard(Runnable onReplay, Runnable onClose) {
         root = Fxml.load(this, "result-card.fxml");

@@ -37,7 +37,8 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
      * @param item the title of the auction's item; empty to leave it out
      */
     static ResultModel of(ElectionScript script, ClusterView view, Optional<Election> summary, String item) {
-        boolean shutDown = summary.map(election -> election.account().shutDown()).orElse(false);
+        boolean shutDown =
+                summary.map(election -> election.account().shutDown()).orElse(false);
         String former = view.nameOf(script.former());
         String leader = view.nameOf(script.leader());
         String tookOver = leader + " took over.";
@@ -56,7 +57,8 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
                         item.isEmpty() ? "" : leader + " is the auctioneer of " + item + ".")
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("\n"));
-        return new ResultModel(headline, detail, summary.map(ResultModel::figures).orElse(List.of()));
+        return new ResultModel(
+                headline, detail, summary.map(ResultModel::figures).orElse(List.of()));
     }
 
     private static String why(ElectionScript script, String leader) {
@@ -100,8 +102,8 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
         ElectionAccount account = election.account();
         List<Figure> figures = new ArrayList<>();
         duration(election)
-                .ifPresent(time ->
-                        figures.add(new Figure(time, account.cause() == Cause.FIRST ? "to elect" : "to take over", "")));
+                .ifPresent(time -> figures.add(
+                        new Figure(time, account.cause() == Cause.FIRST ? "to elect" : "to take over", "")));
         if (account.messages() > 0) {
             figures.add(new Figure(
                     account.messages() + (account.isWhole() ? "" : "+"),

@@ -24,15 +24,32 @@ final class StepBar {
     private final List<StageMark> marks = new ArrayList<>();
     private final FontIcon playIcon = new FontIcon(Feather.PLAY);
 
-    @FXML private HBox stages;
-    @FXML private Label headline;
-    @FXML private Label detail;
-    @FXML private Label timing;
-    @FXML private Button back;
-    @FXML private Button play;
-    @FXML private Button forward;
-    @FXML private Button skip;
-    @FXML private MenuButton pace;
+    @FXML
+    private HBox stages;
+
+    @FXML
+    private Label headline;
+
+    @FXML
+    private Label detail;
+
+    @FXML
+    private Label timing;
+
+    @FXML
+    private Button back;
+
+    @FXML
+    private Button play;
+
+    @FXML
+    private Button forward;
+
+    @FXML
+    private Button skip;
+
+    @FXML
+    private MenuButton pace;
 
     StepBar(ElectionPlayer player) {
         this.player = player;

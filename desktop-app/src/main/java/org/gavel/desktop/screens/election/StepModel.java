@@ -47,12 +47,13 @@ record StepModel(
 
     private static String name(Stage stage, ElectionScript script) {
         return switch (stage) {
-            case CRASH -> switch (script.cause()) {
-                case ENDED -> "Crash";
-                case FIRST -> "Start";
-                case YIELDED -> "Handover";
-                case SILENT, UNKNOWN, ITSELF -> "Failure";
-            };
+            case CRASH ->
+                switch (script.cause()) {
+                    case ENDED -> "Crash";
+                    case FIRST -> "Start";
+                    case YIELDED -> "Handover";
+                    case SILENT, UNKNOWN, ITSELF -> "Failure";
+                };
             case SUSPECTED -> "Suspected";
             case TOKENS -> "Tokens";
             case NOMINATED -> "Nominated";
@@ -64,12 +65,14 @@ record StepModel(
     private static Caption stalled(Playback playback) {
         String headline = "This election has no winner yet";
         return switch (playback.step().stage()) {
-            case CRASH, SUSPECTED -> new Caption(
-                    "No election has started yet", "It starts when the other nodes give up on the "
-                            + playback.script().office() + ".");
+            case CRASH, SUSPECTED ->
+                new Caption(
+                        "No election has started yet",
+                        "It starts when the other nodes give up on the "
+                                + playback.script().office() + ".");
             case TOKENS -> new Caption(headline, "No token has returned to its sender. The nodes keep trying.");
-            case NOMINATED, PROMISES, LEADER -> new Caption(
-                    headline, "A nominee leads only with the promises of a majority. The nodes keep trying.");
+            case NOMINATED, PROMISES, LEADER ->
+                new Caption(headline, "A nominee leads only with the promises of a majority. The nodes keep trying.");
         };
     }
 }

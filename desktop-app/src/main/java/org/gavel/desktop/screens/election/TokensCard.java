@@ -23,11 +23,20 @@ final class TokensCard {
     private final Region root = Fxml.load(this, "tokens-card.fxml");
     private TokensModel shown;
 
-    @FXML private VBox rows;
-    @FXML private Label note;
-    @FXML private Label rule;
-    @FXML private HBox footer;
-    @FXML private Button lessons;
+    @FXML
+    private VBox rows;
+
+    @FXML
+    private Label note;
+
+    @FXML
+    private Label rule;
+
+    @FXML
+    private HBox footer;
+
+    @FXML
+    private Button lessons;
 
     TokensCard() {
         Visibility.show(false, footer);
@@ -47,7 +56,8 @@ final class TokensCard {
     void show(TokensModel tokens) {
         if (!tokens.equals(shown)) {
             shown = tokens;
-            rows.getChildren().setAll(tokens.rows().stream().map(TokensCard::row).toList());
+            rows.getChildren()
+                    .setAll(tokens.rows().stream().map(TokensCard::row).toList());
             note.setText(tokens.note());
             Visibility.show(!tokens.note().isEmpty(), note);
             rule.setText(tokens.rule());

@@ -94,16 +94,16 @@ final class MessageLanes extends Pane {
         // The label goes into the gap beside the party that the messages have in common.
         boolean oneSender = arrow.from().size() == 1;
         double hub = laneX((oneSender ? arrow.from() : arrow.to()).get(0));
-        double side = Stream.concat(arrow.from().stream(), arrow.to().stream()).anyMatch(name -> laneX(name) < hub)
-                ? -1
-                : 1;
+        double side =
+                Stream.concat(arrow.from().stream(), arrow.to().stream()).anyMatch(name -> laneX(name) < hub) ? -1 : 1;
         double gap = getWidth() / diagram.lanes().size();
         text(amounts.apply(arrow.label()), hub + side * gap / 2, y - em - tip / 2 - 1, 2 * gap, "message-label", age);
     }
 
     private double laneX(String name) {
         int lane = diagram.lanes().stream().map(Lane::name).toList().indexOf(name);
-        return Math.round((Math.max(0, lane) + 0.5) * getWidth() / diagram.lanes().size());
+        return Math.round(
+                (Math.max(0, lane) + 0.5) * getWidth() / diagram.lanes().size());
     }
 
     private void text(String text, double centreX, double top, double width, String... styles) {

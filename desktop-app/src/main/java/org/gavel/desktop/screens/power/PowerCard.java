@@ -70,7 +70,8 @@ final class PowerCard extends StackPane {
                 });
         headline.setText(report.headline());
         detail.setText(report.detail());
-        figures.getChildren().setAll(report.figures().stream().map(PowerCard::figure).toList());
+        figures.getChildren()
+                .setAll(report.figures().stream().map(PowerCard::figure).toList());
         figures.getChildren().get(report.figures().size() - 1).getStyleClass().add("verdict");
         fitFigures();
     }

@@ -28,6 +28,7 @@ import org.gavel.protocol.text.PlainText;
 final class BidLayer extends Group {
     /** The spacing in pixels of the points at which a line is tested for obstacles. */
     private static final double STEP = 6;
+
     private static final int NAME_MAX = 16;
 
     private final BidJourneys journeys = new BidJourneys();
@@ -75,7 +76,8 @@ final class BidLayer extends Group {
             }
         }
         figures.entrySet()
-                .removeIf(each -> !present.contains(each.getKey()) && getChildren().remove(each.getValue().group));
+                .removeIf(each ->
+                        !present.contains(each.getKey()) && getChildren().remove(each.getValue().group));
         return !playing.isEmpty();
     }
 
@@ -166,8 +168,8 @@ final class BidLayer extends Group {
             double x = place.getCenterX();
             double y = place.getCenterY();
             bidder.centreAt(x, y);
-            fromBidder = Route.straight(x, y, layout.seatX(seat), layout.seatY(seat))
-                    .trimmed(0, layout.nodeRadius() * 1.1);
+            fromBidder =
+                    Route.straight(x, y, layout.seatX(seat), layout.seatY(seat)).trimmed(0, layout.nodeRadius() * 1.1);
             addLine(fromBidder);
         }
 

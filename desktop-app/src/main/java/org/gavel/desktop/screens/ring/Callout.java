@@ -58,7 +58,11 @@ final class Callout extends Group {
         double towardsX = Math.signum(x - baseX) * POINTER;
         double towardsY = Math.signum(y - baseY) * POINTER;
         Polygon pointer = new Polygon(
-                baseX + towardsY, baseY + towardsX, baseX + towardsX, baseY + towardsY, baseX - towardsY,
+                baseX + towardsY,
+                baseY + towardsX,
+                baseX + towardsX,
+                baseY + towardsY,
+                baseX - towardsY,
                 baseY - towardsX);
         pointer.getStyleClass().add("callout-pointer");
         getChildren().add(pointer);

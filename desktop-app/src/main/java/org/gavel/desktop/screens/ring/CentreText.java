@@ -17,8 +17,7 @@ import org.gavel.desktop.ui.BoardLine;
  * @param tone the style class of the state
  * @param others how many other auctions are running
  */
-record CentreText(
-        String title, String price, String clock, boolean paused, String state, String tone, String others) {
+record CentreText(String title, String price, String clock, boolean paused, String state, String tone, String others) {
     private static final String PLAIN = "plain";
     private static final String ELECTING = "electing";
     private static final String PAUSED = "paused";

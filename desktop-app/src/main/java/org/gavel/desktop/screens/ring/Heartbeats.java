@@ -13,8 +13,8 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
- * Finds the heartbeats that have arrived. Each node reports when it last heard from each peer that it monitors, and
- * any message counts as a heartbeat. A report can be up to one period late, so every heartbeat is released exactly one
+ * Finds the heartbeats that have arrived. Each node reports when it last heard from each peer that it monitors, and any
+ * message counts as a heartbeat. A report can be up to one period late, so every heartbeat is released exactly one
  * period after its arrival. That keeps the true rhythm of each link, and a link that loses its heartbeats shows none.
  */
 final class Heartbeats {
@@ -82,7 +82,8 @@ final class Heartbeats {
                 : status.details().heartbeatMs();
         Map<Uid, State> before = states.getOrDefault(node.uid(), Map.of());
         Map<Uid, State> after = new HashMap<>();
-        for (NodeStatus.Heard heard : status.lastHeardMs() == null ? List.<NodeStatus.Heard>of() : status.lastHeardMs()) {
+        for (NodeStatus.Heard heard :
+                status.lastHeardMs() == null ? List.<NodeStatus.Heard>of() : status.lastHeardMs()) {
             if (heard.ageMs() < 0) {
                 continue;
             }

@@ -69,7 +69,9 @@ final class LabelPlacer {
             for (Form form : EnumSet.range(beside ? fullest : Form.WIDE, Form.NAME)) {
                 boxes.set(seat, box(labels.get(seat), seat, form));
                 if (fits(seat, boxes)) {
-                    wrapped |= beside && form == Form.TWO_LINES && !labels.get(seat).isRestartable();
+                    wrapped |= beside
+                            && form == Form.TWO_LINES
+                            && !labels.get(seat).isRestartable();
                     break;
                 }
             }
@@ -121,8 +123,7 @@ final class LabelPlacer {
         for (int other = 0; other < boxes.size(); other++) {
             double awayX = Math.max(box.getMinX(), Math.min(box.getMaxX(), layout.seatX(other))) - layout.seatX(other);
             double awayY = Math.max(box.getMinY(), Math.min(box.getMaxY(), layout.seatY(other))) - layout.seatY(other);
-            if (other != seat
-                    && (boxes.get(other).intersects(box) || Math.hypot(awayX, awayY) < layout.haloRadius())) {
+            if (other != seat && (boxes.get(other).intersects(box) || Math.hypot(awayX, awayY) < layout.haloRadius())) {
                 return false;
             }
         }

@@ -92,7 +92,8 @@ public final class NodeFigure extends Group {
             getStyleClass().setAll("node-figure", kind.styleClass());
             shape.setKind(kind);
         }
-        shape.setSuspected(kind != Kind.SUSPECTED && node.uid().equals(view.elections().scene().suspect()));
+        shape.setSuspected(kind != Kind.SUSPECTED
+                && node.uid().equals(view.elections().scene().suspect()));
         pseudoClassStateChanged(NO_QUORUM, NodeNote.lacksQuorum(node, kind));
         String elected = view.elections().scene().auctionId();
         pseudoClassStateChanged(BYSTANDER, !elected.isEmpty() && !elected.equals(node.auctionId()));

@@ -59,7 +59,8 @@ final class PulseLayer extends Group {
                 .limit(LINKS_MAX)
                 .forEach(link -> {
                     Polyline line = new Polyline();
-                    line.getPoints().setAll(seating.direct(link.from(), link.to()).points());
+                    line.getPoints()
+                            .setAll(seating.direct(link.from(), link.to()).points());
                     line.getStyleClass().add("heartbeat-line");
                     lines.getChildren().add(line);
                 });

@@ -195,8 +195,9 @@ public final class RingPane extends Pane {
         if (labelsStale) {
             labelsStale = false;
             figureLayer.applyCss();
-            List<NodeLabel> labels =
-                    seating.order().stream().map(uid -> figures.get(uid).label()).toList();
+            List<NodeLabel> labels = seating.order().stream()
+                    .map(uid -> figures.get(uid).label())
+                    .toList();
             List<Bounds> taken = new ArrayList<>(room.obstacles());
             taken.addAll(new LabelPlacer(seating.layout(), room.obstacles()).place(labels));
             bids.avoid(taken);
@@ -260,7 +261,9 @@ public final class RingPane extends Pane {
             return List.of();
         }
         List<LogCell.State> cells = node.cells().stream().map(LogCell::state).toList();
-        cells.stream().filter(cell -> cell != LogCell.State.UNTOLD).forEach(cell -> marks.add(Mark.valueOf(cell.name())));
+        cells.stream()
+                .filter(cell -> cell != LogCell.State.UNTOLD)
+                .forEach(cell -> marks.add(Mark.valueOf(cell.name())));
         return cells;
     }
 

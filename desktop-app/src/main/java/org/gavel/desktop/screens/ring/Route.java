@@ -86,8 +86,7 @@ final class Route {
         double chord = layout.radius() * Math.cos(Math.PI * steps / layout.count());
         double bow = layout.nodeRadius() * (Math.abs(steps) == 1 ? 0.7 : 1.75);
         double apex = Math.max(
-                layout.freeRadius(),
-                Math.min(chord * 0.9, (Math.abs(steps) == 1 ? chord : layout.radius()) - bow));
+                layout.freeRadius(), Math.min(chord * 0.9, (Math.abs(steps) == 1 ? chord : layout.radius()) - bow));
         // The control point of the quadratic curve that has its apex at that distance from the centre.
         double angle = layout.angle(from + steps / 2.0);
         double controlX = layout.x(angle, 2 * apex - chord);

@@ -37,8 +37,7 @@ final class Seating {
     /** Returns the route of a direct message, from the edge of one node to the edge of the other. */
     Route direct(Uid from, Uid to) {
         return directRoutes.computeIfAbsent(
-                seat(from) * order.size() + seat(to),
-                key -> Route.direct(layout, seat(from), seat(to))
+                seat(from) * order.size() + seat(to), key -> Route.direct(layout, seat(from), seat(to))
                         .trimmed(layout.nodeRadius() * 1.1, layout.nodeRadius() * 1.1));
     }
 }

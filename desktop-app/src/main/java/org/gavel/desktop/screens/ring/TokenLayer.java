@@ -61,7 +61,8 @@ final class TokenLayer extends Group {
 
     private TokenFigure figure(TokenView token, ClusterView view) {
         String successor = view.nodes().get(seating.seat(token.from())).status().successor();
-        boolean toSuccessor = !token.from().equals(token.to()) && token.to().toString().equals(successor);
+        boolean toSuccessor =
+                !token.from().equals(token.to()) && token.to().toString().equals(successor);
         return new TokenFigure(token, toSuccessor, seating, trails, pills, callouts);
     }
 

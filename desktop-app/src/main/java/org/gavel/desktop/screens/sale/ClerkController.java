@@ -81,7 +81,9 @@ final class ClerkController {
                                 answered(Failures.message(failure), true);
                             } else {
                                 answered(
-                                        result.accepted() ? describe(target, command, result) : rejection(target, result),
+                                        result.accepted()
+                                                ? describe(target, command, result)
+                                                : rejection(target, result),
                                         !result.accepted());
                             }
                         },
@@ -101,9 +103,11 @@ final class ClerkController {
     private static String describe(SaleModel sale, SaleWord command, BidResult result) {
         String lot = "Lot " + result.outcome().lot();
         return switch (command.type()) {
-            case "bid" -> paddleLabel(sale, command.paddle()) + ": " + sale.money().format(command.amountCents());
+            case "bid" ->
+                paddleLabel(sale, command.paddle()) + ": " + sale.money().format(command.amountCents());
             case "paddle" -> "Paddle " + command.paddle() + " is " + command.text();
-            case "sold" -> lot + " sold for " + sale.money().format(result.priceCents()) + ". Press N for the next lot.";
+            case "sold" ->
+                lot + " sold for " + sale.money().format(result.priceCents()) + ". Press N for the next lot.";
             case "passed" -> lot + " passed; N brings the next one";
             case "undo" -> "Undone. Min bid is " + sale.money().format(Math.max(0, result.minimumCents()));
             case "withdraw" -> lot + " withdrawn";

@@ -80,7 +80,9 @@ final class LotBids {
                         + (row.starred()
                                 ? "You will be notified when it opens."
                                 : "Star it to be notified when it opens.");
-            case "sold" -> name + " was sold to " + sale.highBidder(lot) + " for " + sale.money().format(lot.priceCents());
+            case "sold" ->
+                name + " was sold to " + sale.highBidder(lot) + " for "
+                        + sale.money().format(lot.priceCents());
             default -> name + " was " + lot.state() + ".";
         };
     }
@@ -122,7 +124,8 @@ final class LotBids {
                             }
                             if (form.isError() && !chosen.equals(row.number())) {
                                 desk.notify(Notice.warning(
-                                        "Your bid of " + sale.money().format(cents) + " on " + row.name(), form.message()));
+                                        "Your bid of " + sale.money().format(cents) + " on " + row.name(),
+                                        form.message()));
                             }
                             changed.run();
                         },

@@ -47,7 +47,8 @@ final class LotText {
         return switch (event.type()) {
             case "bid" -> lot + ": " + bid(event, sale);
             case "sold" ->
-                lot + " sold for " + sale.money().format(outcome.priceCents()) + " to " + PlainText.line(outcome.leaderName());
+                lot + " sold for " + sale.money().format(outcome.priceCents()) + " to "
+                        + PlainText.line(outcome.leaderName());
             case "passed" -> lot + " passed";
             case "withdraw" -> lot + " withdrawn" + reasonSuffix(outcome);
             case "undo" -> lot + ": undone" + reasonSuffix(outcome);

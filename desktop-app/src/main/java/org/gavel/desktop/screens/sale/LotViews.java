@@ -61,9 +61,10 @@ final class LotViews {
             case OUTBID -> Badge.OUTBID;
             case WON -> Badge.WON;
             case LOST -> Badge.LOST;
-            case NOTHING -> row.lot().isOpen() || isWaiting(row.lot())
-                    ? row.starred() ? Badge.STARRED : Badge.NONE
-                    : row.lot().isSold() ? Badge.SOLD : Badge.NOT_SOLD;
+            case NOTHING ->
+                row.lot().isOpen() || isWaiting(row.lot())
+                        ? row.starred() ? Badge.STARRED : Badge.NONE
+                        : row.lot().isSold() ? Badge.SOLD : Badge.NOT_SOLD;
         };
     }
 
@@ -74,8 +75,9 @@ final class LotViews {
                 switch (row.mine()) {
                     case LEADING -> "You are winning.";
                     case TOO_LOW -> "Your bid is below the reserve and can't win.";
-                    case OUTBID -> "Outbid. " + sale.highBidder(lot) + " bid "
-                            + sale.money().format(lot.priceCents()) + ".";
+                    case OUTBID ->
+                        "Outbid. " + sale.highBidder(lot) + " bid "
+                                + sale.money().format(lot.priceCents()) + ".";
                     case WON -> "You won it. To pay: " + sale.money().format(sale.toPay(lot));
                     default -> othersStatus(sale, lot);
                 };
@@ -100,7 +102,13 @@ final class LotViews {
                 String bidder = LotText.bidderLabel(event.outcome(), sale);
                 rows.put(
                         event.seq(),
-                        row(sale, row, event.seq(), event.timeMs(), bidder, event.outcome().amountCents()));
+                        row(
+                                sale,
+                                row,
+                                event.seq(),
+                                event.timeMs(),
+                                bidder,
+                                event.outcome().amountCents()));
             }
         }
         for (OwnBid bid : sale.ownBids()) {

@@ -29,7 +29,7 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
     private String chosen = "";
     /** Whether the selection follows the current lot. It does so until the user selects another lot. */
     private boolean follows = true;
-    
+
     LotsPane(Desk desk, Pictures pictures) {
         super();
         this.desk = desk;
@@ -128,7 +128,10 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
     }
 
     private void onListKey(KeyEvent event) {
-        if (event.getCode() == KeyCode.ENTER && event.isShortcutDown() && !desk.readOnly() && sale.row(chosen) != null) {
+        if (event.getCode() == KeyCode.ENTER
+                && event.isShortcutDown()
+                && !desk.readOnly()
+                && sale.row(chosen) != null) {
             event.consume();
             bids.submit(sale.row(chosen));
         }

@@ -27,7 +27,7 @@ final class LotsTable extends TableView<LotRow> {
 
     private static final double PRICE_EM = 5;
     private static final int STATE = 4;
-    
+
     /** The filter on the lots. */
     enum Choice {
         ALL("All"),
@@ -91,10 +91,7 @@ final class LotsTable extends TableView<LotRow> {
         add("", 2, StarCell::new);
         add("Lot", 3.1, () -> new TextCell("number", LotRow::number));
         add("Title", 8, () -> new TextCell("", row -> row.lot().title()));
-        add(
-                "Price",
-                PRICE_EM,
-                () -> new TextCell("number", actions::price));
+        add("Price", PRICE_EM, () -> new TextCell("number", actions::price));
         add("State", 4.4, () -> new TextCell("state", row -> LotText.state(row, actions.leftMs(row))));
         add("You", 5.6, () -> new TextCell("mine", row -> row.mine().label()));
         columns.grow(TITLE);
@@ -129,10 +126,7 @@ final class LotsTable extends TableView<LotRow> {
     void show(List<LotRow> matching, String selected) {
         refreshing = true;
         columns.show(matching);
-        columns.hold(
-                PRICE,
-                PRICE_EM,
-                matching.stream().map(actions::price));
+        columns.hold(PRICE, PRICE_EM, matching.stream().map(actions::price));
         LotRow row = matching.stream()
                 .filter(one -> one.number().equals(selected))
                 .findFirst()

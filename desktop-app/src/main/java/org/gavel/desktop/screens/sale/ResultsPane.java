@@ -199,7 +199,10 @@ final class ResultsPane extends VBox implements SaleTab {
             long owed = results.sold().stream()
                     .mapToLong(Results.Purchase::owedCents)
                     .sum();
-            sum.setText(sale.soldSummary() + (owed == sale.soldCents() ? "" : ", with premiums " + sale.money().format(owed)));
+            sum.setText(sale.soldSummary()
+                    + (owed == sale.soldCents()
+                            ? ""
+                            : ", with premiums " + sale.money().format(owed)));
         }
     }
 

@@ -214,7 +214,8 @@ public final class SaleModel {
         addNotifications(
                 changed.get(Mine.OUTBID),
                 "Outbid on ",
-                row -> highBidder(row.lot()) + " bid " + money().format(row.lot().priceCents()) + ". Min bid is now "
+                row -> highBidder(row.lot()) + " bid "
+                        + money().format(row.lot().priceCents()) + ". Min bid is now "
                         + money().format(row.lot().minimumCents()),
                 true);
         addNotifications(

@@ -42,14 +42,16 @@ final class BidEpisodes {
         }
 
         private boolean isReplica(Uid node, Uid auctioneer) {
-            return replicas.contains(node) && auctioneer.equals(submitted.event().node());
+            return replicas.contains(node)
+                    && auctioneer.equals(submitted.event().node());
         }
 
         void add(TimelineEntry entry) {
             entries.add(entry);
             if (entry.kind().equals("committed")) {
                 committed = entry;
-            } else if (Way.message(entry.event()).equals("append") && entry.event().isSending()) {
+            } else if (Way.message(entry.event()).equals("append")
+                    && entry.event().isSending()) {
                 replicas.add(entry.event().peer());
             }
         }
@@ -105,7 +107,8 @@ final class BidEpisodes {
             return new Episode("Request", "no commit seen", "Answer", command.entries, List.of(), null);
         }
         TraceEvent committed = command.committed.event();
-        String took = " in " + Episode.duration(committed.atMs() - command.submitted.event().atMs());
+        String took = " in "
+                + Episode.duration(committed.atMs() - command.submitted.event().atMs());
         Matcher bid = BID.matcher(committed.sentence());
         if (!bid.find()) {
             return new Episode("Request", "committed" + took, "Answer", command.entries, List.of(), null);

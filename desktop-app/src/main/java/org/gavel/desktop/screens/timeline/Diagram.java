@@ -6,8 +6,8 @@ import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * A laid-out space-time diagram. Horizontal positions are in pixels at the default font size and zoom; vertical ones are
- * lane indices.
+ * A laid-out space-time diagram. Horizontal positions are in pixels at the default font size and zoom; vertical ones
+ * are lane indices.
  *
  * @param marks in the order of the log
  * @param spans the parts of lifelines that are not drawn as a plain line
@@ -86,7 +86,8 @@ record Diagram(
 
     /** Describes the diagram for a screen reader. */
     String summary() {
-        List<String> clients = lanes.stream().filter(Lane::isClient).map(Lane::name).toList();
+        List<String> clients =
+                lanes.stream().filter(Lane::isClient).map(Lane::name).toList();
         return "Space-time diagram: " + (lanes.size() - clients.size()) + " nodes, "
                 + arrows.stream().filter(arrow -> arrow.to() != null).count() + " messages"
                 + (clients.isEmpty() ? "" : "; clients, as reported by auctioneers: " + String.join(", ", clients));

@@ -61,7 +61,9 @@ final class DiagramGestures {
         if (event.getClickCount() == 2) {
             pane.boxAt(event.getX()).ifPresent(box -> pane.move(view -> view.fit(box)));
         } else if (event.isStillSincePress()) {
-            onSelect.accept(pane.markAt(event.getX(), event.getY()).map(Diagram.Mark::entry).orElse(null));
+            onSelect.accept(pane.markAt(event.getX(), event.getY())
+                    .map(Diagram.Mark::entry)
+                    .orElse(null));
         }
     }
 
@@ -117,7 +119,10 @@ final class DiagramGestures {
         int index = Optional.ofNullable(pane.selected())
                 .flatMap(entry -> pane.diagram().mark(entry.number()))
                 .map(mark -> marks.indexOf(mark) + direction)
-                .orElseGet(() -> (int) marks.stream().filter(mark -> mark.x() <= pane.viewport().toX()).count() - 1);
+                .orElseGet(() -> (int) marks.stream()
+                                .filter(mark -> mark.x() <= pane.viewport().toX())
+                                .count()
+                        - 1);
         if (index >= 0 && index < marks.size()) {
             onSelect.accept(marks.get(index).entry());
         }
@@ -128,7 +133,10 @@ final class DiagramGestures {
         List<Diagram.Box> boxes = pane.diagram().boxes();
         int index = selectedBox()
                 .map(box -> boxes.indexOf(box) + direction)
-                .orElseGet(() -> (int) boxes.stream().filter(box -> box.fromX() <= pane.viewport().toX()).count() - 1);
+                .orElseGet(() -> (int) boxes.stream()
+                                .filter(box -> box.fromX() <= pane.viewport().toX())
+                                .count()
+                        - 1);
         if (index >= 0 && index < boxes.size()) {
             onSelect.accept(boxes.get(index).episode().last());
             pane.move(view -> view.fit(boxes.get(index)));

@@ -101,7 +101,9 @@ final class DiagramLayout {
         List<TimelineEntry> drawn = routine ? candidates : withoutRepetitions(candidates);
         List<Diagram.Lane> lanes = lanes(drawn, nodes);
         Map<Long, TimelineEntry> causes = new HashMap<>();
-        new HappenedBefore(drawn).arrows().forEach(arrow -> causes.put(arrow.received().number(), arrow.sent()));
+        new HappenedBefore(drawn)
+                .arrows()
+                .forEach(arrow -> causes.put(arrow.received().number(), arrow.sent()));
         List<Diagram.Arrow> arrows = new ArrayList<>();
         Set<Long> received = new HashSet<>();
         TimelineEntry previous = null;
@@ -266,8 +268,14 @@ final class DiagramLayout {
             return new Diagram.Arrow(from, to, toLane, "", false);
         }
         Episode episode = episodeOf.get(from.entry().number());
-        boolean isWinning = episode != null && episode.election().account().leader().equals(event.subject());
-        return new Diagram.Arrow(from, to, toLane, event.subject().isNobody() ? "call" : event.subject().shortForm(), isWinning);
+        boolean isWinning =
+                episode != null && episode.election().account().leader().equals(event.subject());
+        return new Diagram.Arrow(
+                from,
+                to,
+                toLane,
+                event.subject().isNobody() ? "call" : event.subject().shortForm(),
+                isWinning);
     }
 
     private Diagram.Box box(Episode episode) {

@@ -57,7 +57,9 @@ final class DiagramPainter {
      */
     void paint(Diagram.Mark selected, List<Rectangle2D> covered) {
         occupied.addAll(covered);
-        List<Diagram.Box> boxes = diagram.boxes().stream().filter(box -> plot.shows(box.fromX(), box.toX())).toList();
+        List<Diagram.Box> boxes = diagram.boxes().stream()
+                .filter(box -> plot.shows(box.fromX(), box.toX()))
+                .toList();
         List<Diagram.Mark> marks = diagram.marks().stream()
                 .filter(mark -> plot.shows(mark.x() - OVERHANG, mark.x() + OVERHANG) && plot.showsLane(mark.lane()))
                 .toList();
@@ -83,7 +85,11 @@ final class DiagramPainter {
         }
         g.setGlobalAlpha(1);
         if (selected != null) {
-            pen.ring(plot.x(selected.x()), plot.y(selected.lane()), Pen.radius(selected.symbol()) + 4.5, Palette.Ink.SELECTION);
+            pen.ring(
+                    plot.x(selected.x()),
+                    plot.y(selected.lane()),
+                    Pen.radius(selected.symbol()) + 4.5,
+                    Palette.Ink.SELECTION);
         }
         g.restore();
     }
@@ -124,7 +130,8 @@ final class DiagramPainter {
         double detailX = x + palette.width(title, true) + 8;
         if (detailX - 8 <= endX && label(title, x, y, Palette.Ink.TEXT, true)) {
             String detail = box.episode().detail();
-            while (detailX + palette.width(detail, false) > endX || !label(detail, detailX, y, Palette.Ink.MUTED, false)) {
+            while (detailX + palette.width(detail, false) > endX
+                    || !label(detail, detailX, y, Palette.Ink.MUTED, false)) {
                 if (!detail.contains(" · ")) {
                     break;
                 }
@@ -206,7 +213,9 @@ final class DiagramPainter {
         }
     }
 
-    /** A bar marks each millisecond with events. The first label in view is a time of day, so that the others have one. */
+    /**
+     * A bar marks each millisecond with events. The first label in view is a time of day, so that the others have one.
+     */
     private void axis() {
         stretch(0, plot.width(), Plot.AXIS_HEIGHT - 1, 1, Palette.Ink.LINE);
         List<TimeAxis.Instant> instants = diagram.axis().instants().stream()
@@ -239,15 +248,24 @@ final class DiagramPainter {
 
     private void arrow(Diagram.Arrow arrow) {
         TraceEvent sent = arrow.from().entry().event();
-        double[] dashes = Way.of(sent) == Way.ANNOUNCEMENT ? Pen.ANNOUNCEMENT : Way.isReply(sent) ? Pen.REPLY : Pen.SOLID;
+        double[] dashes =
+                Way.of(sent) == Way.ANNOUNCEMENT ? Pen.ANNOUNCEMENT : Way.isReply(sent) ? Pen.REPLY : Pen.SOLID;
         double x = plot.x(arrow.from().x());
         double y = plot.y(arrow.from().lane());
         if (arrow.to() == null) {
             dim(arrow.from());
-            pen.arrow(x, y, plot.x(endX(arrow)), y + Math.signum(plot.y(arrow.toLane()) - y) * 20, 0, ink(sent), dashes);
+            pen.arrow(
+                    x, y, plot.x(endX(arrow)), y + Math.signum(plot.y(arrow.toLane()) - y) * 20, 0, ink(sent), dashes);
         } else {
             dim(arrow.to());
-            pen.arrow(x, y, plot.x(endX(arrow)), plot.y(arrow.toLane()), Pen.radius(arrow.to().symbol()), ink(sent), dashes);
+            pen.arrow(
+                    x,
+                    y,
+                    plot.x(endX(arrow)),
+                    plot.y(arrow.toLane()),
+                    Pen.radius(arrow.to().symbol()),
+                    ink(sent),
+                    dashes);
         }
     }
 
@@ -325,8 +343,8 @@ final class DiagramPainter {
 
     /** Returns -1 if fewer arrows meet the lane from above than from below near a mark, and 1 otherwise. */
     private static int freerSide(Diagram.Mark mark, double width, List<Diagram.Arrow> arrows) {
-        Predicate<Diagram.Mark> isNear =
-                end -> end != null && end.lane() == mark.lane() && end.x() > mark.x() - 20 && end.x() < mark.x() + width;
+        Predicate<Diagram.Mark> isNear = end ->
+                end != null && end.lane() == mark.lane() && end.x() > mark.x() - 20 && end.x() < mark.x() + width;
         int below = 0;
         for (Diagram.Arrow arrow : arrows) {
             if (isNear.test(arrow.from())) {
@@ -346,7 +364,8 @@ final class DiagramPainter {
     }
 
     private boolean label(String text, double x, double y, Palette.Ink ink, boolean isBold) {
-        boolean isFree = claim(new Rectangle2D(x - 2, y - Pen.TEXT_HEIGHT / 2, palette.width(text, isBold) + 4, Pen.TEXT_HEIGHT));
+        boolean isFree = claim(
+                new Rectangle2D(x - 2, y - Pen.TEXT_HEIGHT / 2, palette.width(text, isBold) + 4, Pen.TEXT_HEIGHT));
         if (isFree) {
             if (crossesLifeline(y)) {
                 g.setFill(palette.colour(Palette.Ink.CARD));
@@ -366,12 +385,16 @@ final class DiagramPainter {
     }
 
     private boolean claim(Rectangle2D bounds) {
-        return occupied.size() < OCCUPIED_MAX && occupied.stream().noneMatch(bounds::intersects) && occupied.add(bounds);
+        return occupied.size() < OCCUPIED_MAX
+                && occupied.stream().noneMatch(bounds::intersects)
+                && occupied.add(bounds);
     }
 
     private void dim(Diagram.Mark mark) {
         // A crash sends no message, so it is in no event's past; but it explains what follows.
-        boolean isLit = lit.isEmpty() || mark.symbol() == Symbol.CRASH || lit.contains(mark.entry().number());
+        boolean isLit = lit.isEmpty()
+                || mark.symbol() == Symbol.CRASH
+                || lit.contains(mark.entry().number());
         g.setGlobalAlpha(isLit ? 1 : FAINT);
     }
 

@@ -31,7 +31,9 @@ final class ElectionEpisodes {
                 if (entry.atMs() > account.atMs() + AFTER_MS) {
                     break;
                 }
-                if (entry.atMs() >= account.sinceMs() - BEFORE_MS && belongs(entry, account) && taken.add(entry.number())) {
+                if (entry.atMs() >= account.sinceMs() - BEFORE_MS
+                        && belongs(entry, account)
+                        && taken.add(entry.number())) {
                     own.add(entry);
                 }
             }
@@ -52,7 +54,8 @@ final class ElectionEpisodes {
             return false;
         }
         if (event.protocol().equals("heartbeat")) {
-            boolean takesPart = account.candidates().isEmpty() || account.candidates().contains(event.node());
+            boolean takesPart =
+                    account.candidates().isEmpty() || account.candidates().contains(event.node());
             return takesPart && event.subject().equals(account.former()) && event.atMs() <= account.atMs();
         }
         if (event.facts() == null) {
@@ -68,7 +71,9 @@ final class ElectionEpisodes {
                 && event.epoch() <= account.epoch();
     }
 
-    /** A phase begins with its first event. Phases overlap in a real run, so later events may belong to earlier ones. */
+    /**
+     * A phase begins with its first event. Phases overlap in a real run, so later events may belong to earlier ones.
+     */
     private static List<Episode.Phase> phases(List<TimelineEntry> entries, ElectionAccount account) {
         List<Episode.Phase> phases = new ArrayList<>();
         int reached = -1;

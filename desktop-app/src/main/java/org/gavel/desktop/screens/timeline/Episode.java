@@ -14,7 +14,13 @@ import org.gavel.desktop.model.Election;
  * @param phases the phases of an election, in order; empty for a bid
  * @param election the election, or null for a bid
  */
-record Episode(String title, String detail, String answer, List<TimelineEntry> entries, List<Phase> phases, Election election) {
+record Episode(
+        String title,
+        String detail,
+        String answer,
+        List<TimelineEntry> entries,
+        List<Phase> phases,
+        Election election) {
     /** A phase of an election, and the entry with which it begins. */
     record Phase(String name, TimelineEntry first) {}
 

@@ -51,8 +51,12 @@ final class EventCell extends ListCell<TimelineEntry> {
         whole.setText(wording.line(entry) + remark(entry));
         setTooltip(whole);
         switch (entry.kind()) {
-            case Outages.CRASHED, Outages.SILENT, Outages.POWER_OFF, "take-over-failed", "corruption", RecordingLines.BID_LOST ->
-                getStyleClass().add("grave");
+            case Outages.CRASHED,
+                    Outages.SILENT,
+                    Outages.POWER_OFF,
+                    "take-over-failed",
+                    "corruption",
+                    RecordingLines.BID_LOST -> getStyleClass().add("grave");
             case "result" -> getStyleClass().add("result");
             default -> {}
         }

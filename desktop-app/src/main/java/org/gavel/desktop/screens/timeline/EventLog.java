@@ -27,7 +27,11 @@ final class EventLog {
     private int wordingVersion;
 
     /** Takes over a list. {@code onSelect} is called only for the user's selections, with null for none. */
-    EventLog(ListView<TimelineEntry> list, Wording wording, Consumer<TimelineEntry> onSelect, Consumer<Election> onReplay) {
+    EventLog(
+            ListView<TimelineEntry> list,
+            Wording wording,
+            Consumer<TimelineEntry> onSelect,
+            Consumer<Election> onReplay) {
         this.list = list;
         this.wording = wording;
         list.setCellFactory(view -> new EventCell(wording));
@@ -73,7 +77,10 @@ final class EventLog {
         rows.addAll(lines.subList(same, lines.size()));
         if (!selected.equals(list.getSelectionModel().getSelectedItems())) {
             list.getSelectionModel().clearSelection();
-            selected.stream().mapToInt(this::indexOf).filter(index -> index >= 0).forEach(list.getSelectionModel()::select);
+            selected.stream()
+                    .mapToInt(this::indexOf)
+                    .filter(index -> index >= 0)
+                    .forEach(list.getSelectionModel()::select);
         }
         changing = false;
         // Names and currencies may have arrived after the lines that mention them.
@@ -104,7 +111,10 @@ final class EventLog {
 
     private int indexOf(TimelineEntry entry) {
         List<TimelineEntry> rows = list.getItems();
-        return IntStream.range(0, rows.size()).filter(i -> rows.get(i).number() == entry.number()).findFirst().orElse(-1);
+        return IntStream.range(0, rows.size())
+                .filter(i -> rows.get(i).number() == entry.number())
+                .findFirst()
+                .orElse(-1);
     }
 
     /** Copies the selected lines, or all lines if none is selected. */

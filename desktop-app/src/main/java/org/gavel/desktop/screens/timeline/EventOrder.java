@@ -55,7 +55,9 @@ final class EventOrder {
             List<TraceEvent> window = events.subList(from, end);
             Collections.copy(window, CausalOrder.of(window));
         }
-        long atMs = entries.isEmpty() ? Long.MIN_VALUE : entries.get(entries.size() - 1).atMs();
+        long atMs = entries.isEmpty()
+                ? Long.MIN_VALUE
+                : entries.get(entries.size() - 1).atMs();
         for (TraceEvent event : events) {
             atMs = Math.max(atMs, event.atMs());
             entries.add(unsorted.get(event).at(atMs));

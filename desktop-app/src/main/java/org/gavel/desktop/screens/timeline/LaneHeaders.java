@@ -64,7 +64,8 @@ final class LaneHeaders extends Pane {
             if (lane.key() instanceof Uid uid) {
                 NodeView node = nodes.get(uid);
                 RoleMark.Kind kind = node == null ? RoleMark.Kind.UNKNOWN : RoleMark.Kind.of(node, view);
-                next.add(new Content(lane.name(), kind, node == null ? "Gone" : kind.word(), uid.shortForm(), lane.isMinor()));
+                next.add(new Content(
+                        lane.name(), kind, node == null ? "Gone" : kind.word(), uid.shortForm(), lane.isMinor()));
             } else {
                 next.add(new Content(lane.name(), null, lane.name().equals(user) ? YOU : "Bidder", "", false));
             }
@@ -88,7 +89,9 @@ final class LaneHeaders extends Pane {
                 // Only the changed headers are created again, because a ring may have 100 nodes.
                 Object key = List.of(contents.get(lane), wanted.get(lane));
                 Node old = lane < list.getChildren().size() ? list.getChildren().get(lane) : null;
-                Node header = old != null && key.equals(old.getUserData()) ? old : header(contents.get(lane), wanted.get(lane));
+                Node header = old != null && key.equals(old.getUserData())
+                        ? old
+                        : header(contents.get(lane), wanted.get(lane));
                 header.setUserData(key);
                 headers.add(header);
             }
@@ -108,7 +111,8 @@ final class LaneHeaders extends Pane {
     }
 
     private static Node header(Content content, boolean twoLines) {
-        StackPane mark = new StackPane(content.kind() == null ? new FontIcon(Feather.USER) : new RoleMark(content.kind()));
+        StackPane mark =
+                new StackPane(content.kind() == null ? new FontIcon(Feather.USER) : new RoleMark(content.kind()));
         mark.getStyleClass().add("lane-mark");
         String role = content.id().isEmpty() ? content.role() : content.role() + " · " + content.id();
         Label name = Labels.of(ReadingOrder.leftToRight(content.name()), "strong");

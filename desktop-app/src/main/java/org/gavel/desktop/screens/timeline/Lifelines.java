@@ -36,7 +36,9 @@ final class Lifelines {
     static List<Diagram.Span> spans(
             List<TimelineEntry> entries, Map<Object, Integer> lanes, Function<TimelineEntry, Double> position) {
         Lifelines lifelines = new Lifelines(lanes, position);
-        entries.stream().filter(entry -> !entry.isClient() && entry.election() == null).forEach(lifelines::read);
+        entries.stream()
+                .filter(entry -> !entry.isClient() && entry.election() == null)
+                .forEach(lifelines::read);
         return lifelines.finish();
     }
 
@@ -76,7 +78,11 @@ final class Lifelines {
     private void end(long group, double x) {
         Term term = terms.remove(group);
         if (term != null) {
-            add(term.leader(), term.fromX(), x, group == Links.RING_GROUP ? Diagram.State.MANAGER : Diagram.State.AUCTIONEER);
+            add(
+                    term.leader(),
+                    term.fromX(),
+                    x,
+                    group == Links.RING_GROUP ? Diagram.State.MANAGER : Diagram.State.AUCTIONEER);
         }
     }
 

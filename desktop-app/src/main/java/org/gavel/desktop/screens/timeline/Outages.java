@@ -44,7 +44,8 @@ final class Outages {
     private Set<Uid> living = Set.of();
 
     static boolean isEnd(TimelineEntry entry) {
-        return entry.event().protocol().equals(TimelineEntry.CONCLUDED) && !entry.kind().equals(RESTARTED);
+        return entry.event().protocol().equals(TimelineEntry.CONCLUDED)
+                && !entry.kind().equals(RESTARTED);
     }
 
     static boolean isStart(TimelineEntry entry) {

@@ -51,7 +51,8 @@ final class Palette extends Group {
         setVisible(false);
         for (Ink ink : Ink.values()) {
             Rectangle probe = new Rectangle();
-            probe.getStyleClass().add("ink-" + ink.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            probe.getStyleClass()
+                    .add("ink-" + ink.name().toLowerCase(Locale.ROOT).replace('_', '-'));
             probe.fillProperty().addListener(change -> onChange.run());
             probes.put(ink, probe);
             getChildren().add(probe);

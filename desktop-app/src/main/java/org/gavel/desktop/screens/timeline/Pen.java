@@ -75,7 +75,12 @@ final class Pen {
         g.setStroke(palette.colour(isWinning ? Palette.Ink.CANDIDATE : Palette.Ink.ELECTION));
         g.setLineWidth(STROKE);
         g.strokeRoundRect(at.getMinX(), at.getMinY(), at.getWidth(), TOKEN_HEIGHT, TOKEN_HEIGHT, TOKEN_HEIGHT);
-        text(id, at.getMinX() + 6, at.getMinY() + TOKEN_HEIGHT / 2, isWinning ? Palette.Ink.ON_ROLE : Palette.Ink.TEXT, true);
+        text(
+                id,
+                at.getMinX() + 6,
+                at.getMinY() + TOKEN_HEIGHT / 2,
+                isWinning ? Palette.Ink.ON_ROLE : Palette.Ink.TEXT,
+                true);
     }
 
     static double radius(Symbol symbol) {

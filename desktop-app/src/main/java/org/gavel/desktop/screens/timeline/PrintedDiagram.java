@@ -35,13 +35,15 @@ public record PrintedDiagram(Region picture, int leftOut) {
      * @param width the width on the page, in pixels
      * @param scale the number of pixels drawn per pixel of the page
      */
-    public static PrintedDiagram of(List<TraceEvent> events, Election election, ClusterView view, double width, double scale) {
+    public static PrintedDiagram of(
+            List<TraceEvent> events, Election election, ClusterView view, double width, double scale) {
         TimelineModel model = new TimelineModel();
         model.absorb(new Tick(view, events, List.of(), false));
         model.update();
         Diagram diagram = election == null ? model.diagram() : model.diagramOf(election);
         int lanes = diagram.lanes().size();
-        double height = UNIT * (Plot.LANES_TOP + Plot.BOTTOM + lanes * (lanes <= FEW_LANES ? LANE_HEIGHT : DENSE_LANE_HEIGHT));
+        double height =
+                UNIT * (Plot.LANES_TOP + Plot.BOTTOM + lanes * (lanes <= FEW_LANES ? LANE_HEIGHT : DENSE_LANE_HEIGHT));
         double plotWidth = (width - 2) / UNIT - SpaceTimePane.HEADERS_WIDTH;
         int rowsMax = (int) Math.max(1, Math.min(ROWS_MAX, HEIGHT_MAX / height));
         int rows = (int) Math.max(1, Math.min(rowsMax, Math.ceil(diagram.width() * ZOOM_MIN / plotWidth)));
@@ -61,7 +63,9 @@ public record PrintedDiagram(Region picture, int leftOut) {
         picture.getChildren().add(new DiagramLegend(scale));
         picture.getStyleClass().add("printed-diagram");
         picture.setStyle("-fx-font-size: " + UNIT + "em;");
-        picture.getStylesheets().add(PrintedDiagram.class.getResource("timeline.css").toExternalForm());
-        return new PrintedDiagram(picture, (int) diagram.marks().stream().filter(mark -> mark.x() < firstX).count());
+        picture.getStylesheets()
+                .add(PrintedDiagram.class.getResource("timeline.css").toExternalForm());
+        return new PrintedDiagram(picture, (int)
+                diagram.marks().stream().filter(mark -> mark.x() < firstX).count());
     }
 }

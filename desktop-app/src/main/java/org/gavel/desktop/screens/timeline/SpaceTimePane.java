@@ -187,7 +187,8 @@ final class SpaceTimePane extends Pane {
             }
             Button button = replayButton(covered.size());
             button.setText(room < BUTTON_TEXT_FROM ? "" : "Replay on the ring");
-            button.setAccessibleText("Replay on the ring: " + box.episode().election().sentence());
+            button.setAccessibleText(
+                    "Replay on the ring: " + box.episode().election().sentence());
             button.setOnAction(event -> onReplay.accept(box.episode().election()));
             button.autosize();
             double width = button.getWidth() / unit;
@@ -232,7 +233,9 @@ final class SpaceTimePane extends Pane {
     /** Returns the box that covers a horizontal position of this pane. */
     Optional<Diagram.Box> boxAt(double paneX) {
         double x = viewport.fromX() + plotX(paneX) / viewport.zoom();
-        return diagram.boxes().stream().filter(box -> box.fromX() <= x && x <= box.toX()).reduce((first, second) -> second);
+        return diagram.boxes().stream()
+                .filter(box -> box.fromX() <= x && x <= box.toX())
+                .reduce((first, second) -> second);
     }
 
     /** Converts a position of this pane into one of the plot. */

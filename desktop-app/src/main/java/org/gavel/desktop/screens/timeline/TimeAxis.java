@@ -74,7 +74,8 @@ final class TimeAxis {
 
     /** Returns the position of any time. A time within a skipped stretch lies on its band. */
     double x(long atMs) {
-        int found = Collections.binarySearch(instants, new Instant(atMs, 0, 0, 0), Comparator.comparingLong(Instant::atMs));
+        int found =
+                Collections.binarySearch(instants, new Instant(atMs, 0, 0, 0), Comparator.comparingLong(Instant::atMs));
         if (found >= 0) {
             return instants.get(found).toX();
         }
@@ -88,7 +89,10 @@ final class TimeAxis {
         }
         Instant after = instants.get(next);
         if (after.atMs() == after.originMs()) {
-            Skip skip = skips.stream().filter(each -> each.x() > before.toX()).findFirst().orElseThrow();
+            Skip skip = skips.stream()
+                    .filter(each -> each.x() > before.toX())
+                    .findFirst()
+                    .orElseThrow();
             return skip.x() + SKIP_WIDTH / 2;
         }
         return before.toX() + (after.fromX() - before.toX()) * (atMs - before.atMs()) / (after.atMs() - before.atMs());

@@ -26,7 +26,13 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
     static TimelineEntry of(Election election) {
         ElectionAccount account = election.account();
         TraceEvent event = new TraceEvent(
-                election.atMs(), account.leader(), "election", "result", account.group(), Uid.NOBODY, election.sentence());
+                election.atMs(),
+                account.leader(),
+                "election",
+                "result",
+                account.group(),
+                Uid.NOBODY,
+                election.sentence());
         return new TimelineEntry(numberOf(event), event.atMs(), event, "", election);
     }
 
@@ -38,7 +44,11 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
 
     /** Derived entries are created again and again, so their negative number follows from their content. */
     private static long numberOf(TraceEvent event) {
-        return Long.MIN_VALUE | event.atMs() << Short.SIZE ^ event.node().value() ^ event.group() ^ event.kind().hashCode();
+        return Long.MIN_VALUE
+                | event.atMs() << Short.SIZE
+                        ^ event.node().value()
+                        ^ event.group()
+                        ^ event.kind().hashCode();
     }
 
     TimelineEntry at(long correctedMs) {

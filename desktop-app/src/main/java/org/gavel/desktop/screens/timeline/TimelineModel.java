@@ -53,8 +53,11 @@ final class TimelineModel {
             hasNews |= wording.name(node.uid(), node.name());
         }
         if (view.market().list() != null) {
-            view.market().list().auctions()
-                    .forEach(auction -> hasNews |= wording.currency(auction.group(), MoneyFormat.of(view, auction.auctionId())));
+            view.market()
+                    .list()
+                    .auctions()
+                    .forEach(auction ->
+                            hasNews |= wording.currency(auction.group(), MoneyFormat.of(view, auction.auctionId())));
         }
         hasNews |= outages.observe(view);
         // A machine that has been off since the app opened has no lifeline to draw.
@@ -136,7 +139,9 @@ final class TimelineModel {
 
     /** Limits the log to the lines that contain all of these words. */
     void words(String text) {
-        words = text.isBlank() ? List.of() : List.of(text.strip().toLowerCase(Locale.ROOT).split("\\s+"));
+        words = text.isBlank()
+                ? List.of()
+                : List.of(text.strip().toLowerCase(Locale.ROOT).split("\\s+"));
     }
 
     void protocol(String protocol, boolean shown) {
@@ -164,12 +169,15 @@ final class TimelineModel {
 
     /** Returns the lines of the log, oldest first. Unless it is filtered, it has a line for each mark. */
     List<TimelineEntry> log() {
-        Set<Long> drawn = diagram.marks().stream().map(mark -> mark.entry().number()).collect(Collectors.toSet());
+        Set<Long> drawn =
+                diagram.marks().stream().map(mark -> mark.entry().number()).collect(Collectors.toSet());
         List<TimelineEntry> lines = new ArrayList<>();
         for (int i = entries.size() - 1; i >= 0; i--) {
             TimelineEntry entry = entries.get(i);
             boolean isWanted = drawn.contains(entry.number())
-                    || lines.size() < SHOWN_MAX && (routine || Sentences.isNews(entry.event())) && topic.includes(entry);
+                    || lines.size() < SHOWN_MAX
+                            && (routine || Sentences.isNews(entry.event()))
+                            && topic.includes(entry);
             if (isWanted && matches(entry)) {
                 lines.add(entry);
             }
@@ -186,7 +194,8 @@ final class TimelineModel {
         if (words.isEmpty()) {
             return true;
         }
-        String line = wording.place(entry) + " " + event.protocol() + " " + event.kind() + " " + wording.sentence(entry);
+        String line =
+                wording.place(entry) + " " + event.protocol() + " " + event.kind() + " " + wording.sentence(entry);
         return words.stream().allMatch(line.toLowerCase(Locale.ROOT)::contains);
     }
 

@@ -59,36 +59,52 @@ public final class TimelineScreen implements Screen {
 
     @FXML
     private VBox root;
+
     @FXML
     private ToggleGroup topics;
+
     @FXML
     private CheckBox routine;
+
     @FXML
     private ToggleButton follow;
+
     @FXML
     private ToggleButton pause;
+
     @FXML
     private MenuButton export;
+
     @FXML
     private SplitPane split;
+
     @FXML
     private VBox card;
+
     @FXML
     private VBox logPanel;
+
     @FXML
     private ToggleButton logShown;
+
     @FXML
     private FontIcon logArrow;
+
     @FXML
     private Label logHint;
+
     @FXML
     private Label count;
+
     @FXML
     private HBox logTools;
+
     @FXML
     private MenuButton protocols;
+
     @FXML
     private TextField filter;
+
     @FXML
     private ListView<TimelineEntry> lines;
 
@@ -193,7 +209,11 @@ public final class TimelineScreen implements Screen {
         List<TimelineEntry> shown = model.log();
         boolean follows = diagram.selected() == null && diagram.viewport().isFollowing();
         // The log stays with what the diagram shows, and not with the bookkeeping that comes after an election.
-        log.show(shown, entry -> follows && (entry.election() != null || model.diagram().mark(entry.number()).isPresent()));
+        log.show(
+                shown,
+                entry -> follows
+                        && (entry.election() != null
+                                || model.diagram().mark(entry.number()).isPresent()));
         count.setText(String.format(Locale.ROOT, "%,d of %,d events", shown.size(), model.total()));
     }
 

@@ -19,10 +19,9 @@ final class Viewport {
 
     /** Shows a new layout. Unless the view follows, the first mark in view keeps its place on the screen. */
     void show(Diagram next) {
-        diagram.marks().stream()
-                .filter(mark -> mark.x() >= fromX)
-                .findFirst()
-                .ifPresent(anchor -> next.place(anchor.entry()).ifPresent(moved -> fromX += moved.x() - anchor.x()));
+        diagram.marks().stream().filter(mark -> mark.x() >= fromX).findFirst().ifPresent(anchor -> next.place(
+                        anchor.entry())
+                .ifPresent(moved -> fromX += moved.x() - anchor.x()));
         diagram = next;
         clamp();
     }
@@ -70,7 +69,9 @@ final class Viewport {
     private void clamp() {
         if (following && !zoomChosen) {
             List<Diagram.Box> boxes = diagram.boxes();
-            double needed = boxes.isEmpty() ? 0 : diagram.width() - boxes.get(boxes.size() - 1).fromX() + MARGIN / 2;
+            double needed = boxes.isEmpty()
+                    ? 0
+                    : diagram.width() - boxes.get(boxes.size() - 1).fromX() + MARGIN / 2;
             zoom = needed <= width ? 1 : Math.max(FOLLOW_ZOOM_MIN, width / needed);
         }
         fromX = following ? lastFromX() : Math.max(0, Math.min(lastFromX(), fromX));

@@ -79,7 +79,8 @@ final class Wording {
 
     /** Returns the entry as one line, such as "14:03:07.250 amber election: Sent its ID c8d0 to delta.". */
     String line(TimelineEntry entry) {
-        return TimeOfDay.of(entry.atMs()) + " " + place(entry) + " " + entry.event().protocol() + ": " + sentence(entry);
+        return TimeOfDay.of(entry.atMs()) + " " + place(entry) + " "
+                + entry.event().protocol() + ": " + sentence(entry);
     }
 
     /** Tokens keep their IDs, because the IDs are what the nodes compare. */
@@ -89,13 +90,16 @@ final class Wording {
             String id = event.subject().shortForm();
             String peer = name(event.peer());
             if (event.isSending()) {
-                return (event.subject().equals(event.node()) ? "Sent its ID " : "Passed on ") + id + " to " + peer + ".";
+                return (event.subject().equals(event.node()) ? "Sent its ID " : "Passed on ") + id + " to " + peer
+                        + ".";
             }
             if (event.kind().equals("token-passed")) {
                 return "Received " + id + " from " + peer + ".";
             }
-            if (event.kind().equals("token-swallowed") && event.sentence().endsWith("lower than " + event.node().shortForm())) {
-                return "Discarded " + id + " from " + peer + ": its own ID, " + event.node().shortForm() + ", is higher.";
+            if (event.kind().equals("token-swallowed")
+                    && event.sentence().endsWith("lower than " + event.node().shortForm())) {
+                return "Discarded " + id + " from " + peer + ": its own ID, "
+                        + event.node().shortForm() + ", is higher.";
             }
         }
         String text = Way.of(event) == Way.BID ? money(event.group()).reformat(traced(entry)) : traced(entry);

@@ -72,11 +72,12 @@ public record Header(
 
     /** Returns the window's title, with the most specific part first because a task bar cuts off the end. */
     public static String title(ClusterFeed feed, String bidder) {
-        String mode = switch (feed.mode()) {
-            case LIVE -> "";
-            case SIMULATION -> " (simulation)";
-            case REPLAY -> " (replay)";
-        };
+        String mode =
+                switch (feed.mode()) {
+                    case LIVE -> "";
+                    case SIMULATION -> " (simulation)";
+                    case REPLAY -> " (replay)";
+                };
         boolean bids = !bidder.isEmpty() && feed.mode() != FeedMode.REPLAY;
         return ReadingOrder.leftToRight(feed.cluster() + mode + (bids ? " – " + bidder : "") + " – Gavel");
     }
@@ -105,7 +106,9 @@ public record Header(
     }
 
     private static State state(ClusterFeed feed, ClusterView view) {
-        boolean paused = feed.simulation().map(controls -> controls.dials().paused()).orElse(false)
+        boolean paused = feed.simulation()
+                        .map(controls -> controls.dials().paused())
+                        .orElse(false)
                 || ReplayControls.of(feed).map(controls -> !controls.playing()).orElse(false);
         if (paused) {
             return State.PAUSED;

@@ -60,7 +60,8 @@ class ScriptWriterTest {
             String kind = order == 0 ? "nominated" : order < 0 ? "token-swallowed" : "token-passed";
             trace(hop.peer(), kind, hop.subject(), hop.node(), hop.message(), epoch, order == 0 ? ring : null);
             if (order > 0) {
-                sent.add(trace(hop.peer(), "token-sent", hop.subject(), next(ring, hop.peer()), ++messages, epoch, null));
+                sent.add(trace(
+                        hop.peer(), "token-sent", hop.subject(), next(ring, hop.peer()), ++messages, epoch, null));
             }
         }
         Uid winner = Collections.max(ring);
@@ -114,10 +115,13 @@ class ScriptWriterTest {
     void shouldLetTheOtherTokensRestWhileOneIsDiscarded() {
         elect(RING, 2);
         List<Flight> flights = steps(AMBER).get(3).flights();
-        assertThat(flights).filteredOn(flight -> flight.fate() == Fate.DISCARDED).singleElement().satisfies(flight -> {
-            assertThat(flight.comparison()).isEqualTo("55e2 < b04f");
-            assertThat(flight.progressAt(1)).isEqualTo(1);
-        });
+        assertThat(flights)
+                .filteredOn(flight -> flight.fate() == Fate.DISCARDED)
+                .singleElement()
+                .satisfies(flight -> {
+                    assertThat(flight.comparison()).isEqualTo("55e2 < b04f");
+                    assertThat(flight.progressAt(1)).isEqualTo(1);
+                });
         assertThat(flights)
                 .filteredOn(flight -> flight.fate() == Fate.PASSED)
                 .hasSize(2)
@@ -160,7 +164,9 @@ class ScriptWriterTest {
     @Test
     void shouldSayThatEventsAreMissingInsteadOfInventingThem() {
         List<Step> steps = steps(AMBER);
-        assertThat(steps).extracting(Step::stage).containsExactly(Stage.CRASH, Stage.SUSPECTED, Stage.PROMISES, Stage.LEADER);
+        assertThat(steps)
+                .extracting(Step::stage)
+                .containsExactly(Stage.CRASH, Stage.SUSPECTED, Stage.PROMISES, Stage.LEADER);
         assertThat(steps).allMatch(step -> step.flights().isEmpty());
         assertThat(steps.get(2).caption().detail()).contains("did not reach the app");
     }

@@ -57,9 +57,9 @@ class BidFormTest extends AuctionsWindow {
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         TestWindow.run(() -> window.window().selectedAuction().set("vase-2"));
         house.bids.get(0).answer().complete(answer(9, "rejected", 7_000, "bid at least 75.00"));
-        TestWindow.await("a notice shows the answer", () -> robot.lookup("Bid rejected: bid at least €75")
-                .tryQuery()
-                .isPresent());
+        TestWindow.await(
+                "a notice shows the answer",
+                () -> robot.lookup("Bid rejected: bid at least €75").tryQuery().isPresent());
     }
 
     /** All nodes were restarted, so a new auction has the same ID. */
@@ -173,8 +173,7 @@ class BidFormTest extends AuctionsWindow {
         TestWindow.await("what is known", () -> message().startsWith("No answer yet to your bid of €60"));
         assertThat(window.find(Ids.Auctions.BID, Button.class).isDisabled()).isTrue();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 7, 9_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("the late answer", () -> message()
-                .equals("Your bid of €60 was accepted."));
+        TestWindow.await("the late answer", () -> message().equals("Your bid of €60 was accepted."));
     }
 
     @Tag("full")
@@ -197,12 +196,10 @@ class BidFormTest extends AuctionsWindow {
             feed.lose(Statuses.member(i, 6), "its process has ended");
         }
         house.listeners.get("lamp-1").onNotice("paused", "1 of 4 members is reachable; epoch 6 has no majority");
-        TestWindow.await(
-                "the pause is explained",
-                () -> message()
-                        .equals(
-                                "The auction is paused because too few of its computers are responding."));
-        assertThat(TestWindow.call(() -> window.find("auction-status", Label.class).getText()))
+        TestWindow.await("the pause is explained", () -> message()
+                .equals("The auction is paused because too few of its computers are responding."));
+        assertThat(TestWindow.call(
+                        () -> window.find("auction-status", Label.class).getText()))
                 .isEqualTo("You are winning.");
     }
 
@@ -227,8 +224,8 @@ class BidFormTest extends AuctionsWindow {
         type("60");
         robot.clickOn("#" + Ids.Auctions.BID);
         house.listeners.get("lamp-1").onNotice("reconnecting", "the active has probably ended");
-        TestWindow.await("it waits", () -> message()
-                .startsWith("Sending… Another computer is taking over the auction."));
+        TestWindow.await(
+                "it waits", () -> message().startsWith("Sending… Another computer is taking over the auction."));
         house.listeners.get("lamp-1").onNotice("resumed", "going on");
         house.bids.get(0).answer().complete(answer(9, "rejected", 7_000, "bid at least 75.00"));
         TestWindow.await("the reason", () -> message().equals("Bid rejected: bid at least €75"));

@@ -14,7 +14,8 @@ class BidPanelTest extends AuctionsWindow {
     void shouldTakeABidDuringAnElectionAndLockTheAuctionsScreenToo() {
         openOnLamp();
         TestWindow.run(() -> window.window().open(ScreenId.CLUSTER));
-        feed.market(Auctions.market(feed.nowMs(), Auctions.info("lamp-1", "lamp", "electing", 5_000, "noa", 3, 50_000)));
+        feed.market(
+                Auctions.market(feed.nowMs(), Auctions.info("lamp-1", "lamp", "electing", 5_000, "noa", 3, 50_000)));
         TestWindow.await("the failover is explained", () -> message().contains("taking over"));
 
         TestWindow.run(() -> window.find(Ids.Auctions.BID, Button.class).fire());

@@ -63,8 +63,7 @@ class StartFormTest extends AuctionsWindow {
         for (boolean succeeds : new boolean[] {true, false}) {
             house.starts.clear();
             // Move the focus out of the text fields, so that N acts as a shortcut.
-            TestWindow.run(
-                    () -> cards().requestFocus());
+            TestWindow.run(() -> cards().requestFocus());
             robot.type(KeyCode.N);
             TestWindow.await("the form", () -> isThere(Ids.Auctions.START_FORM));
             TestWindow.run(() -> {
@@ -73,8 +72,7 @@ class StartFormTest extends AuctionsWindow {
                         .selectFirst();
                 window.find(Ids.Auctions.START_BUTTON, Button.class).fire();
             });
-            TestWindow.run(
-                    () -> cards().requestFocus());
+            TestWindow.run(() -> cards().requestFocus());
             robot.type(KeyCode.B);
             TestWindow.await("the bid form has the focus", () -> window.find(Ids.Auctions.AMOUNT, TextField.class)
                     .isFocused());

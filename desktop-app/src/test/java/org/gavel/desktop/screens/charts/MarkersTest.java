@@ -18,7 +18,8 @@ import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 class MarkersTest {
-    private final ClusterView view = new ClusterModel().absorb(FakeFeed.ringOf(3).take());
+    private final ClusterView view =
+            new ClusterModel().absorb(FakeFeed.ringOf(3).take());
 
     private Failover failover(Cause cause, long sinceMs, long atMs) {
         ElectionAccount account = new ElectionAccount(

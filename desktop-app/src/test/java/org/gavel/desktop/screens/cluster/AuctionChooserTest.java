@@ -34,7 +34,18 @@ class AuctionChooserTest {
         String auctioneer = Statuses.uid(group == 2 ? 1 : 5).toString();
         String leader = bids == 0 ? null : "tove";
         return new AuctionInfo(
-                id, group, id.substring(0, 4), title, "running", auctioneer, List.of(), cents, leader, bids, leftMs, null);
+                id,
+                group,
+                id.substring(0, 4),
+                title,
+                "running",
+                auctioneer,
+                List.of(),
+                cents,
+                leader,
+                bids,
+                leftMs,
+                null);
     }
 
     @BeforeEach
@@ -58,7 +69,9 @@ class AuctionChooserTest {
         Node part = window.find(id, Node.class);
         return part.lookupAll("*").stream()
                 .filter(Visibility::isVisible)
-                .map(node -> node instanceof Labeled label ? label.getText() : node instanceof Text text ? text.getText() : "")
+                .map(node -> node instanceof Labeled label
+                        ? label.getText()
+                        : node instanceof Text text ? text.getText() : "")
                 .collect(Collectors.joining("|"));
     }
 
@@ -66,7 +79,8 @@ class AuctionChooserTest {
     void shouldOfferAChoiceOnlyOfSeveralAuctionsAndShowTheChosenOneInAndBesideTheRing() {
         MenuButton chooser = window.find(ClusterIds.AUCTION_CHOOSER, MenuButton.class);
         list(LAMP);
-        TestWindow.await("the only auction is on show", () -> words(ClusterIds.SIDE).contains("125.00"));
+        TestWindow.await(
+                "the only auction is on show", () -> words(ClusterIds.SIDE).contains("125.00"));
         assertThat(TestWindow.call(chooser::isVisible)).isFalse();
 
         for (int i = 5; i <= 8; i++) {
@@ -74,7 +88,8 @@ class AuctionChooserTest {
         }
         list(LAMP, VASE);
         TestWindow.await("there is a choice", chooser::isVisible);
-        assertThat(TestWindow.call(() -> chooser.getItems().stream().map(MenuItem::getText).toList()))
+        assertThat(TestWindow.call(
+                        () -> chooser.getItems().stream().map(MenuItem::getText).toList()))
                 .containsExactly("Desk lamp (lamp-1)", "Tall vase (vase-2)");
 
         TestWindow.run(() -> chooser.getItems().get(1).fire());
@@ -91,9 +106,11 @@ class AuctionChooserTest {
     @Test
     void shouldShowNoPriceThatNobodyHasReported() {
         list(LAMP);
-        TestWindow.await("the price is in the ring", () -> words(Ids.Cluster.RING).contains("125.00"));
+        TestWindow.await(
+                "the price is in the ring", () -> words(Ids.Cluster.RING).contains("125.00"));
         list(auction("lamp-1", 2, "Desk lamp", 0, 0, 0));
-        TestWindow.await("a new manager has no price yet", () -> !words(Ids.Cluster.RING).contains("125.00"));
+        TestWindow.await(
+                "a new manager has no price yet", () -> !words(Ids.Cluster.RING).contains("125.00"));
         assertThat(TestWindow.call(() -> words(Ids.Cluster.RING))).doesNotContain("0.00");
     }
 }

@@ -45,13 +45,14 @@ class FirstMinuteTest {
     }
 
     private void awaitStep(String id, String state) {
-        TestWindow.await(id + " is " + state, () -> window.find(id, Button.class)
-                .getPseudoClassStates()
-                .contains(PseudoClass.getPseudoClass(state)));
+        TestWindow.await(
+                id + " is " + state,
+                () -> window.find(id, Button.class).getPseudoClassStates().contains(PseudoClass.getPseudoClass(state)));
     }
 
     private void awaitFocus(String id) {
-        TestWindow.await("the focus is on " + id, () -> window.find(id, Node.class).isFocused());
+        TestWindow.await(
+                "the focus is on " + id, () -> window.find(id, Node.class).isFocused());
     }
 
     private void press(String id) {
@@ -73,14 +74,15 @@ class FirstMinuteTest {
     }
 
     private void awaitActivity(String start) {
-        TestWindow.await("Activity says: " + start, () -> window.find(ClusterIds.ACTIVITY, Node.class)
-                .lookupAll(".activity-row")
-                .stream()
-                .anyMatch(row -> row.getAccessibleText().startsWith(start)));
+        TestWindow.await(
+                "Activity says: " + start,
+                () -> window.find(ClusterIds.ACTIVITY, Node.class).lookupAll(".activity-row").stream()
+                        .anyMatch(row -> row.getAccessibleText().startsWith(start)));
     }
 
     private AuctionInfo auction() {
-        List<AuctionInfo> auctions = window.window().view().get().market().list().auctions();
+        List<AuctionInfo> auctions =
+                window.window().view().get().market().list().auctions();
         assertThat(auctions).hasSize(1);
         return auctions.get(0);
     }
@@ -120,8 +122,10 @@ class FirstMinuteTest {
 
         TestWindow.await("the guide is done", () -> progress.getText().equals("3 of 3 steps done"));
         awaitActivity(auctioneer.name() + " crashed");
-        TestWindow.await("the bid has survived", () -> !auction().active().equals(auctioneer.uid().toString())
-                && "mika".equals(auction().leader()));
+        TestWindow.await(
+                "the bid has survived",
+                () -> !auction().active().equals(auctioneer.uid().toString())
+                        && "mika".equals(auction().leader()));
         assertThat(ringBounds()).isEqualTo(ring);
         robot.push(KeyCode.G);
         awaitStep(ClusterIds.GUIDE_KILL, "done");
@@ -137,7 +141,8 @@ class FirstMinuteTest {
 
         Node side = window.find(ClusterIds.SIDE, Node.class);
         Button bid = robot.from(side)
-                .lookup((Node node) -> node instanceof Button button && button.getText().startsWith("Bid "))
+                .lookup((Node node) ->
+                        node instanceof Button button && button.getText().startsWith("Bid "))
                 .queryButton();
         String amount = TestWindow.call(bid::getText).substring("Bid ".length());
         robot.clickOn(bid);
@@ -147,8 +152,10 @@ class FirstMinuteTest {
         awaitActivity("Robin (automatic) bid ");
         TestWindow.await("the cluster has both bids", () -> auction().bids() == 2);
         TestWindow.await("the card says so", () -> robot.from(side)
-                .lookup((Node node) -> node instanceof Label label && label.getText().startsWith("Outbid"))
-                .tryQuery().isPresent());
+                .lookup((Node node) ->
+                        node instanceof Label label && label.getText().startsWith("Outbid"))
+                .tryQuery()
+                .isPresent());
         assertThat(TestWindow.call(() -> window.window().front().id())).isEqualTo(ScreenId.CLUSTER);
     }
 
@@ -160,11 +167,13 @@ class FirstMinuteTest {
 
         press(ClusterIds.HIDE_GUIDE);
         TestWindow.await("the guide is gone", () -> !shows(ClusterIds.GUIDE));
-        assertThat(TestWindow.call(() -> window.window().preferences().get().guideHidden())).isTrue();
+        assertThat(TestWindow.call(() -> window.window().preferences().get().guideHidden()))
+                .isTrue();
         assertThat(ringBounds()).isEqualTo(ring);
 
         press(ClusterIds.SHOW_GUIDE);
         assertThat(shows(ClusterIds.GUIDE)).isTrue();
-        assertThat(TestWindow.call(() -> window.window().preferences().get().guideHidden())).isFalse();
+        assertThat(TestWindow.call(() -> window.window().preferences().get().guideHidden()))
+                .isFalse();
     }
 }

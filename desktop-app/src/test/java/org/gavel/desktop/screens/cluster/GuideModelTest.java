@@ -55,7 +55,9 @@ class GuideModelTest {
         assertThat(guide.steps())
                 .extracting(GuideModel.Step::detail)
                 .containsExactly(
-                        "Lamp runs on 4 nodes", "Bid €55 and watch nodes store it", "Crash cedar and watch the election");
+                        "Lamp runs on 4 nodes",
+                        "Bid €55 and watch nodes store it",
+                        "Crash cedar and watch the election");
         assertThat(states(LAMP, true)).containsExactly(DONE, DONE, OFFERED);
         assertThat(guide.progress()).isEqualTo("2 of 3 steps done");
     }

@@ -42,7 +42,9 @@ class ElectionOrderTest {
     private static void check(long seed) {
         try (SteppedCluster cluster = new SteppedCluster(seed, 6 + (int) (seed % 5))) {
             String auctionId = cluster.startAuction("lamp");
-            assertThat(cluster.player().current()).as("first elections are not played").isEmpty();
+            assertThat(cluster.player().current())
+                    .as("first elections are not played")
+                    .isEmpty();
             boolean ofRing = seed % 2 == 0;
             long delivery = seed / 8 % 3;
             cluster.distort(delivery == 0 ? UnaryOperator.identity() : delivery == 1 ? lateEvents() : lossOf(seed));
@@ -56,10 +58,14 @@ class ElectionOrderTest {
             assertThat(script.leader())
                     .as("seed %d: the winner", seed)
                     .isEqualTo(cluster.call(world -> (ofRing ? world.manager() : world.active(auctionId)).uid()));
-            assertThat(frames.crowned).as("seed %d: the leaders that were shown", seed).contains(script.leader());
+            assertThat(frames.crowned)
+                    .as("seed %d: the leaders that were shown", seed)
+                    .contains(script.leader());
             if (delivery < 2) {
                 assertThat(frames.stages).as("seed %d", seed).containsSubsequence(Stage.values());
-                assertThat(frames.promisedOnScreen).as("seed %d: promises in flight", seed).contains(script.leader());
+                assertThat(frames.promisedOnScreen)
+                        .as("seed %d: promises in flight", seed)
+                        .contains(script.leader());
             }
         }
     }
@@ -128,10 +134,14 @@ class ElectionOrderTest {
                     .filter(token -> token.kind() == Flight.Kind.PROMISE && token.progress() == 1)
                     .forEach(token -> promisedOnScreen.add(token.to()));
             crowned.addAll(leaders(view));
-            assertThat(leaders(view)).as("seed %d after %s", seed, Set.copyOf(stages)).isSubsetOf(allowed);
+            assertThat(leaders(view))
+                    .as("seed %d after %s", seed, Set.copyOf(stages))
+                    .isSubsetOf(allowed);
             assertThat(seats(view)).as("seed %d: the seats", seed).isEqualTo(seats);
             if (!stages.contains(Stage.LEADER)) {
-                assertThat(view.elections().all()).as("seed %d: the results", seed).hasSize(electionsBefore);
+                assertThat(view.elections().all())
+                        .as("seed %d: the results", seed)
+                        .hasSize(electionsBefore);
             }
         }
 

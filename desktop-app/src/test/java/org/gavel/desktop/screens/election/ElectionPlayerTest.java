@@ -40,13 +40,15 @@ class ElectionPlayerTest {
     }
 
     private void awaitFinishedScript() {
-        cluster.until(
-                "the election has finished",
-                () -> player.current().filter(shown -> shown.script().isFinished()).isPresent());
+        cluster.until("the election has finished", () -> player.current()
+                .filter(shown -> shown.script().isFinished())
+                .isPresent());
     }
 
     private void awaitResult() {
-        cluster.until("the result is due", () -> player.current().isEmpty() && player.outcome().isPresent());
+        cluster.until(
+                "the result is due",
+                () -> player.current().isEmpty() && player.outcome().isPresent());
     }
 
     @Test
@@ -117,7 +119,8 @@ class ElectionPlayerTest {
                     .filter(ofRing -> !decided.contains(ofRing))
                     .ifPresent(decided::add);
             assertThat(view.nodes())
-                    .filteredOn(node -> node.role().leads() && !List.of(manager, auctioneer).contains(node.uid()))
+                    .filteredOn(node ->
+                            node.role().leads() && !List.of(manager, auctioneer).contains(node.uid()))
                     .allMatch(node -> decided.contains(node.role() == Role.INM));
         });
         cluster.until("both have been shown", () -> decided.size() == 2);
@@ -130,7 +133,9 @@ class ElectionPlayerTest {
             world.followers(auctionId).subList(0, 2).forEach(follower -> follower.pause(40_000));
             world.active(auctionId).powerOff();
         });
-        cluster.until("the election has stalled", () -> player.current().filter(Playback::isStalled).isPresent());
+        cluster.until(
+                "the election has stalled",
+                () -> player.current().filter(Playback::isStalled).isPresent());
         assertThat(player.isPresenting()).isFalse();
         assertThat(player.outcome()).isEmpty();
         assertThat(StepModel.of(playback(), player.latest(), false).timing()).isEqualTo("Not finished");

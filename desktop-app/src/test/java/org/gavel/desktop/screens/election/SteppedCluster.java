@@ -38,7 +38,9 @@ final class SteppedCluster implements AutoCloseable {
             world.run(START_MS - world.nowMs());
             world.startNodes(nodes).runUntil(world::isSettled, LIMIT_MS);
         });
-        until("all nodes agree", () -> presented.alive() == nodes && presented.leaders().agreed());
+        until(
+                "all nodes agree",
+                () -> presented.alive() == nodes && presented.leaders().agreed());
     }
 
     /** Starts an auction, waits until it has an auctioneer and a bid, and returns its ID. */

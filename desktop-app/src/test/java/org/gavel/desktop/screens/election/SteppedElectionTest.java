@@ -60,24 +60,30 @@ class SteppedElectionTest {
                     () -> window.window().view().get().elections().all().size() == 2);
             feed.paused(true);
             robot.clickOn(TestWindow.call(() -> window.window().scene().lookup("#election-steps .stage")));
-            TestWindow.await("the first step", () -> text(window, "election-caption").startsWith("cedar, the manager"));
+            TestWindow.await(
+                    "the first step", () -> text(window, "election-caption").startsWith("cedar, the manager"));
             assertThat(TestWindow.call(() -> text(window, "election-timing"))).startsWith("Slowed down");
-            assertThat(TestWindow.call(() -> isShown(window, "election-tokens"))).isTrue();
+            assertThat(TestWindow.call(() -> isShown(window, "election-tokens")))
+                    .isTrue();
 
             List<String> captions = new ArrayList<>();
             while (!captions.contains("birch is the new manager")) {
                 ClusterView view = TestWindow.call(() -> presented(window));
-                assertThat(view.nodes()).noneMatch(node -> node.role() == Role.INM && node.name().equals("birch"));
+                assertThat(view.nodes())
+                        .noneMatch(
+                                node -> node.role() == Role.INM && node.name().equals("birch"));
                 assertThat(view.leaders().sentence()).doesNotContain("birch");
                 captions.add(press(window, KeyCode.PERIOD));
             }
             assertThat(captions).containsSubsequence("birch asks for promises", "amber promises to follow birch");
-            assertThat(TestWindow.call(() -> presented(window).leaders().sentence())).startsWith("Manager: birch");
+            assertThat(TestWindow.call(() -> presented(window).leaders().sentence()))
+                    .startsWith("Manager: birch");
             assertThat(press(window, KeyCode.COMMA)).isEqualTo("amber promises to follow birch");
 
             robot.clickOn("#election-skip");
             TestWindow.await("the result", () -> isShown(window, "election-result"));
-            assertThat(TestWindow.call(() -> text(window, "election-result-headline"))).endsWith("birch took over.");
+            assertThat(TestWindow.call(() -> text(window, "election-result-headline")))
+                    .endsWith("birch took over.");
             robot.clickOn("#election-replay");
             TestWindow.await("the same steps in the replay", () -> isShown(window, "election-steps"));
             robot.push(KeyCode.ESCAPE);

@@ -49,6 +49,8 @@ class DiagramPlaybackTest {
         after(LONG_MS);
         playback.toggle();
         assertThat(List.of(after(0), after(LONG_MS))).containsExactly("sent", "lost");
-        assertThat(playback.isBehind()).as("a replay does not hide the answer again").isFalse();
+        assertThat(playback.isBehind())
+                .as("a replay does not hide the answer again")
+                .isFalse();
     }
 }

@@ -20,9 +20,8 @@ import org.junit.jupiter.api.Test;
 
 class PowerCutModelTest {
     private static final List<NodeStatus> NODES = IntStream.range(0, 3)
-            .mapToObj(i -> i == 0
-                    ? Statuses.member(0, 3)
-                    : Statuses.of(i, 3, i == 1 ? "active" : "follower", "lamp-1", null))
+            .mapToObj(i ->
+                    i == 0 ? Statuses.member(0, 3) : Statuses.of(i, 3, i == 1 ? "active" : "follower", "lamp-1", null))
             .toList();
 
     private final FeedBuffer feed = new FeedBuffer();
@@ -65,7 +64,9 @@ class PowerCutModelTest {
         assertThat(tick().stage()).isEqualTo(Stage.STARTING);
         nowMs += 2_500;
         allRespond();
-        assertThat(tick().stage()).as("an answer from before the cut proves nothing").isEqualTo(Stage.STARTING);
+        assertThat(tick().stage())
+                .as("an answer from before the cut proves nothing")
+                .isEqualTo(Stage.STARTING);
     }
 
     @Test

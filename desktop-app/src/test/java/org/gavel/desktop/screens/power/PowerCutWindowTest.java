@@ -64,7 +64,9 @@ class PowerCutWindowTest {
                 .auctionId();
         feed.house().bid(auctionId, 5_000, null).join();
         feed.house().bid(auctionId, 6_000, null).join();
-        see("both bids", view -> view.group(auctionId).filter(group -> group.bids() == 2).isPresent());
+        see(
+                "both bids",
+                view -> view.group(auctionId).filter(group -> group.bids() == 2).isPresent());
 
         press(Ids.Cluster.POWER_CUT);
         press(Ids.yes(Ids.Cluster.POWER_QUESTION));
@@ -86,7 +88,8 @@ class PowerCutWindowTest {
         TestWindow.await("the countdown runs", () -> !auction().paused());
 
         press("power-close");
-        TestWindow.await("the card is gone", () -> robot.lookup("#power-card").match(Visibility::isVisible)
+        TestWindow.await("the card is gone", () -> robot.lookup("#power-card")
+                .match(Visibility::isVisible)
                 .tryQuery()
                 .isEmpty());
     }

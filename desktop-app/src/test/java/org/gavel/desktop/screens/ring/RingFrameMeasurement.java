@@ -81,9 +81,28 @@ class RingFrameMeasurement {
         }
         NodeStatus s = Statuses.member(node, nodes);
         return new NodeStatus(
-                s.uid(), s.name(), s.address(), s.incarnation(), s.phase(), s.role(), s.auctionId(), s.view(),
-                s.epoch(), s.inm(), s.caretaker(), s.successor(), s.predecessor(), s.suspicions(), s.election(),
-                s.ringLog(), s.auction(), heard, s.datagramsSent(), s.datagramsResent(), nowMs, s.details());
+                s.uid(),
+                s.name(),
+                s.address(),
+                s.incarnation(),
+                s.phase(),
+                s.role(),
+                s.auctionId(),
+                s.view(),
+                s.epoch(),
+                s.inm(),
+                s.caretaker(),
+                s.successor(),
+                s.predecessor(),
+                s.suspicions(),
+                s.election(),
+                s.ringLog(),
+                s.auction(),
+                heard,
+                s.datagramsSent(),
+                s.datagramsResent(),
+                nowMs,
+                s.details());
     }
 
     private long cpuNs(String name) {

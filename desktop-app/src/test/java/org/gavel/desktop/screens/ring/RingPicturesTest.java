@@ -76,7 +76,9 @@ class RingPicturesTest {
                     }
                     labels.add(label);
                 }
-                assertThat(((Shape) ring.lookup(".band")).getFill()).as("styled in the first frame").isNull();
+                assertThat(((Shape) ring.lookup(".band")).getFill())
+                        .as("styled in the first frame")
+                        .isNull();
                 Bounds centre = bounds(ring.lookup(".ring-centre"));
                 assertThat(ring.lookupAll(".core")).hasSize(nodes).noneMatch(core -> centre.intersects(bounds(core)));
             });
@@ -105,8 +107,16 @@ class RingPicturesTest {
             assertThat(texts(ring.lookup(".token-callout"), ".label")).containsOnly("Discarded", "bccd < deef");
             assertThat(texts(ring.getParent(), ".legend-entry"))
                     .containsOnly(
-                            "Manager", "Follower", "Idle", "Crashed", "Suspected", "In this auction",
-                            "Next node (successor)", "Old link", "Committed entry", "Stored, not committed",
+                            "Manager",
+                            "Follower",
+                            "Idle",
+                            "Crashed",
+                            "Suspected",
+                            "In this auction",
+                            "Next node (successor)",
+                            "Old link",
+                            "Committed entry",
+                            "Stored, not committed",
                             "Discarded token");
         });
     }
@@ -166,7 +176,9 @@ class RingPicturesTest {
     }
 
     private static List<String> texts(Node within, String selector) {
-        return within.lookupAll(selector).stream().map(label -> ((Label) label).getText()).toList();
+        return within.lookupAll(selector).stream()
+                .map(label -> ((Label) label).getText())
+                .toList();
     }
 
     private static TokenView token(double progress, Flight.Fate fate, String comparison) {
@@ -189,8 +201,23 @@ class RingPicturesTest {
         feed.lose(Statuses.of(2, nodes, "active", "lamp-3", log), "its port is gone");
         ClusterView v = model.absorb(feed.take());
         return new ClusterView(
-                v.nowMs(), v.connection(), v.nodes(), v.groups(), v.leaders(), v.viewId(), v.alive(), v.sides(),
-                v.banners(), tokens, v.elections(), v.lastEvent(), v.lastSentence(), v.feedAgeMs(), v.eventsPerS(),
-                v.eventsDropped(), v.market(), v.power());
+                v.nowMs(),
+                v.connection(),
+                v.nodes(),
+                v.groups(),
+                v.leaders(),
+                v.viewId(),
+                v.alive(),
+                v.sides(),
+                v.banners(),
+                tokens,
+                v.elections(),
+                v.lastEvent(),
+                v.lastSentence(),
+                v.feedAgeMs(),
+                v.eventsPerS(),
+                v.eventsDropped(),
+                v.market(),
+                v.power());
     }
 }

@@ -52,7 +52,9 @@ class RingTrafficTest {
     }
 
     private long pulses(SimulatedNode from, SimulatedNode to) {
-        return pulses.stream().filter(new Heartbeats.Link(from.uid(), to.uid())::equals).count();
+        return pulses.stream()
+                .filter(new Heartbeats.Link(from.uid(), to.uid())::equals)
+                .count();
     }
 
     private List<Hop> hops() {
@@ -60,7 +62,11 @@ class RingTrafficTest {
     }
 
     private List<Uid> followersOf(Leg leg) {
-        return hops().stream().filter(hop -> hop.leg() == leg).map(Hop::follower).distinct().toList();
+        return hops().stream()
+                .filter(hop -> hop.leg() == leg)
+                .map(Hop::follower)
+                .distinct()
+                .toList();
     }
 
     @Test
@@ -90,12 +96,14 @@ class RingTrafficTest {
 
     @Test
     void shouldPlayABidToTheAuctioneerToItsFollowersAndBack() {
-        assertThat(frames).as("starting and joining are not bids").allMatch(frame -> frame.hops().isEmpty());
+        assertThat(frames).as("starting and joining are not bids").allMatch(frame -> frame.hops()
+                .isEmpty());
         frames.clear();
         tove.bid(AUCTION, 12_550);
         run(4_000);
         assertThat(hops().stream().map(Hop::leg)).isSorted().contains(Leg.values());
-        List<Uid> followers = world.followers(AUCTION).stream().map(SimulatedNode::uid).toList();
+        List<Uid> followers =
+                world.followers(AUCTION).stream().map(SimulatedNode::uid).toList();
         assertThat(followersOf(Leg.COPY)).containsExactlyInAnyOrderElementsOf(followers);
         assertThat(followersOf(Leg.ACKNOWLEDGEMENT)).containsExactlyInAnyOrderElementsOf(followers);
         assertThat(frames.get(frames.size() - 1))

@@ -32,7 +32,17 @@ class RingWordsTest {
 
     private static List<BoardLine> board(boolean paused) {
         return List.of(new BoardLine(
-                "lamp-3", "Lamp", "€55", "4 bids", "", "", "8:44", "", BoardLine.Tone.PLAIN, "", paused,
+                "lamp-3",
+                "Lamp",
+                "€55",
+                "4 bids",
+                "",
+                "",
+                "8:44",
+                "",
+                BoardLine.Tone.PLAIN,
+                "",
+                paused,
                 MoneyFormat.PLAIN));
     }
 
@@ -66,8 +76,28 @@ class RingWordsTest {
     void shouldSayWhatABoundNodeWaitsFor() {
         NodeStatus s = Statuses.of(1, NODES, "follower", "lamp-3", null);
         feed.say(new NodeStatus(
-                s.uid(), s.name(), s.address(), 1, "bound", s.role(), s.auctionId(), s.view(), 1, s.inm(), false, null,
-                null, null, "IDLE", null, null, null, 0, 0, 0, null));
+                s.uid(),
+                s.name(),
+                s.address(),
+                1,
+                "bound",
+                s.role(),
+                s.auctionId(),
+                s.view(),
+                1,
+                s.inm(),
+                false,
+                null,
+                null,
+                null,
+                "IDLE",
+                null,
+                null,
+                null,
+                0,
+                0,
+                0,
+                null));
         assertThat(note(1)).isEqualTo("Starting · waiting for its ring");
         assertThat(new Heartbeats().advance(view())).isEmpty();
         assertThat(LinkLayer.linksOf(view())).noneMatch(link -> link.from() == 1);

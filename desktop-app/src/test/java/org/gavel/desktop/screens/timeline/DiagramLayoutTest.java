@@ -94,7 +94,8 @@ class DiagramLayoutTest {
         Diagram diagram = model.diagram();
         assertInOrder(model);
         assertThat(diagram.boxes())
-                .extracting(box -> box.episode().title() + " " + box.episode().detail().split(" ")[0])
+                .extracting(box ->
+                        box.episode().title() + " " + box.episode().detail().split(" ")[0])
                 .containsSubsequence("Bid 55.00 accepted", "Bid 20.00 rejected");
         Diagram.Box failover = diagram.boxes().get(diagram.boxes().size() - 1);
         assertThat(failover.columns())
@@ -106,15 +107,19 @@ class DiagramLayoutTest {
                 .hasSizeGreaterThanOrEqualTo(3)
                 .allMatch(arrow -> arrow.token().equals(winner));
         for (int i = 1; i < diagram.boxes().size(); i++) {
-            assertThat(diagram.boxes().get(i).fromX()).isGreaterThan(diagram.boxes().get(i - 1).toX());
+            assertThat(diagram.boxes().get(i).fromX())
+                    .isGreaterThan(diagram.boxes().get(i - 1).toX());
         }
 
-        assertThat(diagram.marks()).filteredOn(mark -> mark.symbol() == Symbol.CRASH).hasSize(1);
+        assertThat(diagram.marks())
+                .filteredOn(mark -> mark.symbol() == Symbol.CRASH)
+                .hasSize(1);
         Diagram.Mark crash = last(diagram, Symbol.CRASH);
         assertThat(diagram.lanes().get(crash.lane()).key()).isEqualTo(killed);
         assertThat(crash.entry().atMs()).isBetween(killedAtMs, killedAtMs + 20);
         assertThat(diagram.spans())
-                .contains(new Diagram.Span(crash.lane(), crash.x(), last(diagram, Symbol.START).x(), Diagram.State.DOWN))
+                .contains(new Diagram.Span(
+                        crash.lane(), crash.x(), last(diagram, Symbol.START).x(), Diagram.State.DOWN))
                 .anyMatch(span -> span.state() == Diagram.State.AUCTIONEER && span.toX() == crash.x());
     }
 
@@ -137,14 +142,17 @@ class DiagramLayoutTest {
         skewed.routine(true);
         model.routine(true);
         assertInOrder(skewed);
-        assertThat(messages(skewed)).as("no message is dropped to keep the order").isEqualTo(messages(model));
+        assertThat(messages(skewed))
+                .as("no message is dropped to keep the order")
+                .isEqualTo(messages(model));
     }
 
     @Test
     void shouldEndEveryLifelineAtAPowerCutThoughNoNodeReportsIt() {
         simulate(9);
         long nowMs = nowMs() + 1_000;
-        world.livingNodes().forEach(node -> buffer.lost(node.uid().toString(), node.self().incarnation(), "no response", nowMs));
+        world.livingNodes()
+                .forEach(node -> buffer.lost(node.uid().toString(), node.self().incarnation(), "no response", nowMs));
         model.absorb(new Tick(cluster.absorb(buffer.take(nowMs)), List.of(), List.of(), false));
         model.update();
         assertThat(model.diagram().spans())
@@ -168,11 +176,16 @@ class DiagramLayoutTest {
     }
 
     private static long messages(TimelineModel model) {
-        return model.diagram().arrows().stream().filter(arrow -> arrow.to() != null).count();
+        return model.diagram().arrows().stream()
+                .filter(arrow -> arrow.to() != null)
+                .count();
     }
 
     private static Diagram.Mark last(Diagram diagram, Symbol symbol) {
-        return diagram.marks().stream().filter(mark -> mark.symbol() == symbol).reduce((first, second) -> second).orElseThrow();
+        return diagram.marks().stream()
+                .filter(mark -> mark.symbol() == symbol)
+                .reduce((first, second) -> second)
+                .orElseThrow();
     }
 
     private static void assertInOrder(TimelineModel model) {
@@ -181,8 +194,8 @@ class DiagramLayoutTest {
                 .filteredOn(arrow -> arrow.to() != null)
                 .isNotEmpty()
                 .allMatch(arrow -> arrow.to().x() - arrow.from().x() > 20);
-        assertThat(model.diagram().marks())
-                .isSortedAccordingTo(Comparator.comparingLong(mark -> mark.entry().atMs()));
+        assertThat(model.diagram().marks()).isSortedAccordingTo(Comparator.comparingLong(mark -> mark.entry()
+                .atMs()));
         List<Diagram.Mark> fromLeftToRight = new ArrayList<>(model.diagram().marks());
         fromLeftToRight.sort(Comparator.comparingDouble(Diagram.Mark::x));
         assertThat(fromLeftToRight).extracting(mark -> mark.entry().atMs()).isSorted();

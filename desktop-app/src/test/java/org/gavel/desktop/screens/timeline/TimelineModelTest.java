@@ -59,13 +59,29 @@ class TimelineModelTest {
         model.wording().name(BIRCH, "birch");
         assertThat(model.log()).extracting(TimelineEntry::atMs).containsExactly(1_000L, 1_000L);
         assertThat(sentences())
-                .containsExactly("Sent its ID 55e2 to amber.", "Discarded 55e2 from birch: its own ID, b04f, is higher.");
+                .containsExactly(
+                        "Sent its ID 55e2 to amber.", "Discarded 55e2 from birch: its own ID, b04f, is higher.");
     }
 
     @Test
     void shouldPutASummaryBehindWhatLedToItAndBeforeWhatFollowed() {
         ElectionAccount account = new ElectionAccount(
-                1, 9, 2, AMBER, Uid.NOBODY, 0, ElectionAccount.Cause.FIRST, 10, 20, List.of(), 0, true, 1, 0, false, false);
+                1,
+                9,
+                2,
+                AMBER,
+                Uid.NOBODY,
+                0,
+                ElectionAccount.Cause.FIRST,
+                10,
+                20,
+                List.of(),
+                0,
+                true,
+                1,
+                0,
+                false,
+                false);
         model.know(List.of(), List.of(new Election(account, "amber leads.")));
         add(at(10, "before"), at(20, "serves"), at(30, "after"));
         assertThat(sentences()).containsExactly("Before.", "Serves.", "amber leads.", "After.");
@@ -75,7 +91,8 @@ class TimelineModelTest {
     @Test
     void shouldShowRememberedEventsOnceAndAtTheirOwnTime() {
         add(at(133_000, "seen"));
-        model.absorb(new Tick(ClusterView.EMPTY, List.of(), List.of(at(38_000, "earlier"), at(133_000, "seen")), false));
+        model.absorb(
+                new Tick(ClusterView.EMPTY, List.of(), List.of(at(38_000, "earlier"), at(133_000, "seen")), false));
         model.update();
         assertThat(model.log()).extracting(TimelineEntry::atMs).containsExactly(38_000L, 133_000L);
         assertThat(model.diagram().axis().skips()).extracting(TimeAxis::label).containsExactly("1 min 35 s skipped");
@@ -94,7 +111,8 @@ class TimelineModelTest {
     @Test
     void shouldFilterByEveryWordAndByProtocol() {
         model.wording().name(AMBER, "amber");
-        add(at(1, "f25c was elected"),
+        add(
+                at(1, "f25c was elected"),
                 event(2, BIRCH, "heartbeat", "suspected", "suspects f25c"),
                 event(3, AMBER, "heartbeat", "cleared", "f25c answered"));
         model.words("AMBER f25c");
@@ -112,20 +130,30 @@ class TimelineModelTest {
         add(IntStream.range(0, count).mapToObj(i -> at(i, "event")).toArray(TraceEvent[]::new));
         assertThat(model.traced()).hasSize(EventOrder.ENTRIES_MAX);
         assertThat(model.diagram().marks()).hasSize(DiagramLayout.MARKS_MAX);
-        assertThat(model.log()).hasSize(TimelineModel.SHOWN_MAX).last().extracting(TimelineEntry::atMs).isEqualTo(count - 1L);
+        assertThat(model.log())
+                .hasSize(TimelineModel.SHOWN_MAX)
+                .last()
+                .extracting(TimelineEntry::atMs)
+                .isEqualTo(count - 1L);
     }
 
     @Test
     void shouldKeepAViewThatDoesNotFollowInPlaceWhenOlderEventsArrive() {
-        add(IntStream.range(0, 50).mapToObj(i -> at(100_000 + i * 1_000L, "event")).toArray(TraceEvent[]::new));
+        add(IntStream.range(0, 50)
+                .mapToObj(i -> at(100_000 + i * 1_000L, "event"))
+                .toArray(TraceEvent[]::new));
         Viewport viewport = new Viewport();
         viewport.resize(800);
         viewport.show(model.diagram());
-        assertThat(viewport.toX()).as("it follows at first").isEqualTo(model.diagram().width());
+        assertThat(viewport.toX())
+                .as("it follows at first")
+                .isEqualTo(model.diagram().width());
         viewport.reveal(model.diagram().mark(20).orElseThrow().x());
         double onScreen = model.diagram().mark(20).orElseThrow().x() - viewport.fromX();
         add(at(1_000, "older"), at(900_000, "newer"));
         viewport.show(model.diagram());
-        assertThat(model.diagram().mark(20).orElseThrow().x() - viewport.fromX()).isEqualTo(onScreen).isBetween(0.0, 800.0);
+        assertThat(model.diagram().mark(20).orElseThrow().x() - viewport.fromX())
+                .isEqualTo(onScreen)
+                .isBetween(0.0, 800.0);
     }
 }

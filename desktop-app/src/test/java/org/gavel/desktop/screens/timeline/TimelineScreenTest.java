@@ -52,7 +52,8 @@ class TimelineScreenTest {
     @Test
     void shouldLightUpWhatHappenedBeforeTheSelectedEventAndFilterByWords() {
         SpaceTimePane diagram = open();
-        assertThat(TestWindow.call(() -> window.window().scene().getFocusOwner())).isSameAs(diagram);
+        assertThat(TestWindow.call(() -> window.window().scene().getFocusOwner()))
+                .isSameAs(diagram);
         feed.happen(
                 event(first, "started", Uid.NOBODY, 0),
                 event(first, "token-sent", second, 3),
@@ -63,12 +64,16 @@ class TimelineScreenTest {
         TestWindow.run(() -> log().getSelectionModel().select(3));
         assertThat(TestWindow.call(diagram::lit)).containsExactlyInAnyOrder(1L, 2L, 4L);
         robot.push(KeyCode.LEFT);
-        TestWindow.await("the log follows the diagram", () -> log().getSelectionModel().getSelectedIndex() == 1);
-        assertThat(window.find("timeline-follow", ToggleButton.class).isSelected()).isFalse();
+        TestWindow.await(
+                "the log follows the diagram", () -> log().getSelectionModel().getSelectedIndex() == 1);
+        assertThat(window.find("timeline-follow", ToggleButton.class).isSelected())
+                .isFalse();
 
         robot.clickOn("#event-log-shown");
         TestWindow.await("the log is collapsed", () -> !log().isVisible());
-        robot.press(KeyCode.CONTROL, KeyCode.F).release(KeyCode.F, KeyCode.CONTROL).write("token");
+        robot.press(KeyCode.CONTROL, KeyCode.F)
+                .release(KeyCode.F, KeyCode.CONTROL)
+                .write("token");
         TestWindow.await("two lines match", () -> lines() == 2 && log().isVisible());
     }
 
@@ -77,8 +82,10 @@ class TimelineScreenTest {
     void shouldDrawOneLanePerBidderAndFilterByTopic() {
         SpaceTimePane diagram = open();
         feed.happen(
-                new TraceEvent(1_000, first, "replication", "submit-received", 2, first, "entry 5", new Uid(71), 1, "tove"),
-                new TraceEvent(1_001, first, "replication", "submit-received", 2, first, "entry 6", new Uid(72), 1, "tove"),
+                new TraceEvent(
+                        1_000, first, "replication", "submit-received", 2, first, "entry 5", new Uid(71), 1, "tove"),
+                new TraceEvent(
+                        1_001, first, "replication", "submit-received", 2, first, "entry 6", new Uid(72), 1, "tove"),
                 event(first, "token-sent", second, 3),
                 event(second, "token-passed", first, 3));
         TestWindow.await("three messages", () -> diagram.diagram().arrows().size() == 3);
@@ -94,7 +101,8 @@ class TimelineScreenTest {
         String name = "a-node-whose-name-has-sixty-letters-because-somebody-wants-it";
         feed.say(Statuses.named(Statuses.member(0, 3), name));
         SpaceTimePane diagram = open();
-        TestWindow.run(() -> window.window().preferences().set(TestWindow.preferences().withFontPx(18)));
+        TestWindow.run(
+                () -> window.window().preferences().set(TestWindow.preferences().withFontPx(18)));
         feed.happen(event(first, "token-sent", second, 3));
         TestWindow.await("the whole name in a tooltip", () -> log().lookupAll(".list-cell").stream()
                 .map(cell -> ((ListCell<?>) cell).getTooltip())
@@ -104,7 +112,8 @@ class TimelineScreenTest {
             window.window().scene().getRoot().layout();
             assertThat(diagram.lookupAll(".lane-header"))
                     .hasSize(3)
-                    .allMatch(header -> header.getBoundsInParent().getMaxX() <= SpaceTimePane.HEADERS_WIDTH * diagram.unit() + 1);
+                    .allMatch(header ->
+                            header.getBoundsInParent().getMaxX() <= SpaceTimePane.HEADERS_WIDTH * diagram.unit() + 1);
             for (String id : List.of(Ids.Timeline.OPEN_RECORDING, Ids.Timeline.FILTER)) {
                 Node control = window.window().scene().lookup("#" + id);
                 assertThat(control.localToScene(control.getLayoutBounds()).getMaxX())
@@ -120,7 +129,9 @@ class TimelineScreenTest {
         TestWindow.await("one line", () -> lines() == 1);
         robot.clickOn("#" + Ids.Timeline.HOLD);
         feed.happen(event(second, "started", Uid.NOBODY, 0));
-        TestWindow.await("the event has arrived", () -> window.window().view().get().lastEvent().node().equals(second));
+        TestWindow.await(
+                "the event has arrived",
+                () -> window.window().view().get().lastEvent().node().equals(second));
         robot.clickOn("#" + Ids.Timeline.ROUTINE);
         assertThat(TestWindow.call(this::lines)).isEqualTo(1);
         robot.clickOn("#" + Ids.Timeline.HOLD);

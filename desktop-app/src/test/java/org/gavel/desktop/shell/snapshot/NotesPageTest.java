@@ -33,7 +33,8 @@ class NotesPageTest {
                     "an election's sentence",
                     () -> desk.view().get().elections().latest().isPresent());
             TestWindow.run(() -> {
-                String sentence = desk.view().get().elections().latest().orElseThrow().sentence();
+                String sentence =
+                        desk.view().get().elections().latest().orElseThrow().sentence();
                 NotesPage page = new NotesPage(
                         NotesPart.PAGE,
                         "hall",

@@ -111,7 +111,8 @@ final class BidTrace {
         try {
             Outcome outcome = Outcome.fromJson(json);
             return outcome.type().equals("bid")
-                    ? " (bid of " + Money.format(outcome.amountCents()) + " " + outcome.result().word() + ")"
+                    ? " (bid of " + Money.format(outcome.amountCents()) + " "
+                            + outcome.result().word() + ")"
                     : "";
         } catch (MalformedException e) {
             // A trace only describes, so it must not stop the auctioneer.

@@ -14,7 +14,11 @@ final class Deliveries implements OperationObserver {
     /** A bid with its number in the auction's order. */
     record Ordered(long number, String bidder, long cents, boolean accepted) {
         static Ordered of(long number, Outcome outcome) {
-            return new Ordered(number, outcome.name(), outcome.amountCents(), outcome.result().equals("accepted"));
+            return new Ordered(
+                    number,
+                    outcome.name(),
+                    outcome.amountCents(),
+                    outcome.result().equals("accepted"));
         }
 
         String label() {

@@ -43,7 +43,9 @@ final class JoinDiagram implements DiagramSource {
         } else if (datagram.to().equals(newcomer.name())
                 && datagram.first(Message.HelloReply.class).isPresent()) {
             add(datagram, "HelloReply", "The members that hear the broadcast reply, and name their manager.");
-        } else if (manager != null && manager.inside().ringGroup() != null && datagram.header().isData()) {
+        } else if (manager != null
+                && manager.inside().ringGroup() != null
+                && datagram.header().isData()) {
             onReplication(datagram);
         }
     }
@@ -85,14 +87,14 @@ final class JoinDiagram implements DiagramSource {
 
     @Override
     public Diagram draw() {
-        List<SimulatedNode> nodes = new ArrayList<>(members.stream().map(world::node).toList());
+        List<SimulatedNode> nodes =
+                new ArrayList<>(members.stream().map(world::node).toList());
         if (newcomer != null) {
             nodes.add(world.node(newcomer.name()));
         }
         String joining = newcomer == null ? "" : newcomer.name();
-        List<Lane> lanes = nodes.stream()
-                .map(node -> new Lane(node.name(), role(node)))
-                .toList();
+        List<Lane> lanes =
+                nodes.stream().map(node -> new Lane(node.name(), role(node))).toList();
         List<Row> rows = nodes.stream()
                 .map(node -> new Row(node.name(), "", ViewsDiagram.members(node, joining)))
                 .toList();

@@ -79,7 +79,10 @@ final class LessonActions {
             form("watch as Ben", "watch as (\\p{Lu}\\p{L}*)", found -> watch(found.group(1))),
             form("show the logs", "show the logs", found -> show(LogsDiagram::new)),
             form("show the views", "show the views", found -> show(cluster -> new ViewsDiagram(cluster.world()))),
-            form("show the next join", "show the next join", found -> show(cluster -> new JoinDiagram(cluster.world()))),
+            form(
+                    "show the next join",
+                    "show the next join",
+                    found -> show(cluster -> new JoinDiagram(cluster.world()))),
             form("show the deliveries", "show the deliveries", found -> show(DeliveryDiagram::new)),
             form("show the token count as NAME", "show the token count as (.+)", found -> tokenCount(found.group(1))),
             form("hide the diagram", "hide the diagram", found -> show(cluster -> () -> Diagram.NONE)),
@@ -109,10 +112,8 @@ final class LessonActions {
             form(
                     "wait for the deliveries",
                     "wait for the deliveries",
-                    found -> until(
-                            false,
-                            (cluster, begunMs) -> cluster.deliveries()
-                                    .haveReached(cluster.bids().size()))),
+                    found -> until(false, (cluster, begunMs) -> cluster.deliveries()
+                            .haveReached(cluster.bids().size()))),
             form(
                     "wait until it resumes",
                     "wait until it resumes",
@@ -297,9 +298,10 @@ final class LessonActions {
 
     /** The candidates are an auction's followers if the lesson has an auction, and otherwise the idle nodes. */
     private static LessonAction together() {
-        return once(cluster -> cluster.startTogether(selector(cluster.auctionId().isEmpty() ? "all idle nodes" : "all followers")
-                .in(cluster)
-                .size()));
+        return once(cluster ->
+                cluster.startTogether(selector(cluster.auctionId().isEmpty() ? "all idle nodes" : "all followers")
+                        .in(cluster)
+                        .size()));
     }
 
     private static LessonAction watch(String name) {

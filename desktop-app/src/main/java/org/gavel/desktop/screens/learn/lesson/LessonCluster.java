@@ -137,8 +137,8 @@ final class LessonCluster implements ElectionAccount.Names {
     /** Loses the next datagram that multicasts a bid to this client. */
     void loseNextBidTo(String client) {
         losesDatagrams = true;
-        wiretap.loseNext(datagram ->
-                datagram.to().equals(client) && !DeliveryDiagram.bidsIn(datagram).isEmpty());
+        wiretap.loseNext(datagram -> datagram.to().equals(client)
+                && !DeliveryDiagram.bidsIn(datagram).isEmpty());
     }
 
     /** Returns whether the lesson has made the network lose datagrams. */

@@ -25,7 +25,8 @@ import org.gavel.protocol.monitor.TraceEvent;
 
 /**
  * Plays one lesson on a simulated cluster. Simulated time is paused while the student reads or thinks, so the seed
- * alone determines the run. All methods except {@link #view} and {@link #auction} must be called on the simulation's thread.
+ * alone determines the run. All methods except {@link #view} and {@link #auction} must be called on the simulation's
+ * thread.
  */
 public final class LessonPlayer {
     /** A waiting step gives up after this much simulated time. */
@@ -282,7 +283,13 @@ public final class LessonPlayer {
 
     private void publish() {
         view = new LessonView(
-                page, lesson.pages().size(), lesson.pages().get(page).title(), lines, choices, state, diagrams.frames());
+                page,
+                lesson.pages().size(),
+                lesson.pages().get(page).title(),
+                lines,
+                choices,
+                state,
+                diagrams.frames());
         applyPause();
     }
 

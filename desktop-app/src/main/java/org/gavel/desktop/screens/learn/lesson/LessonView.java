@@ -14,7 +14,13 @@ import java.util.List;
  * @param diagrams the frames of the lesson's diagrams so far
  */
 public record LessonView(
-        int page, int pages, String title, List<Line> lines, List<Choice> choices, State state, List<Diagram> diagrams) {
+        int page,
+        int pages,
+        String title,
+        List<Line> lines,
+        List<Choice> choices,
+        State state,
+        List<Diagram> diagrams) {
     /** What the lesson is waiting for. */
     public enum State {
         /** The ring is forming. */

@@ -56,7 +56,8 @@ final class LogsDiagram implements DiagramSource {
 
     LogsDiagram(LessonCluster cluster) {
         this.cluster = cluster;
-        List<SimulatedNode> nodes = new ArrayList<>(cluster.auctioneer().stream().toList());
+        List<SimulatedNode> nodes =
+                new ArrayList<>(cluster.auctioneer().stream().toList());
         nodes.addAll(cluster.world().followers(cluster.auctionId()));
         nodes.forEach(node -> replicas.put(node.name(), new Replica(role(node), read(node))));
     }

@@ -32,8 +32,14 @@ public final class Measure {
                 Kind.NUMBER,
                 cluster ->
                         number(cluster.election().map(ElectionAccount::messages).orElse(0), "message")),
-        TOKENS("token messages", Kind.NUMBER, cluster -> number(cluster.countSinceAsked("token-sent"), "token message")),
-        DISCARDED("discarded tokens", Kind.NUMBER, cluster -> number(cluster.countSinceAsked("token-swallowed"), "token")),
+        TOKENS(
+                "token messages",
+                Kind.NUMBER,
+                cluster -> number(cluster.countSinceAsked("token-sent"), "token message")),
+        DISCARDED(
+                "discarded tokens",
+                Kind.NUMBER,
+                cluster -> number(cluster.countSinceAsked("token-swallowed"), "token")),
         ADMITTING(
                 "the node asked to admit it",
                 Kind.NODE,

@@ -41,7 +41,8 @@ final class ViewsDiagram implements DiagramSource {
 
     private static String role(SimulatedNode node) {
         NodeRef manager = node.inside().inm();
-        if (node.status().caretaker() || node.inside().isManager() && node.inside().isRingPaused()) {
+        if (node.status().caretaker()
+                || node.inside().isManager() && node.inside().isRingPaused()) {
             return "no quorum";
         }
         if (node.inside().isManager()) {

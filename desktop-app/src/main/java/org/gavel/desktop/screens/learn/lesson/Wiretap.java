@@ -97,7 +97,8 @@ final class Wiretap {
             int at = DatagramHeader.BYTES;
             while (at < sent.length() && !header.has(DatagramHeader.FRAGMENT)) {
                 int length = DatagramCodec.shortAt(sent.datagram(), at);
-                messages.add(codec.decode(sent.datagram(), at + Short.BYTES, length).message());
+                messages.add(
+                        codec.decode(sent.datagram(), at + Short.BYTES, length).message());
                 at += Short.BYTES + length;
             }
             String to = world.network().hosts().stream()

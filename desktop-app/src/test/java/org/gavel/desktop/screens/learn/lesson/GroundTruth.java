@@ -115,7 +115,8 @@ final class GroundTruth implements OperationObserver {
         return delivered.size() > 1
                 && delivered.values().stream().distinct().count() == 1
                 && delivered.values().stream()
-                        .allMatch(numbers -> numbers.equals(numbers.stream().sorted().toList()));
+                        .allMatch(numbers ->
+                                numbers.equals(numbers.stream().sorted().toList()));
     }
 
     /** Returns the number of bids that were reported as accepted. */

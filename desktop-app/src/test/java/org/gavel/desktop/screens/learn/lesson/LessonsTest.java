@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LessonsTest {
     /** The true answer for each kind of question. A new question needs a new entry. */
     private static final Map<Pattern, ToLongFunction<GroundTruth>> TRUE_ANSWERS = Map.of(
-            Pattern.compile("Who .*manager.*|Which node will it ask.*"), truth -> truth.ring().uid().value(),
+            Pattern.compile("Who .*manager.*|Which node will it ask.*"),
+                    truth -> truth.ring().uid().value(),
             Pattern.compile("Who .*auctioneer.*"),
                     truth -> truth.auction().uid().value(),
             Pattern.compile("How many messages .*"), truth -> truth.ring().messages(),
@@ -132,7 +133,8 @@ class LessonsTest {
     void shouldMeasureTheBestAndTheWorstCaseOfLcr(int seed) {
         play(LessonLibrary.builtIn("02-few-and-many.md"), seed);
         assertThat(lastFrame().tables())
-                .extracting(table -> table.rows().stream().map(row -> row.cells().size()).toList())
+                .extracting(table ->
+                        table.rows().stream().map(row -> row.cells().size()).toList())
                 .containsExactly(List.of(1, 1, 1, 1, 5), List.of(1, 2, 3, 4, 5));
     }
 
@@ -166,7 +168,8 @@ class LessonsTest {
             assertThat(frame.tables().get(0).rows().get(0).cells()).hasSize(2);
             assertThat(frame.tables().get(1).rows().get(0).cells()).isEmpty();
         });
-        assertThat(lastFrame().tables().get(0).rows()).allMatch(row -> row.cells().isEmpty());
+        assertThat(lastFrame().tables().get(0).rows())
+                .allMatch(row -> row.cells().isEmpty());
     }
 
     @Test
