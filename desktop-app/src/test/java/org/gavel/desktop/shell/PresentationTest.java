@@ -82,7 +82,7 @@ class PresentationTest {
     }
 
     @Test
-    void shouldEnlargeTheNamesWithTheFontSizeAndKeepTheRingLarge() {
+    void shouldEnlargeTheNodesAndTheirNamesWithTheFontSize() {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(NODES), TestWindow.preferences(), 1_440, 900)) {
             TestWindow.await(
                     "a ring", () -> window.window().view().get().nodes().size() == NODES);
@@ -92,11 +92,14 @@ class PresentationTest {
             press(window, KeyCode.CONTROL, KeyCode.DIGIT0);
             double height = bounds(window, ring).getHeight();
             double letters = bounds(window, name).getHeight();
+            Node core = window.find(Ids.Cluster.node(Statuses.uid(0)), Node.class).lookup(".core");
+            double figure = bounds(window, core).getHeight();
             for (int i = 0; i < 10; i++) {
                 press(window, KeyCode.CONTROL, KeyCode.PLUS);
             }
-            assertThat(bounds(window, ring).getHeight()).isGreaterThan(0.8 * height);
-            assertThat(bounds(window, name).getHeight()).isGreaterThan(letters);
+            assertThat(bounds(window, ring).getHeight()).isGreaterThan(0.9 * height);
+            assertThat(bounds(window, core).getHeight()).isGreaterThan(figure);
+            assertThat(bounds(window, name).getHeight()).isGreaterThan(1.5 * letters);
         }
     }
 

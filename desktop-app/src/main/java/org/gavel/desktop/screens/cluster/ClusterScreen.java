@@ -111,6 +111,8 @@ public final class ClusterScreen implements Screen {
         root.pseudoClassStateChanged(NARROW, root.getWidth() < NARROW_BELOW_EM * em);
         root.pseudoClassStateChanged(LOW, low);
         bids.compact(low);
+        election.setFontSize(em);
+        power.setFontSize(em);
     }
 
     /**

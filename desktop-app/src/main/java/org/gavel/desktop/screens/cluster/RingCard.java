@@ -27,6 +27,7 @@ final class RingCard {
     private final Desk desk;
     private final NodeActions actions;
     private final RingPane ring;
+    private final RingLegend legend;
     private final VBox root;
     private final Tooltip addTip = new Tooltip();
     private ContextMenu menu;
@@ -61,13 +62,21 @@ final class RingCard {
         ring.onRestart(this::canRestart, uid -> actions.perform(NodeAction.RESTART, uid));
         ring.keepClear(left, right);
         stage.getChildren().add(0, ring);
-        root.getChildren().add(new RingLegend(ring));
+        legend = new RingLegend(ring);
+        root.getChildren().add(legend);
+        root.heightProperty().addListener(change -> fitLegend());
+        desk.preferences().addListener(change -> fitLegend());
         NotesMenu.addTo(export, desk);
         logs.selectedProperty().addListener((property, before, wanted) -> ring.showLogs(wanted));
         add.setOnAction(event -> actions.addNode());
         // A disabled button shows no tooltip, so the tooltip belongs to the box around it.
         Tooltip.install(addArea, addTip);
         right.getChildren().add(powerButtons);
+    }
+
+    private void fitLegend() {
+        int fontPx = desk.preferences().get().fontPx();
+        Visibility.show(RingLegend.fits(root.getHeight(), fontPx), legend);
     }
 
     Node node() {

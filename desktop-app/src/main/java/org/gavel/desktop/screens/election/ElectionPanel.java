@@ -9,6 +9,7 @@ import javafx.scene.layout.StackPane;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.replay.ReplayControls;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
@@ -32,6 +33,7 @@ public final class ElectionPanel {
 
     private ResultCard result;
     private TokensCard tokens;
+    private double fontPx = Preferences.FONT_PX;
 
     private ElectionPanel(Desk desk, boolean inLesson) {
         this.desk = desk;
@@ -63,6 +65,11 @@ public final class ElectionPanel {
         return presented;
     }
 
+    /** Tells the panel the font size that its cards inherit, which decides how much fits into them. */
+    public void setFontSize(double px) {
+        fontPx = px;
+    }
+
     private void build() {
         steps = new StepBar(player);
         result = new ResultCard(this::replay, player::dismissOutcome);
@@ -84,7 +91,7 @@ public final class ElectionPanel {
     }
 
     private boolean isCompact() {
-        return slot.getWidth() < COMPACT_BELOW_EM * desk.letters().get();
+        return slot.getWidth() < COMPACT_BELOW_EM * fontPx;
     }
 
     private void draw(ClusterView view) {

@@ -8,6 +8,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.election.ElectionPanel;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.desktop.screens.learn.lesson.LessonAuction;
@@ -22,11 +23,16 @@ final class LessonStage extends BorderPane {
     private static final double SLOT_EM = 9.143;
     private static final double TOKENS_EM = 22;
     private static final double DIAGRAM_SHARE = 0.48;
+    /** These two are the room that the cards have in the smallest window at the default font size. */
+    private static final double WIDTH_MIN_EM = 42;
+
+    private static final double HEIGHT_MIN_EM = 43;
 
     private final Desk desk;
     private final RingCard ring;
     private final ElectionPanel election;
     private final DiagramCard diagram = new DiagramCard();
+    private int em;
 
     LessonStage(Desk desk, RingCard ring) {
         this.desk = desk;
@@ -34,8 +40,18 @@ final class LessonStage extends BorderPane {
         election = ElectionPanel.forLesson(desk);
         setCenter(ring);
         setMinSize(0, 0);
-        diagram.setFontSize(desk.letters().get());
-        desk.letters().addListener(change -> diagram.setFontSize(desk.letters().get()));
+        desk.letters().addListener((property, before, now) -> fit());
+        layoutBoundsProperty().addListener((property, before, now) -> fit());
+        fit();
+    }
+
+    /** Lets a large font grow only as far as the cards have room, because they would otherwise crowd out the ring. */
+    private void fit() {
+        int fitting = (int) Math.min(getWidth() / WIDTH_MIN_EM, getHeight() / HEIGHT_MIN_EM);
+        em = Math.min(desk.letters().get(), Math.max(Preferences.FONT_PX, fitting));
+        setStyle(em < desk.letters().get() ? "-fx-font-size: " + em + "px;" : "");
+        diagram.setFontSize(em);
+        election.setFontSize(em);
     }
 
     /** Shows the ring as the election panel presents it, with these auctions in its centre. */
@@ -60,7 +76,6 @@ final class LessonStage extends BorderPane {
 
     /** Shows the cards around the ring. An election that is playing covers the diagram. */
     void showCards(DiagramPlayback playback) {
-        double em = desk.letters().get();
         double gap = PageCard.GAP_EM * em;
         boolean wide = getWidth() >= WIDE_EM * em;
         boolean drawn = !election.isPresenting() && !playback.current().equals(Diagram.NONE);

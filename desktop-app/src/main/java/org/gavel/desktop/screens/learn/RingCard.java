@@ -23,6 +23,7 @@ final class RingCard extends VBox {
     private final RingPane ring = new RingPane(this::select);
     private final RingLegend legend = new RingLegend(ring);
     private final Label chosen = Labels.wrapping("", "caption", "card-footer");
+    private int fontPx = Preferences.FONT_PX;
     private Uid selected = Uid.NOBODY;
     private ClusterView view = ClusterView.EMPTY;
     private List<BoardLine> board = List.of();
@@ -42,7 +43,8 @@ final class RingCard extends VBox {
     }
 
     void applyPreferences(Preferences preferences) {
-        ring.dress(preferences.fontPx(), preferences.reducedMotion());
+        fontPx = preferences.fontPx();
+        ring.dress(fontPx, preferences.reducedMotion());
     }
 
     /** Shows the presented view, and lets the tick's bids travel. */
@@ -62,7 +64,7 @@ final class RingCard extends VBox {
 
     /** Hides the legend to leave more room for the ring. */
     void setCompact(boolean compact) {
-        Visibility.show(!compact, legend);
+        Visibility.show(!compact && RingLegend.fits(getHeight(), fontPx), legend);
     }
 
     /** Returns the format of the amounts in the cluster's auction. */

@@ -7,6 +7,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
@@ -24,6 +25,7 @@ public final class PowerPanel {
     private final Button cut = new Button("Cut power…", new FontIcon(Feather.POWER));
     private final Button restart = new Button("Restart all", new FontIcon(Feather.REFRESH_CW));
     private final HBox buttons = new HBox(GAP, restart, cut);
+    private double fontPx = Preferences.FONT_PX;
 
     public PowerPanel(Desk desk) {
         this.desk = desk;
@@ -38,6 +40,11 @@ public final class PowerPanel {
         Visibility.show(false, buttons, restart);
     }
 
+    /** Tells the panel the font size that its card inherits, which decides how many figures fit. */
+    public void setFontSize(double px) {
+        fontPx = px;
+    }
+
     /** Follows the cluster. Call this on every tick, even while the screen is hidden. */
     public void onTick(Tick tick) {
         if (tick.reset()) {
@@ -45,7 +52,7 @@ public final class PowerPanel {
         }
         ClusterView view = tick.view();
         model.update(view, desk.board().get());
-        model.report().ifPresent(report -> card.show(report, desk.letters().get()));
+        model.report().ifPresent(report -> card.show(report, fontPx));
         boolean available = power.isAvailable();
         Visibility.show(available, buttons);
         cut.setDisable(view.alive() == 0);

@@ -34,7 +34,11 @@ public final class RingLayout {
     /** Fonts up to this size are used as they are. Larger ones are limited by the room. */
     private static final double UNLIMITED_FONT_MAX = 16;
 
-    private static final double LINES_MIN = 27;
+    private static final double LINES_MIN = 23;
+    /** Fonts above this size are meant for an audience. They enlarge the nodes too, at the cost of the links. */
+    static final double AUDIENCE_FONT_FROM = 18;
+
+    private static final double AUDIENCE_NODE_SHARE = 0.265;
 
     private final int count;
     private final double width;
@@ -58,7 +62,8 @@ public final class RingLayout {
         double room = Math.min(width, height - top);
         double wanted = Math.min(fontPx, Math.max(UNLIMITED_FONT_MAX, room / LINES_MIN));
         boolean low = height < LOW_BELOW_EM * wanted;
-        double share = Math.min(low ? LOW_NODE_SHARE : NODE_SHARE, Math.PI / this.count * 0.6);
+        double wantedShare = fontPx > AUDIENCE_FONT_FROM ? AUDIENCE_NODE_SHARE : low ? LOW_NODE_SHARE : NODE_SHARE;
+        double share = Math.min(wantedShare, Math.PI / this.count * 0.6);
         double outer = 1 + share * HALO;
         double above;
         double below;

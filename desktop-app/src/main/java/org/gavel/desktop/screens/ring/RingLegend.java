@@ -25,6 +25,8 @@ import org.gavel.desktop.ui.glossary.GlossaryTerm;
 public final class RingLegend extends FlowPane {
     /** Below this width, in heights of a row, the marks of an election need a second row. */
     private static final double ONE_ROW_FROM = 58;
+    /** With a font for an audience, a card lower than this, in font sizes, gives all its room to the ring. */
+    private static final double CARD_HEIGHT_MIN_EM = 26;
 
     private final Map<Kind, Label> kinds = new EnumMap<>(Kind.class);
     private final Map<Mark, Label> marks = new EnumMap<>(Mark.class);
@@ -38,6 +40,11 @@ public final class RingLegend extends FlowPane {
         setMinWidth(0);
         ring.onShow().addListener((property, before, now) -> show(now));
         show(ring.onShow().get());
+    }
+
+    /** Returns whether a card of this height has room for a legend below a ring with this font size. */
+    public static boolean fits(double cardHeight, double fontPx) {
+        return fontPx <= RingLayout.AUDIENCE_FONT_FROM || cardHeight >= CARD_HEIGHT_MIN_EM * fontPx;
     }
 
     private void show(RingPane.OnShow onShow) {
