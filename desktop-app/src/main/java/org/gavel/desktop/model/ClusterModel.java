@@ -202,6 +202,15 @@ public final class ClusterModel {
         return nodes;
     }
 
+    /** Returns the app's own reason for a node being down, unless that is mere silence and the other nodes know more. */
+    private static String why(NodeReport report, Verdicts.Verdict verdict) {
+        if (verdict == null) {
+            return report.lostWhy();
+        }
+        boolean knowsMore = Failure.of(report.lostWhy()) == Failure.SILENT && Failure.of(verdict.why()) != Failure.SILENT;
+        return report.isLost() && !knowsMore ? report.lostWhy() : verdict.why();
+    }
+
     private NodeView node(NodeReport report, Role role, Health health, Verdicts.Verdict verdict, Map<Served, LogCells> logs, boolean old, long now) {
         NodeStatus status = report.status();
         long age = Math.max(0, now - report.heardMs());
@@ -211,7 +220,7 @@ public final class ClusterModel {
         double beat = health.isLiving() ? Math.max(0, 1 - age / (double) heartbeatMs(status)) : 0;
         long downSinceMs = Math.min(report.isLost() ? report.lostMs() : now, verdict == null || health.isLiving() ? now : verdict.sinceMs());
         return new NodeView(uid, PlainText.line(status.name()), role, status.auctionId(), health, electing, beat, age, Math.max(0, now - downSinceMs),
-            verdict == null || report.isLost() ? report.lostWhy() : verdict.why(), cells, status.caretaker(), status);
+            why(report, verdict), cells, status.caretaker(), status);
     }
 
     private static Map<Served, LogCells> logs(Map<String, NodeReport> reports) {

@@ -65,6 +65,14 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
         return groups.stream().filter(group -> group.auctionId().equals(auctionId)).findFirst();
     }
 
+    /** Returns how many nodes the ring draws as responding. A node that others suspect counts while its heartbeats arrive. */
+    public int responding() {
+        return (int) nodes.stream()
+            .filter(node -> node.health() == Health.ALIVE || node.health() == Health.SUSPECTED && node.beat() > 0)
+            .filter(node -> !node.uid().equals(elections.scene().suspect()))
+            .count();
+    }
+
     public boolean isStale() {
         return connection == Connection.LOST;
     }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.desktop.feed.NodeReport;
+import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 
@@ -20,8 +21,9 @@ final class Verdicts {
      * @param sinceMs  it began to doubt then, by the feed's clock
      * @param deadMs   it gave the other up then; -1 while it only verifies
      * @param proven   it saw that the process has ended, or was told so by that process itself
+     * @param crashed  it has that proof, or found that nothing listens on the port
      */
-    private record Doubt(long sinceMs, long deadMs, boolean proven) { }
+    private record Doubt(long sinceMs, long deadMs, boolean proven, boolean crashed) { }
 
     /** What follows for the window: {@link Health#DEAD}, or {@link Health#SUSPECTED} while too few have given it up. */
     record Verdict(Health health, long sinceMs, String why) { }
@@ -36,9 +38,9 @@ final class Verdicts {
         long atMs = Math.min(now, event.atMs());
         Map<Uid, Doubt> ofSubject = doubts.computeIfAbsent(event.subject(), uid -> new LinkedHashMap<>());
         switch (event.kind()) {
-            case "suspected" -> ofSubject.put(event.node(), new Doubt(atMs, -1, false));
-            case "dead" -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, event.isProofOfEnd()),
-                (before, dead) -> new Doubt(before.sinceMs, atMs, dead.proven));
+            case "suspected" -> ofSubject.put(event.node(), new Doubt(atMs, -1, false, false));
+            case "dead" -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, event.isProofOfEnd(), ElectionEvidence.showsCrash(event)),
+                (before, dead) -> new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed));
             case "cleared" -> ofSubject.remove(event.node());
             default -> { }
         }
@@ -67,6 +69,7 @@ final class Verdicts {
         long sinceMs = Long.MAX_VALUE;
         int gaveUp = 0;
         boolean proven = false;
+        boolean crashed = false;
         // Members watch members: of one that is none yet they may just have found out that its former start has ended.
         boolean joining = !"member".equals(report.status().phase());
         for (Map.Entry<Uid, Doubt> each : by.entrySet()) {
@@ -75,6 +78,7 @@ final class Verdicts {
             if (doubt.deadMs >= 0 && witnesses.contains(each.getKey()) && (overdue || known || report.heardMs() <= doubt.sinceMs)) {
                 gaveUp++;
                 proven |= known;
+                crashed |= doubt.crashed && !joining;
                 sinceMs = Math.min(sinceMs, doubt.deadMs);
             }
         }
@@ -84,10 +88,11 @@ final class Verdicts {
         if (proven) {
             return Optional.of(new Verdict(Health.DEAD, sinceMs, "its process has exited"));
         }
+        String evidence = crashed ? "its port is closed; " : "";
         if (newest.isWithout(report.status())) {
-            return Optional.of(new Verdict(Health.DEAD, sinceMs, "the other nodes declared it dead, and view " + newest.id() + " excludes it"));
+            return Optional.of(new Verdict(Health.DEAD, sinceMs, evidence + "the other nodes declared it dead, and view " + newest.id() + " excludes it"));
         }
-        return Optional.of(new Verdict(2L * gaveUp > others ? Health.DEAD : Health.SUSPECTED, sinceMs, gaveUp + " of " + others + " other nodes declared it dead"));
+        return Optional.of(new Verdict(2L * gaveUp > others ? Health.DEAD : Health.SUSPECTED, sinceMs, evidence + gaveUp + " of " + others + " other nodes declared it dead"));
     }
 
     void clear() {

@@ -112,6 +112,28 @@ public record ElectionAccount(
                 false);
     }
 
+    /** Returns this account with another cause. */
+    public ElectionAccount withCause(Cause newCause) {
+        return new ElectionAccount(
+                group,
+                log,
+                epoch,
+                leader,
+                former,
+                formerEpoch,
+                newCause,
+                sinceMs,
+                atMs,
+                candidates,
+                messages,
+                isWhole,
+                rounds,
+                lost,
+                forgotten,
+                another,
+                shutDown);
+    }
+
     public boolean isOfRing() {
         return group == Links.RING_GROUP;
     }

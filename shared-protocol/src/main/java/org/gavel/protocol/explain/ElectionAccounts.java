@@ -261,8 +261,10 @@ public final class ElectionAccounts {
         Cause cause = first
                 ? Cause.FIRST
                 : former.equals(serving.node()) ? Cause.ITSELF : cause(verdicts, all, serving.group(), former, before);
-        long sinceMs = Math.min(
-                beganMs, verdicts.stream().mapToLong(TraceEvent::atMs).min().orElse(beganMs));
+        // A leader that steps down serves until then, even if it was suspected during an earlier partition.
+        long sinceMs = cause == Cause.YIELDED
+                ? beganMs
+                : verdicts.stream().mapToLong(TraceEvent::atMs).reduce(beganMs, Math::min);
         Set<Hop> messages = new HashSet<>();
         election.stream()
                 .filter(e -> e.message() != 0)

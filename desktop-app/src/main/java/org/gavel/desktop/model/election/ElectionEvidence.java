@@ -39,7 +39,8 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
         return verdict.isProofOfEnd() || verdict.sentence().contains(HintKind.PORT_UNREACHABLE.sentence());
     }
 
-    Cause cause() {
+    /** Returns what happened to the previous leader. */
+    public Cause cause() {
         List<TraceEvent> verdicts = verdicts();
         if (former.isNobody()) {
             return Cause.FIRST;

@@ -151,7 +151,7 @@ final class Projection {
         if (script.cause() == Cause.ENDED
                 && (isBeforeTokens() || !script.candidates().contains(node.uid()))) {
             health = Health.DEAD;
-        } else if (script.cause() == Cause.SILENT && health.isLiving() && isBeforeTokens() && !caughtUp) {
+        } else if (script.cause() == Cause.SILENT && isBeforeTokens() && !caughtUp) {
             health = stage == Stage.CRASH ? Health.LATE : Health.SUSPECTED;
         }
         if (health.isLiving() && !isBeforeTokens()) {

@@ -47,7 +47,7 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
                     case FIRST -> leader + " is the " + script.office() + ".";
                     case ITSELF -> leader + " was re-elected.";
                     case ENDED -> former + (shutDown ? " shut down. " : " crashed. ") + tookOver;
-                    case SILENT -> former + " failed. " + tookOver;
+                    case SILENT -> former + " stopped responding. " + tookOver;
                     case YIELDED -> former + " stepped down. " + tookOver;
                     case UNKNOWN -> leader + " took over from " + former + ".";
                 };

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.ring;
 
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.NodeView;
@@ -44,6 +45,13 @@ record NodeNote(String state, String detail) {
         if (kind == Kind.CRASHED && node.seenMsAgo() < node.downMs()) {
             // The app has heard from it since the others gave it up, so it is cut off from them.
             return "Declared dead";
+        }
+        if (kind == Kind.CRASHED && !node.why().isEmpty()) {
+            return switch (Failure.of(node.why())) {
+                case SILENT -> "Declared dead";
+                case CRASHED -> kind.word();
+                case SHUT_DOWN -> "Shut down";
+            };
         }
         if (kind == Kind.OFF && view.power().of(node.uid()) == NodePower.OFF) {
             return "Power off";

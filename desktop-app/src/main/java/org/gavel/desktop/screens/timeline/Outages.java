@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionEvidence;
@@ -93,10 +94,11 @@ final class Outages {
     }
 
     private static String kind(String why) {
-        if (why.contains("shut down")) {
-            return SHUT_DOWN;
-        }
-        return why.contains("port is closed") || why.contains("exited") ? CRASHED : SILENT;
+        return switch (Failure.of(why)) {
+            case SILENT -> SILENT;
+            case CRASHED -> CRASHED;
+            case SHUT_DOWN -> SHUT_DOWN;
+        };
     }
 
     void clear() {

@@ -58,7 +58,7 @@ public record Header(
         State state = state(feed, view);
         boolean any = !view.nodes().isEmpty();
         int machines = view.market().machines(view.nodes().size());
-        String nodes = (view.isStale() ? 0 : view.alive()) + " of " + machines + (machines == 1 ? " node" : " nodes");
+        String nodes = view.responding() + " of " + machines + (machines == 1 ? " node" : " nodes");
         long dropped = view.eventsDropped();
         return new Header(
                 feed.cluster(),

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
@@ -13,8 +15,10 @@ import org.gavel.desktop.model.TokenView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ElectionPlayerTest {
@@ -218,5 +222,46 @@ class ElectionPlayerTest {
         cluster.startAuction("clock");
         awaitResult();
         assertThat(stages).containsSubsequence(Stage.TOKENS, Stage.NOMINATED, Stage.PROMISES, Stage.LEADER);
+    }
+
+    @Test
+    void shouldCallAKilledAuctioneerCrashedInTheSummaryAndOnTheRing() {
+        Uid killed = killAuctioneer();
+        awaitResult();
+        ClusterView view = cluster.presented();
+        Election election =
+                view.elections().of(player.outcome().orElseThrow().script()).orElseThrow();
+        assertThat(election.sentence()).startsWith(view.nameOf(killed) + " crashed.");
+        assertThat(Failure.of(view.node(killed).orElseThrow().why())).isEqualTo(Failure.CRASHED);
+    }
+
+    @Test
+    void shouldShowAFrozenAuctioneerAsSilentAndNotCountItAsResponding() {
+        Uid frozen = cluster.call(world -> {
+            world.active(auctionId).pause(60_000);
+            return world.active(auctionId).uid();
+        });
+        awaitFinishedScript();
+        player.goTo(Stage.CRASH);
+        cluster.pass(10_000);
+        assertThat(cluster.presented().node(frozen).orElseThrow().health()).isEqualTo(Health.LATE);
+        assertThat(cluster.presented().responding()).isEqualTo(6);
+        player.goTo(Stage.SUSPECTED);
+        cluster.frame();
+        assertThat(cluster.presented().responding()).isEqualTo(6);
+        assertThat(Failure.of(cluster.presented().node(frozen).orElseThrow().why()))
+                .isEqualTo(Failure.SILENT);
+    }
+
+    @Test
+    @Tag("full")
+    void shouldNotCountAHealedPartitionInTheTimeOfAHandOver() {
+        cluster.run(world -> world.manager().isolate(30_000));
+        cluster.pass(60_000);
+        assertThat(cluster.presented().elections().all())
+                .map(Election::account)
+                .filteredOn(account -> account.cause() == Cause.YIELDED)
+                .isNotEmpty()
+                .allMatch(account -> account.atMs() - account.sinceMs() < 5_000);
     }
 }
