@@ -87,7 +87,9 @@ public final class NodeFigure extends Group {
             setAccessibleText(NodeWords.spoken(node, now, view));
         }
         shown = node;
-        if (now != kind) {
+        // The kind decides the weight of the name, and so its width.
+        boolean restyled = now != kind;
+        if (restyled) {
             kind = now;
             getStyleClass().setAll("node-figure", kind.styleClass());
             shape.setKind(kind);
@@ -100,9 +102,10 @@ public final class NodeFigure extends Group {
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.
         boolean compared = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CANDIDATE;
         String name = level && compared && !shape.showsId() ? node.shortUid() + " " + node.name() : node.name();
-        return label.show(
+        boolean reworded = label.show(
                 level
                         ? new NodeLabel.Content(name, NodeNote.of(node, kind, view, auction), cells, restartable)
                         : new NodeLabel.Content(name, NO_NOTE, List.of(), false));
+        return reworded || restyled;
     }
 }
