@@ -16,6 +16,7 @@ final class Sides {
     static final long LASTING_MS = 3_000;
 
     private long disagreeSinceMs = -1;
+    private long readOnlySinceMs = -1;
     private Map<String, List<NodeView>> sides = Map.of();
     private boolean lasting;
 
@@ -49,8 +50,13 @@ final class Sides {
         String told = frame.market().list() == null || frame.market().list().notice() == null || !frame.market().trouble().isEmpty() ? "" : frame.market().list().notice();
         String cut = lasting ? sentence(sides, names) : "";
         String details = told + (told.isEmpty() || cut.isEmpty() ? "" : "\n") + cut;
-        if (living.stream().anyMatch(NodeView::readOnly) && !managed) {
-            banners.add(new Banner(Banner.Kind.WARNING, standstill(living.size(), frame.market().machines(all.size()), groups) + wayOut(frame.market()), details));
+        boolean readOnly = living.stream().anyMatch(NodeView::readOnly) && !managed;
+        readOnlySinceMs = !readOnly ? -1 : readOnlySinceMs < 0 ? now : readOnlySinceMs;
+        int machines = frame.market().machines(all.size());
+        // A new manager is read-only until its promises arrive. With a majority running, only a lasting state is news.
+        boolean stands = 2 * living.size() <= machines ? readOnly || told.startsWith("read-only") : readOnly && now - readOnlySinceMs >= LASTING_MS;
+        if (stands) {
+            banners.add(new Banner(Banner.Kind.WARNING, standstill(living.size(), machines, groups) + wayOut(frame.market()), details));
         } else if (lasting) {
             String sizes = String.join(" and ", sides.values().stream().map(side -> Integer.toString(side.size())).toList());
             banners.add(new Banner(Banner.Kind.WARNING, "The network is split into groups of " + sizes + " machines that cannot reach each other. An auction takes bids only in the group that has a majority of its machines.", details));
@@ -107,6 +113,7 @@ final class Sides {
 
     void clear() {
         disagreeSinceMs = -1;
+        readOnlySinceMs = -1;
         sides = Map.of();
         lasting = false;
     }

@@ -301,6 +301,16 @@ class ClusterModelTest {
     }
 
     @Test
+    void shouldNotWarnWhileANewManagerWaitsForItsPromises() {
+        view();
+        feed.lose(Statuses.member(0, RING), "its port is gone");
+        feed.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), true));
+        assertThat(view().banners()).isEmpty();
+        feed.pass(Sides.LASTING_MS);
+        assertThat(view().banners()).extracting(Banner::sentence).anyMatch(sentence -> sentence.contains("5 of 6 machines are responding"));
+    }
+
+    @Test
     void shouldLeaveEveryPlaceWhenTheManagerDies() {
         List<String> before = view().nodes().stream().map(NodeView::name).toList();
         feed.lose(Statuses.member(0, RING), "its port is gone");
