@@ -157,7 +157,7 @@ final class GuideModel {
         if (bid) {
             return new Step(Task.BID, State.DONE, "A majority stored your bid");
         }
-        return running == null || running.next().isEmpty() || running.paused()
+        return running == null || running.next().chars().noneMatch(Character::isDigit) || running.paused()
                 ? new Step(Task.BID, State.WAITING, "The nodes will store it")
                 : new Step(Task.BID, State.OFFERED, "Bid " + running.next() + " and watch nodes store it");
     }

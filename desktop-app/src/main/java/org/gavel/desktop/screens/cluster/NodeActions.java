@@ -58,7 +58,7 @@ final class NodeActions {
         NodeCommands commands = desk.feed().nodes();
         switch (action) {
             case KILL -> questions.confirm(action, node, () -> kill(node, commands));
-            case FORGET -> questions.confirm(action, node, () -> report(action, node, commands.forget(uid)));
+            case FORGET -> questions.confirm(action, node, () -> forget(node, commands));
             case PAUSE -> questions.seconds(action, node, s -> report(action, node, commands.pause(uid, s * 1_000L)));
             case ISOLATE -> questions.seconds(action, node, s -> report(action, node, commands.isolate(uid, s * 1_000L)));
             case RESTART -> report(action, node, commands.restart(uid));
@@ -71,6 +71,13 @@ final class NodeActions {
         desk.feed().nodes().startNode().whenCompleteAsync((uid, failure) -> desk.notify(failure == null
             ? Notice.of("Node started", uid.shortForm() + " is joining the ring")
             : Notice.warning("No node was started", Failures.message(failure))), desk.ui());
+    }
+
+    /** The machine stays in the picture until the ring has a quorum without it, so a notice confirms the request. */
+    private void forget(NodeView node, NodeCommands commands) {
+        CompletableFuture<Void> done = commands.forget(node.uid());
+        done.thenRunAsync(() -> desk.notify(Notice.of(node.name() + " was forgotten", "It no longer counts towards the quorum.")), desk.ui());
+        report(NodeAction.FORGET, node, done);
     }
 
     private void report(NodeAction action, NodeView node, CompletableFuture<Void> done) {

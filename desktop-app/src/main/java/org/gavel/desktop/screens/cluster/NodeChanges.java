@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.gavel.desktop.feed.NodePower;
+import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Tick;
@@ -80,11 +81,7 @@ final class NodeChanges {
         }
         tick.view().nodes().forEach(node -> compare(node, tick.view().nowMs()));
         tick.events().forEach(this::refine);
-        failures.forEach((uid, failure) -> {
-            if (failure.what == What.SILENT && tick.view().power().of(uid) == NodePower.OFF) {
-                failure.what = What.POWER_OFF;
-            }
-        });
+        tick.view().nodes().forEach(node -> refine(node, tick.view().power().of(node.uid())));
         before.clear();
         tick.view().nodes().forEach(node -> before.put(node.uid(), node));
         failures.keySet().retainAll(before.keySet());
@@ -104,6 +101,18 @@ final class NodeChanges {
         Long joined = living ? joinedMs.remove(node.uid()) : null;
         if (joined != null && !returned.remove(node.uid())) {
             add(new Change(node, What.JOINED, joined));
+        }
+    }
+
+    private void refine(NodeView node, NodePower power) {
+        Change failure = failures.get(node.uid());
+        if (failure == null) {
+            return;
+        }
+        if (failure.what == What.SILENT && power == NodePower.OFF) {
+            failure.what = What.POWER_OFF;
+        } else if (failure.what == What.SILENT && Failure.of(node.why()) == Failure.CRASHED) {
+            failure.what = What.CRASHED;
         }
     }
 
