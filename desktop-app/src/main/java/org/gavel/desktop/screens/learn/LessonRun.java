@@ -16,6 +16,7 @@ import org.gavel.desktop.screens.learn.lesson.LessonPlayer;
 import org.gavel.desktop.screens.learn.lesson.LessonView;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
 
 /** A running lesson with its own simulated cluster. One thread calls this class, and the cluster runs on another. */
 final class LessonRun implements AutoCloseable {
@@ -99,18 +100,23 @@ final class LessonRun implements AutoCloseable {
         }
         modelled = current;
         model = new ClusterModel();
-        return new Tick(model.absorb(withoutEvents(frame)), List.of(), List.of(), true);
+        return new Tick(model.absorb(withoutFormation(frame)), List.of(), List.of(), true);
     }
 
-    /** Drops the events of the ring's formation, which is not part of the lesson. */
-    private static FeedFrame withoutEvents(FeedFrame frame) {
+    /**
+     * Drops the events of the ring's formation, which is not part of the lesson. Those that name the first leaders stay
+     * as past events, because the figures of the next election depend on them.
+     */
+    private static FeedFrame withoutFormation(FeedFrame frame) {
+        List<TraceEvent> leaders =
+                frame.events().stream().filter(TraceEvent::isOfLeadership).toList();
         return new FeedFrame(
                 frame.nowMs(),
                 frame.reset(),
                 frame.nodes(),
+                leaders,
                 List.of(),
-                List.of(),
-                0,
+                leaders.size(),
                 frame.eventsTotal(),
                 frame.eventsDropped(),
                 frame.market(),
