@@ -95,6 +95,27 @@ class MessageTraceTest {
             .anyMatch(sentence -> sentence.contains("(bid of 100.00 rejected)"));
     }
 
+    @Test
+    void shouldTraceTheFirstBidOfEachBidderWhoHasJustJoined() {
+        startLamp();
+        Bidder mika = cluster.bidder("mika");
+        Bidder ada = cluster.bidder("ada");
+
+        cluster.join(mika, LAMP);
+        cluster.join(ada, LAMP);
+        cluster.bid(mika, LAMP, 125_00);
+        cluster.bid(ada, LAMP, 150_00);
+        cluster.run(QUIET_MS);
+
+        assertThat(told("committed")).extracting(TraceEvent::sentence)
+            .anyMatch(sentence -> sentence.contains("(bid of 125.00 accepted)"))
+            .anyMatch(sentence -> sentence.contains("(bid of 150.00 accepted)"));
+        assertThat(told("submit-received")).extracting(TraceEvent::peerName)
+            .containsExactly("mika", "ada", "mika", "ada");
+        assertThat(ends(false, "append-received")).isEqualTo(ends(true, "append-sent"));
+        assertThat(told("append-received").stream().map(TraceEvent::message).distinct()).hasSize(4);
+    }
+
     private List<Uid> members() {
         List<Uid> members = new ArrayList<>(cluster.followers(LAMP).stream().map(Running::uid).toList());
         members.add(cluster.active(LAMP).uid());

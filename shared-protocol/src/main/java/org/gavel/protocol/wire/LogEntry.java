@@ -88,6 +88,11 @@ public final class LogEntry {
         return from.getLong(offset + 28);
     }
 
+    /** Returns the sequence number of the entry at {@code offset}, reading it as {@link #timeMsAt} does. */
+    public static long sequenceAt(ByteBuffer from, int offset) {
+        return from.getLong(offset + 53);
+    }
+
     /** The exact bytes; not to be changed. */
     public byte[] bytes() {
         return bytes;

@@ -124,7 +124,9 @@ final class BidTrace {
         return index > log.firstIndex()
                 && index <= log.lastIndex()
                 && Sampling.tells(
-                        log.entry(index - 1).timeMs(), log.entry(index).timeMs());
+                        log.entry(index - 1).timeMs(),
+                        log.entry(index).timeMs(),
+                        log.entry(index).sequence());
     }
 
     private String name(NodeRef client) {

@@ -202,7 +202,7 @@ final class MessageTrace {
         }
     }
 
-    /** The first entry in it that is told of, or 0. Looks at times only: whether the rest of it makes sense is for others to say. */
+    /** The first entry in it that is told of, or 0. Looks at headers only: whether the rest of it makes sense is for others to say. */
     private long chosenIn(Message.Append m) {
         if (m.prevIndex() < log.base() || m.prevIndex() > log.last()) {
             return 0;
@@ -213,7 +213,7 @@ final class MessageTrace {
         for (int at = 0; at <= bytes.limit() - LogEntry.HEADER_BYTES; ) {
             index++;
             long atMs = LogEntry.timeMsAt(bytes, at);
-            if (Sampling.tells(beforeMs, atMs)) {
+            if (Sampling.tells(beforeMs, atMs, LogEntry.sequenceAt(bytes, at))) {
                 return index;
             }
             beforeMs = atMs;
