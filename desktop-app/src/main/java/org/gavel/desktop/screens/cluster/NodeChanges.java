@@ -167,8 +167,10 @@ final class NodeChanges {
         } else if (first.what.kind == Kind.UP) {
             detail = "Its ID is " + first.node.shortUid();
         } else {
-            String article = first.node.role().leads() ? "the " : first.node.role() == Role.IDLE ? "" : "a ";
-            detail = "It was " + article + Wording.duty(first.node, board);
+            // The successor can be seen before the failure is.
+            Role role = first.node.role() == Role.FORMER ? Role.ACTIVE : first.node.role();
+            String article = role.leads() ? "the " : role == Role.IDLE ? "" : "a ";
+            detail = "It was " + article + Wording.duty(role, first.node.auctionId(), board);
         }
         return new ActivityEntry(first.atMs, first.what.kind, "", who, first.what.words, detail, null);
     }

@@ -43,9 +43,11 @@ final class Wording {
 
     /** Returns a text such as "auctioneer of Banker's lamp" or "manager". */
     static String duty(NodeView node, List<BoardLine> board) {
-        return node.auctionId().isEmpty() || node.role() == Role.INM
-                ? node.role().word()
-                : node.role().word() + " of " + title(node.auctionId(), board);
+        return duty(node.role(), node.auctionId(), board);
+    }
+
+    static String duty(Role role, String auctionId, List<BoardLine> board) {
+        return auctionId.isEmpty() || role == Role.INM ? role.word() : role.word() + " of " + title(auctionId, board);
     }
 
     static String capitalised(String text) {

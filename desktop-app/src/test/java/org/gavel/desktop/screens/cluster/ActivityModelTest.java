@@ -13,6 +13,7 @@ import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,20 @@ class ActivityModelTest {
         assertThat(lines.get(0)).startsWith("You bid €100");
         assertThat(lines.get(1)).startsWith("tove bid €99");
         assertThat(lines.get(ActivityModel.BIDS_MAX)).startsWith("cedar became manager");
+    }
+
+    @Test
+    void shouldSayThatANodeWasTheAuctioneerIfItsSuccessorIsSeenBeforeItsCrash() {
+        feed.say(auctioneer(1, 1));
+        feed.say(auctioneer(2, 2));
+        lines();
+        feed.lose(auctioneer(1, 1), "its port is gone");
+        assertThat(lines()).contains(Statuses.name(1) + " crashed / It was the auctioneer of lamp-1");
+    }
+
+    private static NodeStatus auctioneer(int node, long epoch) {
+        NodeStatus.LogStatus log = new NodeStatus.LogStatus("leader", epoch, 1, 1, List.of(epoch + ".1+"), "");
+        return Statuses.of(node, RING, "active", "lamp-1", log);
     }
 
     @Test
