@@ -63,6 +63,12 @@ public record MoneyFormat(String currency) {
             typed = typed.substring(currency.length());
         }
         Matcher thousands = THOUSANDS.matcher(typed);
-        return Money.parse(thousands.matches() ? thousands.group(1) + thousands.group(2) : typed);
+        try {
+            return Money.parse(thousands.matches() ? thousands.group(1) + thousands.group(2) : typed);
+        } catch (IllegalArgumentException e) {
+            // Only the limit is rewritten, because the rest of the message quotes what the user typed.
+            String limit = "at most " + Money.format(Money.AMOUNT_CENTS_MAX);
+            throw new IllegalArgumentException(e.getMessage().replace(limit, reformat(limit)), e);
+        }
     }
 }

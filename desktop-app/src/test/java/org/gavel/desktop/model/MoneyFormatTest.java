@@ -50,4 +50,11 @@ class MoneyFormatTest {
         assertThat(SampleItems.money("lamp", "Banker's lamp").currency()).isEqualTo("€");
         assertThat(SampleItems.money("lamp", "Desk lamp")).isEqualTo(MoneyFormat.PLAIN);
     }
+
+    @Test
+    void shouldWriteTheLargestAmountLikeEveryOther() {
+        assertThatThrownBy(() -> SampleItems.MONEY.parse("99999999999999.00"))
+                .hasMessageContaining("99999999999999.00")
+                .hasMessageEndingWith("at most €90,000,000,000,000");
+    }
 }

@@ -150,7 +150,7 @@ final class BidController {
     }
 
     private void send(BidForm form, Optional<Long> amount) {
-        form.focusNextBid();
+        form.focusAfterBid();
         send(amount);
     }
 

@@ -62,6 +62,12 @@ final class BoardRows {
         String leader = newer ? book.leaderName() : info.leader() == null ? "" : PlainText.line(info.leader());
         boolean iLead = newer && book.iLead();
         boolean belowReserve = known && newer && book.bids() > 0 && book.isBelowReserve(price);
+        long leftMs = over ? 0 : leftMs(info, book, view);
+        // A clock that nobody has reported yet is about to start, unless the auction is known to be in trouble.
+        boolean starting = leftMs == AuctionClock.UNKNOWN
+                && !info.standsStill()
+                && !info.state().equals("paused")
+                && !view.isStale();
         return new AuctionRow(
                 info.auctionId(),
                 PlainText.line(info.title()),
@@ -70,8 +76,8 @@ final class BoardRows {
                 iLead ? "you" : leader,
                 newer ? book.bids() : info.bids(),
                 over ? -1 : newer ? book.minimumCents() : -1,
-                over ? 0 : leftMs(info, book, view),
-                !over && clocks.get(info.auctionId()).isStopped(),
+                leftMs,
+                !over && !starting && clocks.get(info.auctionId()).isStopped(),
                 !over && belowReserve,
                 mine(info, book, newer, over),
                 over ? result(info, book, iLead, money) : "",

@@ -29,7 +29,7 @@ import org.gavel.protocol.text.PlainText;
 
 /** The controls of start-form.fxml. Each field says what is wrong with it. */
 public final class StartForm {
-    private final StartModel model = new StartModel(Clock.systemDefaultZone());
+    private final StartModel model;
     @FXML
     private VBox root;
     @FXML
@@ -65,10 +65,16 @@ public final class StartForm {
     /** Id of the item that was chosen and is not for sale now, as during a start; else empty. */
     private String missed = "";
 
-    private StartForm() { }
+    private StartForm(Clock clock) {
+        model = new StartModel(clock);
+    }
 
     static StartForm load(Consumer<StartRequest> onStart, Runnable onCancel) {
-        StartForm form = new StartForm();
+        return load(Clock.systemDefaultZone(), onStart, onCancel);
+    }
+
+    static StartForm load(Clock clock, Consumer<StartRequest> onStart, Runnable onCancel) {
+        StartForm form = new StartForm(clock);
         FXMLLoader loader = new FXMLLoader(StartForm.class.getResource("start-form.fxml"));
         loader.setControllerFactory(type -> form);
         loader.setController(form);
@@ -165,7 +171,8 @@ public final class StartForm {
      * @param isKnown false before the INM has said it
      */
     void items(List<ItemInfo> newItems, boolean isKnown) {
-        if (known != isKnown) {
+        // This is called on every tick, and the end time moves with the clock.
+        if (known != isKnown || !durationMessage.getText().equals(durationText())) {
             known = isKnown;
             refresh();
         }
@@ -200,6 +207,11 @@ public final class StartForm {
         message.setText(sentence);
         message.getStyleClass().setAll("label", "start-message", kind);
         message.setManaged(!sentence.isEmpty());
+    }
+
+    private String durationText() {
+        String complaint = model.durationComplaint();
+        return complaint.isEmpty() ? model.durationUnderstood() : complaint;
     }
 
     private void refresh() {

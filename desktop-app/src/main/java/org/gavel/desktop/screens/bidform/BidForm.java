@@ -8,6 +8,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
@@ -61,6 +62,7 @@ public final class BidForm extends VBox {
     private BidFormModel model;
     private Consumer<String> onOtherName;
     private boolean updating;
+    private boolean usedByPointer;
 
     /**
      * @param onBid called when the user submits the form
@@ -71,6 +73,8 @@ public final class BidForm extends VBox {
         Fxml.loadInto(this, "bid-form.fxml");
         setUpAmount(onBid);
         setUpQuestion(onAnswer);
+        addEventFilter(MouseEvent.MOUSE_PRESSED, event -> usedByPointer = true);
+        addEventFilter(KeyEvent.KEY_PRESSED, event -> usedByPointer = false);
         bid.setTooltip(new Tooltip(KeyNames.in(
                 "Press Ctrl+Enter in the amount field, or Space on this button. Enter alone does not bid.")));
         bid.setOnAction(event -> onBid.run());
@@ -172,8 +176,20 @@ public final class BidForm extends VBox {
         }
     }
 
+    /**
+     * Takes the focus from a button that is about to be disabled or hidden. A keyboard user can type the next amount.
+     * After a click the form itself holds the focus, so that letters remain shortcuts.
+     */
+    public void focusAfterBid() {
+        if (usedByPointer) {
+            requestFocus();
+        } else {
+            focusNextBid();
+        }
+    }
+
     /** Selects the amount, so that the next bid can be typed immediately. */
-    public void focusNextBid() {
+    private void focusNextBid() {
         amount.requestFocus();
         amount.selectAll();
     }
@@ -214,14 +230,14 @@ public final class BidForm extends VBox {
     }
 
     /**
-     * Shows or hides the question. The focus moves before its owner is hidden: first to "No", then back to the amount.
+     * Shows or hides the question. The focus moves before its owner is hidden: first to "No", then back to the form.
      */
     private void showQuestion(boolean asked) {
         if (asked && !question.isVisible()) {
             Visibility.show(true, question);
             no.requestFocus();
         } else if (!asked && (no.isFocused() || yes.isFocused())) {
-            focusNextBid();
+            focusAfterBid();
         }
         Visibility.show(asked, question);
         Visibility.show(!asked, message);

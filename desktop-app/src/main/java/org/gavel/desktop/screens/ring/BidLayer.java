@@ -150,7 +150,7 @@ final class BidLayer extends Group {
         private final Route fromBidder;
         private final Bounds place;
         private long cents = -1;
-        private String amount = "Command";
+        private String amount = "Bid";
 
         Figure(Journey journey) {
             auctioneer = journey.auctioneer();

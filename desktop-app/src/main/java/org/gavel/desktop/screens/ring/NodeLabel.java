@@ -67,6 +67,8 @@ final class NodeLabel extends GridPane {
             restart.setId(restartId);
             restart.getStyleClass().add("restart");
             restart.setMinWidth(Region.USE_PREF_SIZE);
+            // The focus would pass to the next node when the button vanishes, and select it. The key R restarts too.
+            restart.setFocusTraversable(false);
             restart.setOnAction(event -> onRestart.run());
             getChildren().add(restart);
         }

@@ -22,6 +22,8 @@ final class Pill extends Label {
             getStyleClass().setAll(("label " + styles).split(" "));
             applyCss();
             autosize();
+            // A label draws its text only after a layout, and the scene's own pass may not reach a moving pill.
+            layout();
         }
     }
 

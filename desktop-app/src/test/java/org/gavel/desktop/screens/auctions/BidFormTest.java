@@ -147,10 +147,11 @@ class BidFormTest extends AuctionsWindow {
 
     @Tag("full")
     @Test
-    void shouldKeepTheFocusOnTheAmountAfterABid() {
+    void shouldKeepTheFocusOnTheAmountAfterABidByKeyboard() {
         openOnLamp();
         type("60");
-        robot.clickOn("#" + Ids.Auctions.BID);
+        TestWindow.run(window.find(Ids.Auctions.BID, Button.class)::requestFocus);
+        robot.push(KeyCode.SPACE);
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         assertThat(focused()).isEqualTo(Ids.Auctions.AMOUNT);
         house.bids.get(0).answer().complete(answer(41, "accepted", 6_000, ""));

@@ -2,10 +2,18 @@ package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.protocol.client.AuctionInfo;
 import org.junit.jupiter.api.Test;
 
 /** Tests the card beside the ring. */
@@ -32,5 +40,42 @@ class BidPanelTest extends AuctionsWindow {
 
         TestWindow.await("the reason", () -> message().contains("read-only"));
         assertThat(window.find(Ids.Auctions.BID, Button.class).isDisabled()).isTrue();
+    }
+
+    @Test
+    void shouldLeaveLettersToTheShortcutsAfterAClickOnBid() {
+        openOnLamp();
+        TestWindow.run(() -> window.window().open(ScreenId.CLUSTER));
+
+        robot.clickOn(window.find(Ids.Auctions.BID, Button.class));
+        TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
+
+        assertThat(TestWindow.call(() -> window.window().scene().getFocusOwner()))
+                .isInstanceOf(BidForm.class);
+    }
+
+    @Test
+    void shouldNotCallAnAuctionPausedBeforeItsClockHasStarted() {
+        AuctionInfo info = Auctions.info("lamp-1", "lamp", "electing", 0, null, 0, 0);
+        open(false, info);
+
+        AuctionRow row = new BoardRows("").row(info, null, null, Auctions.view(0, Auctions.market(0, info)));
+
+        assertThat(row.paused()).isFalse();
+    }
+
+    @Test
+    void shouldKeepTheEndTimeOfANewAuctionUpToDate() {
+        open(false);
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-05T08:22:00Z"));
+        InstantSource time = now::get;
+        StartForm form = TestWindow.call(() -> StartForm.load(time.withZone(ZoneOffset.UTC), request -> {}, () -> {}));
+
+        now.set(Instant.parse("2026-01-05T08:25:00Z"));
+        TestWindow.run(() -> form.items(List.of(), false));
+
+        assertThat(TestWindow.call(() -> form.root().lookupAll(".understood")))
+                .extracting(label -> ((Label) label).getText())
+                .contains("5:00, ends at 08:30");
     }
 }

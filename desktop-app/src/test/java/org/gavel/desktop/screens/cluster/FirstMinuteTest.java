@@ -9,6 +9,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import org.gavel.desktop.feed.RivalBidder;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.NodeView;
@@ -55,6 +56,23 @@ class FirstMinuteTest {
                 "the focus is on " + id, () -> window.find(id, Node.class).isFocused());
     }
 
+    /**
+     * Presses Enter on a step while it is offered. A step is withdrawn whenever the auction's clock stops, so no tick
+     * may come between the check and the key.
+     */
+    private void enterStep(String id) {
+        TestWindow.await(id + " is offered and has the focus", () -> {
+            Button step = window.find(id, Button.class);
+            if (!step.isFocused() || !step.getPseudoClassStates().contains(PseudoClass.getPseudoClass("offered"))) {
+                return false;
+            }
+            for (var type : List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_RELEASED)) {
+                step.fireEvent(new KeyEvent(type, "", "", KeyCode.ENTER, false, false, false, false));
+            }
+            return true;
+        });
+    }
+
     private void press(String id) {
         Button button = window.find(id, Button.class);
         TestWindow.run(button::fire);
@@ -93,26 +111,22 @@ class FirstMinuteTest {
         simulate();
         Bounds ring = ringBounds();
         robot.push(KeyCode.G);
-        awaitFocus(ClusterIds.GUIDE_START);
-        robot.push(KeyCode.ENTER);
-
-        awaitStep(ClusterIds.GUIDE_BID, "offered");
-        awaitFocus(ClusterIds.GUIDE_BID);
-        robot.push(KeyCode.ENTER);
+        enterStep(ClusterIds.GUIDE_START);
+        enterStep(ClusterIds.GUIDE_BID);
 
         awaitFocus(ClusterIds.GUIDE_KILL);
         NodeView auctioneer = TestWindow.call(() -> window.window().view().get().nodes().stream()
                 .filter(node -> node.role() == Role.ACTIVE)
                 .findFirst()
                 .orElseThrow());
-        robot.push(KeyCode.ENTER);
+        enterStep(ClusterIds.GUIDE_KILL);
         awaitFocus(Ids.no(Ids.Cluster.QUESTION));
         robot.push(KeyCode.ESCAPE);
         awaitFocus(ClusterIds.GUIDE_KILL);
         Label progress = window.find(ClusterIds.GUIDE_PROGRESS, Label.class);
         assertThat(TestWindow.call(progress::getText)).as("a cancelled kill").isEqualTo("2 of 3 steps done");
 
-        robot.push(KeyCode.ENTER);
+        enterStep(ClusterIds.GUIDE_KILL);
         awaitFocus(Ids.no(Ids.Cluster.QUESTION));
         robot.push(KeyCode.TAB).push(KeyCode.ENTER);
         TestWindow.await("the election replaces the guide", () -> !shows(ClusterIds.GUIDE));

@@ -14,8 +14,11 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.image.WritableImage;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.shape.Shape;
+import javafx.scene.text.Text;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
@@ -130,6 +133,31 @@ class RingPicturesTest {
             ((Button) ring.lookup("#" + RingPane.restartId(Statuses.uid(2)))).fire();
         });
         assertThat(restarted).containsExactly(Statuses.uid(2));
+    }
+
+    @Test
+    void shouldSelectNoOtherNodeWhenAClickedRestartButtonVanishes() {
+        draw(crisis(7, List.of()), 14, 965, 580, ring -> {
+            Node button = ring.lookup(".restart");
+            button.fireEvent(new MouseEvent(
+                    MouseEvent.MOUSE_PRESSED, 0, 0, 0, 0, MouseButton.PRIMARY, 1,
+                    false, false, false, false, true, false, false, false, false, true, null));
+            assertThat(ring.getScene().getFocusOwner())
+                    .as("a focus on the button would pass to the next node")
+                    .isNotSameAs(button);
+        });
+    }
+
+    @Test
+    void shouldDrawTheTextOfAPillWithoutALayoutPass() {
+        TestWindow.run(() -> {
+            Pill pill = new Pill();
+            new Scene(new BorderPane(pill));
+            pill.dress("€60.50", "pill bid");
+            Text text = (Text) pill.lookup(".text");
+            assertThat(text.getText()).isEqualTo("€60.50");
+            assertThat(text.getBoundsInParent().getCenterY()).isBetween(0.0, pill.getHeight());
+        });
     }
 
     @Test
