@@ -34,11 +34,23 @@ final class BidEpisodes {
             boolean atAuctioneer = event.node().equals(submitted.event().node());
             return switch (Way.message(event)) {
                 case "append" -> atAuctioneer ? committed == null : isReplica(event.node(), event.peer());
-                case "held" -> isReplica(event.node(), event.peer()) || isReplica(event.peer(), event.node());
+                case "held" -> isFirst(event)
+                        && (event.isSending()
+                                ? isReplica(event.node(), event.peer())
+                                : isReplica(event.peer(), event.node()));
                 case "committed" -> atAuctioneer && event.message() == 0 && committed == null;
-                case "delivered" -> atAuctioneer;
+                case "delivered" -> atAuctioneer && isFirst(event);
                 default -> false;
             };
+        }
+
+        /** After a recovery, the last entry is acknowledged and delivered again, which is not part of the bid. */
+        private boolean isFirst(TraceEvent event) {
+            return entries.stream()
+                    .map(TimelineEntry::event)
+                    .noneMatch(earlier -> earlier.kind().equals(event.kind())
+                            && earlier.node().equals(event.node())
+                            && earlier.peer().equals(event.peer()));
         }
 
         private boolean isReplica(Uid node, Uid auctioneer) {

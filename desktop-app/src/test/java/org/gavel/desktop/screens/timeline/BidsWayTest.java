@@ -93,6 +93,20 @@ class BidsWayTest {
         assertThat(model.log()).hasSize(11);
     }
 
+    /** After a power cut, the replicas acknowledge their last entry to whichever node is the next auctioneer. */
+    @Test
+    void shouldNotAttachTheMessagesOfALaterEpochToABid() {
+        tellAll();
+        long laterMs = AT_MS + 43_000;
+        for (List<Uid> pair : List.of(List.of(ACTIVE, FOLLOWER), List.of(FOLLOWER, ACTIVE))) {
+            model.add(List.of(
+                new TraceEvent(laterMs, pair.get(0), "replication", "held-sent", 2, Uid.NOBODY, "acknowledges entry 4", pair.get(1), 50, ""),
+                new TraceEvent(laterMs, pair.get(1), "replication", "held-received", 2, Uid.NOBODY, "acknowledges entry 4", pair.get(0), 50, "")));
+        }
+        model.update();
+        assertThat(model.diagram().boxes()).singleElement().satisfies(box -> assertThat(box.episode().last().event().atMs()).isEqualTo(AT_MS));
+    }
+
     /** A join looks the same, and so does a bid in an older recording. */
     @Test
     void shouldNotCallACommandABidWithoutEvidence() {
