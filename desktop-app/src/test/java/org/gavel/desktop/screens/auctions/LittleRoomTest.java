@@ -90,7 +90,7 @@ class LittleRoomTest {
     void shouldCutNoWordOfTheCardBesideTheRing(int fontPx, int width) {
         feed.house(house);
         feed.market(Auctions.market(feed.nowMs(), Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000)));
-        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withFontPx(fontPx), width, 1_300)) {
+        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withFontPx(fontPx), width, 1_200)) {
             TestWindow.await("the auction is followed", () -> house.listeners.containsKey("lamp-1"));
             house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
             TestWindow.await("winning", () -> window.window().board().get().get(0).you().equals("winning"));
@@ -107,7 +107,7 @@ class LittleRoomTest {
     void shouldCutNoAmountHoweverHigh(int fontPx, int width) {
         feed.house(house);
         feed.market(Auctions.market(feed.nowMs(), Auctions.info("lamp-1", "lamp", "running", 100_000_000, "tove", 12, 60_000)));
-        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withFontPx(fontPx), width, 1_300)) {
+        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withFontPx(fontPx), width, 1_200)) {
             TestWindow.await("the auction is on the board", () -> !window.window().board().get().isEmpty());
             for (String id : List.of("ring-bid", "auction-cards", Ids.Auctions.BOARD)) {
                 List<String> amounts = new ArrayList<>();
