@@ -71,7 +71,7 @@ public final class ElectionPanel {
     }
 
     private void build() {
-        steps = new StepBar(player);
+        steps = new StepBar(player, () -> draw(player.latest()));
         result = new ResultCard(this::replay, player::dismissOutcome);
         tokens = new TokensCard();
         if (!inLesson) {

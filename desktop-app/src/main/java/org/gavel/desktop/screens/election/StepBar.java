@@ -20,6 +20,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The card that shows the stages of an election, the current step's caption, and the player's controls. */
 final class StepBar {
     private final ElectionPlayer player;
+    private final Runnable redraw;
     private final Region root;
     private final List<StageMark> marks = new ArrayList<>();
     private final FontIcon playIcon = new FontIcon(Feather.PLAY);
@@ -51,12 +52,18 @@ final class StepBar {
     @FXML
     private MenuButton pace;
 
-    StepBar(ElectionPlayer player) {
+    /**
+     * Creates the bar.
+     *
+     * @param redraw shows the player's new position, so that no step is passed over between two frames
+     */
+    StepBar(ElectionPlayer player, Runnable redraw) {
         this.player = player;
+        this.redraw = redraw;
         root = Fxml.load(this, "step-bar.fxml");
         for (Stage stage : Stage.values()) {
             StageMark mark = new StageMark(stage);
-            mark.setOnMouseClicked(event -> player.goTo(stage));
+            mark.setOnMouseClicked(event -> act(() -> player.goTo(stage)));
             HBox.setHgrow(mark, Priority.ALWAYS);
             marks.add(mark);
         }
@@ -75,9 +82,14 @@ final class StepBar {
         }
     }
 
-    private static void wire(Button button, String tip, Runnable action) {
+    private void wire(Button button, String tip, Runnable action) {
         button.setTooltip(new Tooltip(tip));
-        button.setOnAction(event -> action.run());
+        button.setOnAction(event -> act(action));
+    }
+
+    private void act(Runnable action) {
+        action.run();
+        redraw.run();
     }
 
     Region root() {

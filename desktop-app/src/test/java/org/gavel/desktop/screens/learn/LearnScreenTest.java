@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -58,8 +59,18 @@ class LearnScreenTest {
                         && caption.getText().contains("discards")) {
                     return true;
                 }
-                if (scene.lookup("#election-step") instanceof Button step) {
-                    step.fire();
+                // Going back from the last stage pauses the election, and can never run past its end.
+                if (scene.lookup("#election-back") instanceof Button back) {
+                    if (back.isDisabled()) {
+                        scene.getRoot().lookupAll("#election-steps .stage").stream()
+                                .max(Comparator.comparingInt(mark ->
+                                        mark.getParent().getChildrenUnmodifiable().indexOf(mark)))
+                                .orElseThrow()
+                                .getOnMouseClicked()
+                                .handle(null);
+                    } else {
+                        back.fire();
+                    }
                 }
                 return false;
             });
