@@ -45,7 +45,7 @@ final class ResultCard {
                 figures,
                 new Tooltip("The time runs from the first suspicion until the new leader serves.\n"
                         + "The messages are tokens and announcements, one for each hop.\n"
-                        + "A plus sign means that some nodes did not report theirs."));
+                        + "\"At least\" means that some nodes did not report theirs."));
     }
 
     Region root() {

@@ -106,7 +106,7 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
                         new Figure(time, account.cause() == Cause.FIRST ? "to elect" : "to take over", "")));
         if (account.messages() > 0) {
             figures.add(new Figure(
-                    account.messages() + (account.isWhole() ? "" : "+"),
+                    (account.isWhole() ? "" : "at least ") + account.messages(),
                     account.messages() == 1 ? "message" : "messages",
                     ""));
         }

@@ -1,0 +1,46 @@
+package org.gavel.desktop.screens.learn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
+import org.gavel.desktop.screens.learn.lesson.LessonView.State;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** Plays a lesson through its feed, without a window. */
+@Tag("full")
+class LessonRunTest {
+    private ClusterView view = ClusterView.EMPTY;
+
+    private void await(LessonRun run, BooleanSupplier condition) throws TimeoutException {
+        WaitForAsyncUtils.waitFor(60, TimeUnit.SECONDS, () -> {
+            view = run.tick().view();
+            return condition.getAsBoolean();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void shouldCountTheMessagesOfASimulatedElectionExactly(long seed) throws TimeoutException {
+        try (LessonRun run = new LessonRun(LessonLibrary.builtIn("01-largest-uid.md"), seed)) {
+            run.allowFrames(Integer.MAX_VALUE);
+            await(run, () -> run.view().state() == State.READING);
+            run.next();
+            await(run, () -> run.view().state() == State.ASKING);
+            run.predict(run.view().choices().get(0));
+            await(run, () -> run.view().state() == State.READING && view.elections().scripts().stream()
+                    .anyMatch(script -> !script.former().isNobody() && view.elections().of(script).isPresent()));
+            assertThat(view.elections().scripts())
+                    .filteredOn(script -> !script.former().isNobody())
+                    .extracting(script -> view.elections().of(script).orElseThrow().account())
+                    .singleElement()
+                    .matches(account -> account.isWhole(), "is whole");
+        }
+    }
+}
