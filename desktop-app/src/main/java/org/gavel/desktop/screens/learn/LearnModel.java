@@ -76,7 +76,9 @@ final class LearnModel implements AutoCloseable {
         playback.update(latest.diagrams(), nowMs, electionPlaying);
         // An election's steps are complete only if the simulation runs on, so its diagram frames are played afterwards.
         run.allowFrames(electionPlaying ? Integer.MAX_VALUE : playback.seen());
-        current = electionPlaying || playback.isBehind() ? latest.withheld(current) : latest;
+        current = electionPlaying || playback.isBehind()
+                ? latest.withheld(current, electionPlaying ? -1 : playback.seen())
+                : latest;
         if (current.page() < visited.size()) {
             visited.set(current.page(), current);
         } else {

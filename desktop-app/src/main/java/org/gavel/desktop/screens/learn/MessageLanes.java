@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.learn;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -64,12 +66,33 @@ final class MessageLanes extends Pane {
         List<Arrow> arrows = diagram.arrows();
         int count = Math.min(arrows.size(), Math.max(1, (int) (room / (ROW_MIN_EM * em))));
         double rowHeight = Math.min(ROW_MAX_EM * em, room / Math.max(1, count));
+        List<Integer> shown = rows(arrows, count);
         for (int row = 0; row < count; row++) {
             double y = Math.round(HEAD_EM * em + (row + 1) * rowHeight);
-            draw(arrows.get(arrows.size() - count + row), y, row == count - 1 ? "newest" : "earlier");
+            draw(arrows.get(shown.get(row)), y, row == count - 1 ? "newest" : "earlier");
+            int omitted = row == 0 ? 0 : shown.get(row) - shown.get(row - 1) - 1;
+            if (omitted > 0) {
+                text(omitted + " not shown", width / 4, y - rowHeight / 2 - em * TIP_EM, width / 2, "caption");
+            }
         }
         // The children are replaced during layout when the size changes, after the scene has applied its styles.
         applyCss();
+    }
+
+    /** Returns the indices of the arrows to show: the latest ones, of which the oldest gives way to the latest loss. */
+    static List<Integer> rows(List<Arrow> arrows, int count) {
+        int first = arrows.size() - count;
+        List<Integer> rows =
+                new ArrayList<>(IntStream.range(first, arrows.size()).boxed().toList());
+        IntStream.range(0, arrows.size())
+                .filter(index -> !arrows.get(index).lostFor().isEmpty())
+                .max()
+                .ifPresent(lost -> {
+                    if (lost < first && count > 1) {
+                        rows.set(0, lost);
+                    }
+                });
+        return rows;
     }
 
     private void draw(Arrow arrow, double y, String age) {

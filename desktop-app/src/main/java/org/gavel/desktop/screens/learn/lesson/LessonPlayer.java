@@ -241,7 +241,7 @@ public final class LessonPlayer {
     private void end(Step done) {
         String outcome = done.action().outcome(cluster);
         if (!outcome.isEmpty()) {
-            lines.add(new Line(Kind.OUTCOME, outcome + "."));
+            lines.add(new Line(Kind.OUTCOME, outcome + ".", diagrams.frames().size()));
         }
     }
 

@@ -46,8 +46,17 @@ public record LessonView(
         TROUBLE
     }
 
-    /** One paragraph. */
-    public record Line(Kind kind, String text) {}
+    /**
+     * One paragraph.
+     *
+     * @param dueAfterFrames the number of diagram frames after which it may be shown while later ones are still playing
+     */
+    public record Line(Kind kind, String text, int dueAfterFrames) {
+        /** Creates a line that does not belong to a particular frame. */
+        public Line(Kind kind, String text) {
+            this(kind, text, Integer.MAX_VALUE);
+        }
+    }
 
     public static final LessonView PREPARING =
             new LessonView(0, 1, "", List.of(), List.of(), State.PREPARING, List.of());
@@ -58,12 +67,14 @@ public record LessonView(
     }
 
     /**
-     * Returns this page as it may be shown while a picture is still playing: the lines that were already on show, and
-     * the steps that follow them.
+     * Returns this page as it may be shown while a picture is still playing: the lines that were already on show,
+     * the steps that follow them, and the outcomes of the steps that the diagram has shown.
+     *
+     * @param framesSeen the number of diagram frames that have been shown, or -1 to withhold every outcome
      */
-    public LessonView withheld(LessonView shown) {
+    public LessonView withheld(LessonView shown, int framesSeen) {
         int count = shown.page == page ? Math.min(shown.lines.size(), lines.size()) : 0;
-        while (count < lines.size() && isHarmless(count)) {
+        while (count < lines.size() && (isHarmless(count) || lines.get(count).dueAfterFrames() <= framesSeen)) {
             count++;
         }
         boolean complete = count == lines.size() && (shown.page != page || shown.state == state);

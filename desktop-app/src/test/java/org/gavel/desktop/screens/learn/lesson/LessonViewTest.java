@@ -20,14 +20,23 @@ class LessonViewTest {
     @Test
     void shouldWithholdTheAnswerButNotTheStepsWhileAPictureIsPlaying() {
         LessonView answered = view(State.READING, QUESTION, STEP, ANSWER);
-        LessonView shown = answered.withheld(view(State.ASKING, QUESTION));
+        LessonView shown = answered.withheld(view(State.ASKING, QUESTION), 0);
         assertThat(shown).isEqualTo(view(State.PLAYING, QUESTION, STEP));
-        assertThat(answered.withheld(shown)).isEqualTo(shown);
+        assertThat(answered.withheld(shown, 0)).isEqualTo(shown);
+    }
+
+    @Test
+    void shouldNarrateEachStepOnceTheDiagramHasShownIt() {
+        Line accepted = new Line(Kind.OUTCOME, "The bid was accepted.", 3);
+        LessonView latest = view(State.READING, QUESTION, STEP, accepted, STEP, ANSWER);
+        LessonView shown = view(State.PLAYING, QUESTION, STEP);
+        assertThat(latest.withheld(shown, 2)).isEqualTo(shown);
+        assertThat(latest.withheld(shown, 3)).isEqualTo(view(State.PLAYING, QUESTION, STEP, accepted, STEP));
     }
 
     @Test
     void shouldKeepAnAnswerThatIsAlreadyOnShowDuringAReplay() {
         LessonView answered = view(State.READING, QUESTION, STEP, ANSWER);
-        assertThat(answered.withheld(answered)).isEqualTo(answered);
+        assertThat(answered.withheld(answered, 0)).isEqualTo(answered);
     }
 }
