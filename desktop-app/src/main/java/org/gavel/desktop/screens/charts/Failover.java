@@ -23,7 +23,8 @@ record Failover(Election election, String change, String role, Marker marker) {
         String leader = view.nameOf(account.leader());
         boolean replaced = !account.former().isNobody() && !account.former().equals(account.leader());
         String change = replaced ? view.nameOf(account.former()) + " → " + leader : leader;
-        String role = account.isOfRing() ? "Manager" : "Auctioneer" + auction(account.group(), view);
+        String office = account.isOfRing() ? "Manager" : "Auctioneer" + auction(account.group(), view);
+        String role = account.cause() == Cause.YIELDED ? office + " · handover, no failure" : office;
         String name = leader + (replaced ? " took over" : " elected");
         long fromMs = isTimed(account) ? account.sinceMs() : account.atMs();
         return new Failover(election, change, role, new Marker(fromMs, account.atMs(), name, election));

@@ -16,6 +16,7 @@ import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.monitor.TraceEvent;
 
 /** The view model of the Activity list: bids, leaders, auctions and crashes in plain sentences. */
@@ -122,12 +123,27 @@ final class ActivityModel {
         return new ActivityEntry(endedMs.get(auction.group()), Kind.ENDED, "Auction ended", "", "", detail, null);
     }
 
-    private static ActivityEntry leader(Election election, ClusterView view, Map<Long, String> titles) {
+    /** Explains why the previous auctioneer did not win, if it is running again and has the higher ID. */
+    private static String absentee(ElectionAccount account, ClusterView view) {
+        boolean puzzling = !account.isOfRing()
+                && (account.cause() == Cause.ENDED || account.cause() == Cause.SILENT)
+                && account.former().compareTo(account.leader()) > 0
+                && !account.candidates().contains(account.former())
+                && view.node(account.former())
+                        .filter(node -> node.health().isLiving())
+                        .isPresent();
+        return puzzling ? "; " + view.nameOf(account.former()) + " still counted as down" : "";
+    }
+
+    static ActivityEntry leader(Election election, ClusterView view, Map<Long, String> titles) {
         ElectionAccount account = election.account();
         int candidates = account.candidates().size();
         String detail;
-        if (candidates > 1) {
-            detail = "Highest ID of " + candidates + " candidates";
+        if (account.cause() == Cause.YIELDED) {
+            detail = "Handover from " + view.nameOf(account.former())
+                    + (account.leader().compareTo(account.former()) > 0 ? " to a higher ID" : "");
+        } else if (candidates > 1) {
+            detail = "Highest ID of " + candidates + " candidates" + absentee(account, view);
         } else if (candidates == 1) {
             detail = "It was the only candidate";
         } else {

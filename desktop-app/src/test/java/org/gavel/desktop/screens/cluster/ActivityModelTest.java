@@ -2,17 +2,24 @@ package org.gavel.desktop.screens.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,5 +117,24 @@ class ActivityModelTest {
         assertThat(lines()).singleElement().asString().startsWith("Auction started");
         feed.reset();
         assertThat(lines()).isEmpty();
+    }
+
+    @Test
+    void shouldExplainAHandoverAndWhyAHigherIdWasNoCandidate() {
+        ClusterView view = cluster.absorb(feed.take());
+        List<Uid> ids = view.nodes().stream().map(NodeView::uid).sorted().toList();
+        assertThat(detail(view, Links.RING_GROUP, Cause.YIELDED, ids.get(4), ids.subList(3, RING)))
+                .isEqualTo("Handover from " + view.nameOf(ids.get(4)) + " to a higher ID");
+        assertThat(detail(view, 77, Cause.ENDED, ids.get(5), ids.subList(0, 3)))
+                .isEqualTo("Highest ID of 3 candidates; " + view.nameOf(ids.get(5)) + " still counted as down");
+        assertThat(detail(view, 77, Cause.ENDED, ids.get(0), ids.subList(1, 4)))
+                .isEqualTo("Highest ID of 3 candidates");
+    }
+
+    private static String detail(ClusterView view, long group, Cause cause, Uid former, List<Uid> candidates) {
+        Uid leader = Collections.max(candidates);
+        ElectionAccount account =
+                new ElectionAccount(group, 1, 2, leader, former, 1, cause, 0, 9, candidates, 5, true, 1, 0, false, false);
+        return ActivityModel.leader(new Election(account, ""), view, Map.of()).detail();
     }
 }
