@@ -22,6 +22,8 @@ public final class FeedBuffer {
     public static final int REMEMBERED_MAX = 100_000;
     /** Nodes remembered, lost ones included: a cluster has up to 100, and each may come back under another uid. */
     public static final int NODES_MAX = 512;
+    /** The reason why a node is lost when the user has cut its power. Recordings store it. */
+    public static final String POWER_CUT = "its power was cut";
     /** A status that arrives this soon after a power cut was sent before it. */
     private static final long IN_FLIGHT_MS = 1_000;
     /** A node that has not rejoined the ring after this time is shown as what it is: dead, or waiting for a quorum. */
@@ -56,7 +58,7 @@ public final class FeedBuffer {
 
     /** Records that the user cut a node's power, so that nobody has to wait for its heartbeats to be missed. */
     public synchronized void poweredOff(String uid, long nowMs) {
-        nodes.computeIfPresent(uid, (key, known) -> new NodeReport(known.status(), known.heardMs(), nowMs, "its power was cut", NodePower.OFF));
+        nodes.computeIfPresent(uid, (key, known) -> new NodeReport(known.status(), known.heardMs(), nowMs, POWER_CUT, NodePower.OFF));
     }
 
     /** Records that the user started a node again. It is starting until it reports that it is a member of the ring. */

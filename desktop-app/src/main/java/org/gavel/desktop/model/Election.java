@@ -3,6 +3,7 @@ package org.gavel.desktop.model;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
@@ -18,6 +19,8 @@ public record Election(ElectionAccount account, String sentence, List<Step> step
     /** A replay starts this long before the first sign of the failure, to show the healthy state. */
     private static final long BEFORE_MS = 1_500;
 
+    /** A longer time between the suspicion and the first token was spent waiting for nodes, as after a power cut. */
+    private static final long WAIT_MAX_MS = 5_000;
     /** A script that ended by a status alone is dated by the status, which follows the events within this time. */
     private static final long STATUS_LAG_MS = 2_000;
 
@@ -38,9 +41,14 @@ public record Election(ElectionAccount account, String sentence, List<Step> step
         return account.atMs();
     }
 
-    /** Returns the time at which a replay of this election starts. */
+    /** Returns the time at which a replay of this election starts. It leaves out a long wait for the first token. */
     public long fromMs() {
-        return account.sinceMs() - BEFORE_MS;
+        long startMs = steps.stream()
+                .filter(step -> step.stage() == Stage.TOKENS)
+                .mapToLong(Step::atMs)
+                .min()
+                .orElse(account.sinceMs());
+        return (startMs - account.sinceMs() > WAIT_MAX_MS ? startMs : account.sinceMs()) - BEFORE_MS;
     }
 
     /** Returns whether the node was the old leader, the new leader or a candidate. */

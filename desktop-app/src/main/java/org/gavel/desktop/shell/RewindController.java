@@ -107,8 +107,7 @@ final class RewindController implements Rewind {
     public void show(Election election) {
         Optional<ReplayControls> recording = ReplayControls.of(live.feed());
         if (recording.isPresent()) {
-            recording.get().seek(election.fromMs());
-            recording.get().play(true);
+            recording.get().show(election);
         } else if (!recorder.reaches(election.atMs())) {
             leave();
             live.open(ScreenId.TIMELINE);

@@ -100,10 +100,7 @@ final class RewindScreens extends ScreenHost {
     }
 
     void to(Election election) {
-        ReplayControls.of(feed).ifPresent(recording -> {
-            recording.seek(election.fromMs());
-            recording.play(true);
-        });
+        ReplayControls.of(feed).ifPresent(recording -> recording.show(election));
     }
 
     /** Brings a screen to the front, or returns false if the replay does not have it. */

@@ -37,6 +37,15 @@ public interface ReplayControls {
     /** Jumps there, forward or back. */
     void seek(long atMs);
 
+    /** Plays the recording from shortly before this election. */
+    void show(Election election);
+
+    /** Returns the election that was last asked for, until the user jumps elsewhere. */
+    Optional<Election> wanted();
+
+    /** Keeps the position for a moment without pausing. A caller that needs longer calls this on every frame. */
+    void hold();
+
     /** To the next event, and stands still there; {@code forward} false: to the one before. */
     void step(boolean forward);
 

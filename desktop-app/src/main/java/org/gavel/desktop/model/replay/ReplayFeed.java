@@ -6,7 +6,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.Market;
@@ -26,6 +28,8 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
     private static final int EVENTS_AGAIN = 2_000;
     /** What happened so long before a place that was jumped to is over there. At the highest speed a frame takes in a second. */
     private static final long UNDER_WAY_MS = 1_500;
+    /** A hold ends by itself after this time, so that a screen that is hidden cannot leave it behind. */
+    private static final long HOLD_MS = 500;
     private static final long NS_PER_MS = 1_000_000;
 
     private final TraceFile.Recording recording;
@@ -38,6 +42,8 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
     private double factor = 1;
     private boolean playing = true;
     private long lastNs;
+    private long heldUntilNs;
+    private Election wanted;
 
     /** @param nanos a monotonic clock, ns */
     ReplayFeed(TraceFile.Recording recording, String file, LongSupplier nanos) {
@@ -62,6 +68,7 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
         this.nanos = nanos;
         positionMs = beginMs();
         lastNs = nanos.getAsLong();
+        heldUntilNs = lastNs;
     }
 
     /**
@@ -110,7 +117,7 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
     @Override
     public synchronized FeedFrame take() {
         long now = nanos.getAsLong();
-        if (playing) {
+        if (playing && now - heldUntilNs >= 0) {
             positionMs = Math.min(endMs(), positionMs + (now - lastNs) / (double) NS_PER_MS * factor);
             playing = positionMs < endMs();
         }
@@ -127,6 +134,8 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
         }
         if (moment.status() != null) {
             buffer.status(moment.status(), moment.atMs());
+        } else if (moment.lost() != null && FeedBuffer.POWER_CUT.equals(moment.why())) {
+            buffer.poweredOff(moment.lost(), moment.atMs());
         } else if (moment.lost() != null) {
             recording.moments().subList(0, next).stream().filter(m -> m.status() != null && m.status().uid().equals(moment.lost())).reduce((first, second) -> second)
                 .ifPresent(last -> buffer.lost(moment.lost(), last.status().incarnation(), moment.why(), moment.atMs()));
@@ -189,6 +198,8 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
         boolean back = to < positionMs;
         positionMs = to;
         lastNs = nanos.getAsLong();
+        heldUntilNs = lastNs;
+        wanted = null;
         if (back) {
             int until = 0;
             while (until < recording.moments().size() && recording.moments().get(until).atMs() <= to) {
@@ -200,6 +211,23 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
                 tell(moment, next > until - EVENTS_AGAIN);
             }
         }
+    }
+
+    @Override
+    public synchronized void show(Election election) {
+        seek(election.fromMs());
+        play(true);
+        wanted = election;
+    }
+
+    @Override
+    public synchronized Optional<Election> wanted() {
+        return Optional.ofNullable(wanted);
+    }
+
+    @Override
+    public synchronized void hold() {
+        heldUntilNs = nanos.getAsLong() + HOLD_MS * NS_PER_MS;
     }
 
     @Override

@@ -56,9 +56,10 @@ public final class ElectionPanel {
     public ClusterView present(ClusterView view) {
         Optional<ReplayControls> recording = inLesson ? Optional.empty() : ReplayControls.of(desk.feed());
         player.inRecording(recording.isPresent());
+        player.focusOn(recording.flatMap(ReplayControls::wanted).orElse(null));
         player.reduceMotion(desk.preferences().get().reducedMotion());
         ClusterView presented = player.present(view);
-        recording.ifPresent(controls -> hold.update(controls, player.current().map(Playback::script)));
+        recording.ifPresent(controls -> hold.update(controls, player));
         if (wantsSlot()) {
             draw(view);
         }

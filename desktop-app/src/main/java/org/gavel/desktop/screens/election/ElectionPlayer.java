@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
@@ -39,6 +40,8 @@ final class ElectionPlayer {
     private long lastMs;
     private ClusterView latest = ClusterView.EMPTY;
     private Outcome outcome;
+    /** The election that the user asked to replay, or null. */
+    private Election focus;
     /** The outcome that is being played again, or null. */
     private Outcome repeated;
 
@@ -92,8 +95,8 @@ final class ElectionPlayer {
         queue.removeIf(playback -> !scripts.containsKey(playback.script().id()));
         queue.forEach(playback -> playback.update(scripts.get(playback.script().id())));
         for (ElectionScript script : view.elections().scripts()) {
-            if (script.cause() == Cause.ITSELF) {
-                // The leader has only begun a new epoch, so there is no change to show.
+            // A leader that has only begun a new epoch leaves no change to show.
+            if (script.cause() == Cause.ITSELF || isInTheWay(script, view)) {
                 settled.put(script.id(), true);
                 queue.removeIf(playback -> playback.script().id() == script.id());
             } else if (!settled.containsKey(script.id())) {
@@ -111,6 +114,17 @@ final class ElectionPlayer {
         while (queue.size() > QUEUE_MAX) {
             queue.remove(queue.get(0) == current ? 1 : 0);
         }
+    }
+
+    /** Returns whether the script would be shown in place of the election that the user asked for. */
+    private boolean isInTheWay(ElectionScript script, ClusterView view) {
+        return focus != null
+                && script.group() != focus.account().group()
+                && (view.nowMs() <= focus.atMs() || !settled.containsKey(script.id()) && began(script) <= focus.atMs());
+    }
+
+    private static long began(ElectionScript script) {
+        return script.steps().get(0).atMs();
     }
 
     private boolean isQueued(ElectionScript script) {
@@ -193,6 +207,11 @@ final class ElectionPlayer {
      */
     void inRecording(boolean on) {
         inRecording = on;
+    }
+
+    /** Leaves out the elections of other groups that begin before this one ends. With null, all are shown. */
+    void focusOn(Election election) {
+        focus = election;
     }
 
     /** Shows each step's end at once, for users who prefer reduced motion. */

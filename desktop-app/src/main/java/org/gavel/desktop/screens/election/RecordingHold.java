@@ -1,36 +1,41 @@
 package org.gavel.desktop.screens.election;
 
-import java.util.Optional;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.replay.ReplayControls;
 import org.gavel.protocol.explain.ElectionAccounts;
 
-/** Pauses a recording just after an election, and resumes it when the election's steps have been shown. */
+/**
+ * Holds a recording just after an election until the election's steps have been shown. Meanwhile, pausing or resuming
+ * either the recording or the steps does the same to the other.
+ */
 final class RecordingHold {
-    private ReplayControls held;
-    private long heldFor = -1;
+    private boolean recordingPlayed;
+    private boolean stepsPlayed = true;
 
-    /** Holds the recording once for each election, so that the user can let it run on. */
-    void update(ReplayControls recording, Optional<ElectionScript> onShow) {
-        Optional<ElectionScript> finished = onShow.filter(ElectionScript::isFinished);
-        if (finished.isEmpty()) {
-            if (held == recording && recording.positionMs() < recording.endMs()) {
+    /** Call this on every frame, after the player has taken in the view. */
+    void update(ReplayControls recording, ElectionPlayer player) {
+        ElectionScript script = player.current().map(Playback::script).orElse(null);
+        if (script != null && recording.positionMs() < recording.endMs()) {
+            boolean over =
+                    script.isFinished() && recording.positionMs() >= script.endedMs() + ElectionAccounts.SETTLE_MS;
+            if (recording.playing() != recordingPlayed) {
+                player.play(recording.playing());
+            } else if (player.isPlaying() && !stepsPlayed) {
                 recording.play(true);
+            } else if (!player.isPlaying() && over) {
+                // Before that, the recording must run on to supply the remaining steps.
+                recording.play(false);
             }
-            held = null;
-            heldFor = -1;
-        } else if (finished.get().id() != heldFor
-                && recording.playing()
-                && recording.positionMs() >= finished.get().endedMs() + ElectionAccounts.SETTLE_MS) {
-            recording.play(false);
-            held = recording;
-            heldFor = finished.get().id();
+            if (over) {
+                recording.hold();
+            }
         }
+        recordingPlayed = recording.playing();
+        stepsPlayed = script == null || player.isPlaying();
     }
 
-    /** Leaves the recording as it is, because the user has jumped in it. */
+    /** Forgets the steps, because the user has jumped in the recording. */
     void reset() {
-        held = null;
-        heldFor = -1;
+        stepsPlayed = true;
     }
 }

@@ -5,6 +5,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -51,7 +52,9 @@ public final class PowerPanel {
             model.clear();
         }
         ClusterView view = tick.view();
-        model.update(view, desk.board().get());
+        if (desk.feed().mode() != FeedMode.REPLAY) { // A recording has no prices or bids to report on.
+            model.update(view, desk.board().get());
+        }
         model.report().ifPresent(report -> card.show(report, fontPx));
         boolean available = power.isAvailable();
         Visibility.show(available, buttons);

@@ -73,7 +73,9 @@ record NodeNote(String state, String detail) {
             case STARTING -> node.health().isLiving() ? phase(node) : "";
             case MANAGER -> electing ? "" : "assigns idle nodes";
             case AUCTIONEER -> auction.isEmpty() ? "takes the bids" : auction;
-            case FOLLOWER -> isBehind(node) ? "is behind" : auction.isEmpty() ? "stores the bids" : auction;
+            // The logs are those of the present, which is later than the election's step on show.
+            case FOLLOWER ->
+                !electing && isBehind(node) ? "is behind" : auction.isEmpty() ? "stores the bids" : auction;
             case IDLE -> node.readOnly() ? "answers read-only" : "";
             case CANDIDATE, OFF -> "";
         };

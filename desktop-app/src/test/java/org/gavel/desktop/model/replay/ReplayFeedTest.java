@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
@@ -199,5 +201,33 @@ class ReplayFeedTest {
         }
         assertThat(recorder.size()).isEqualTo(Recorder.MOMENTS_MAX);
         assertThat(living(recorder.replay("test", List.of()).orElseThrow().take())).as("who spoke long ago is still known").isEqualTo(1);
+    }
+
+    @Test
+    void shouldKeepPlayingWhileHeldAndMoveOnByItself() throws IOException {
+        ReplayFeed replay = open(recorded());
+        replay.hold();
+        nowNs += 400_000_000L;
+        replay.take();
+        assertThat(replay.positionMs()).isEqualTo(replay.beginMs());
+        assertThat(replay.playing()).isTrue();
+        nowNs += 400_000_000L;
+        replay.take();
+        assertThat(replay.positionMs()).isGreaterThan(replay.beginMs());
+    }
+
+    @Test
+    void shouldReplayAPowerCutAsSuch() {
+        FakeFeed feed = FakeFeed.ringOf(3);
+        Recorder recorder = new Recorder();
+        ClusterModel model = new ClusterModel();
+        tick(feed, model, recorder);
+        feed.pass(1_000);
+        feed.lose(Statuses.member(2, 3), FeedBuffer.POWER_CUT);
+        tick(feed, model, recorder);
+        ReplayFeed replay = recorder.replay("test", List.of()).orElseThrow();
+        replay.seek(replay.endMs());
+        assertThat(new ClusterModel().absorb(replay.take()).power().of(Statuses.uid(2)))
+                .isEqualTo(NodePower.OFF);
     }
 }

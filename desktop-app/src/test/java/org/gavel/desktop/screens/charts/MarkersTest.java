@@ -7,11 +7,13 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.model.election.Step;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
-import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -85,5 +87,22 @@ class MarkersTest {
                 committed(134_000, "committed entry 10 (bid of 50.00 rejected); kim is winning at 55.00"),
                 committed(38_000, "committed entry 4")));
         assertThat(bids.between(0, 200_000)).containsExactly(133_000L);
+    }
+
+    @Test
+    void shouldTellAHandoverFromAFailure() {
+        assertThat(failover(Cause.YIELDED, 1_000, 1_095).role()).isEqualTo("Manager · handover, no failure");
+        assertThat(failover(Cause.ENDED, 1_000, 1_095).role()).isEqualTo("Manager");
+    }
+
+    @Test
+    void shouldStartAReplayAfterALongWaitForNodes() {
+        ElectionAccount account = failover(Cause.ENDED, 10_000, 23_000).election().account();
+        assertThat(new Election(account, "", List.of(tokensAt(22_000))).fromMs()).isEqualTo(20_500);
+        assertThat(new Election(account, "", List.of(tokensAt(11_000))).fromMs()).isEqualTo(8_500);
+    }
+
+    private static Step tokensAt(long atMs) {
+        return new Step("", Stage.TOKENS, new Step.Caption("", ""), 1, atMs, List.of(), List.of(), Step.Cast.NONE);
     }
 }

@@ -5,17 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.TokenView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.model.replay.Recorder;
+import org.gavel.desktop.model.replay.ReplayControls;
+import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.Statuses;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -263,5 +271,51 @@ class ElectionPlayerTest {
                 .filteredOn(account -> account.cause() == Cause.YIELDED)
                 .isNotEmpty()
                 .allMatch(account -> account.atMs() - account.sinceMs() < 5_000);
+    }
+
+    @Test
+    void shouldShowTheElectionThatWasAskedForInPlaceOfAnEarlierOne() {
+        long group = cluster.presented().market().status().auctions().get(0).group();
+        Uid nobody = Uid.NOBODY;
+        long atMs = cluster.presented().nowMs() + 60_000;
+        ElectionAccount wanted = new ElectionAccount(
+                group, 1, 2, nobody, nobody, 1, Cause.ENDED, atMs, atMs, List.of(), 0, true, 1, 0, false, false);
+        player.focusOn(new Election(wanted, ""));
+        cluster.run(world -> world.manager().kill());
+        cluster.pass(2_000);
+        assertThat(cluster.presented().elections().scripts())
+                .anyMatch(script -> script.isOfRing() && !script.former().isNobody());
+        killAuctioneer();
+        awaitFinishedScript();
+        assertThat(playback().script().group()).isEqualTo(group);
+    }
+
+    @Test
+    void shouldPauseTheStepsAndTheRecordingTogether() {
+        killAuctioneer();
+        awaitFinishedScript();
+        long overMs = playback().script().endedMs() + ElectionAccounts.SETTLE_MS;
+        FakeFeed feed = FakeFeed.ringOf(1);
+        ClusterModel model = new ClusterModel();
+        Recorder recorder = new Recorder();
+        for (long atMs : List.of(overMs, overMs + 600_000)) {
+            feed.pass(atMs - feed.nowMs());
+            feed.say(Statuses.member(0, 1));
+            recorder.record(new Tick(model.absorb(feed.take()), List.of(), List.of(), false));
+        }
+        ReplayControls recording = recorder.replay("test", List.of()).orElseThrow();
+        RecordingHold hold = new RecordingHold();
+        hold.update(recording, player);
+        assertThat(recording.playing()).as("while it waits for the steps").isTrue();
+
+        recording.play(false);
+        hold.update(recording, player);
+        assertThat(player.isPlaying()).isFalse();
+        player.play(true);
+        hold.update(recording, player);
+        assertThat(recording.playing()).isTrue();
+        player.play(false);
+        hold.update(recording, player);
+        assertThat(recording.playing()).isFalse();
     }
 }
