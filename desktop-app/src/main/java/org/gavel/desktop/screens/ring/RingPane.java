@@ -230,7 +230,8 @@ public final class RingPane extends Pane {
         if (seating.has(view.elections().scene().suspect())) {
             kinds.add(Kind.SUSPECTED);
         }
-        centreStale |= centre.show(CentreText.of(view, chosen, board));
+        boolean newText = centre.show(CentreText.of(view, chosen, board));
+        centreStale |= newText;
         placeCentre();
         bands.show(view, chosen, seating, marks);
         links.show(view, seating, marks);
@@ -239,7 +240,8 @@ public final class RingPane extends Pane {
         bids.show(view, board, seating, still, marks);
         move();
         onShow.set(new OnShow(kinds, marks));
-        if (labelsStale) {
+        // The centre is unmanaged, so its own request would stop at an ancestor whose layout is still pending.
+        if (labelsStale || newText) {
             requestLayout();
         }
     }
