@@ -141,7 +141,12 @@ class ReadmeTourIT {
 
     /** Goes to the guide, waits until this step is offered, and presses it. */
     private void doStep(String id) throws Exception {
-        await("the guide offers " + id, () -> observed("guide").equals(id));
+        BooleanSupplier offered = () -> observed("guide").equals(id);
+        await("the guide or a result is shown", () -> offered.getAsBoolean() || !observed("result").isEmpty());
+        if (!offered.getAsBoolean()) {
+            display.press("g"); // An overloaded machine can have a failover, whose result covers the guide.
+        }
+        await("the guide offers " + id, offered);
         display.press("g");
         awaitFocus(id);
         display.press("Return");

@@ -151,8 +151,8 @@ public final class ClusterScreen implements Screen {
 
     private void present(ClusterView live) {
         presented = election.present(live);
-        if (power.isWanted() && election.wantsSlot()) {
-            // The power card covers the captions, so the ring must not play the elections after a power cut.
+        if ((power.isWanted() || guide.precedes(live)) && election.wantsSlot()) {
+            // Another card covers the captions, so the ring must not play the election.
             election.skip();
             election.dismissResult();
             presented = election.present(live);

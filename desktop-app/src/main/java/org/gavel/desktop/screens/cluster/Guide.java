@@ -50,6 +50,11 @@ final class Guide {
         return isPossible() && !desk.preferences().get().guideHidden();
     }
 
+    /** Returns whether the guide keeps the slot even if there is an election. */
+    boolean precedes(ClusterView live) {
+        return model.precedesElections(live) && isWanted();
+    }
+
     Node node() {
         return card.node();
     }
