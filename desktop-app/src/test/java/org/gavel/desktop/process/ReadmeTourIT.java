@@ -142,7 +142,9 @@ class ReadmeTourIT {
     /** Goes to the guide, waits until this step is offered, and presses it. */
     private void doStep(String id) throws Exception {
         BooleanSupplier offered = () -> observed("guide").equals(id);
-        await("the guide or a result is shown", () -> offered.getAsBoolean() || !observed("result").isEmpty());
+        await(
+                "the guide or a result is shown",
+                () -> offered.getAsBoolean() || !observed("result").isEmpty());
         if (!offered.getAsBoolean()) {
             display.press("g"); // An overloaded machine can have a failover, whose result covers the guide.
         }

@@ -92,7 +92,8 @@ class PresentationTest {
             press(window, KeyCode.CONTROL, KeyCode.DIGIT0);
             double height = bounds(window, ring).getHeight();
             double letters = bounds(window, name).getHeight();
-            Node core = window.find(Ids.Cluster.node(Statuses.uid(0)), Node.class).lookup(".core");
+            Node core =
+                    window.find(Ids.Cluster.node(Statuses.uid(0)), Node.class).lookup(".core");
             double figure = bounds(window, core).getHeight();
             for (int i = 0; i < 10; i++) {
                 press(window, KeyCode.CONTROL, KeyCode.PLUS);

@@ -45,7 +45,8 @@ record CentreText(String title, String price, String clock, boolean paused, Stri
                 ? "Connection lost"
                 : view.market()
                         .standstill(group.auctionId())
-                        .map(copies -> (line.paused() ? "" : "Paused: ") + copies.here() + " of " + copies.total() + " replicas up")
+                        .map(copies -> (line.paused() ? "" : "Paused: ") + copies.here() + " of " + copies.total()
+                                + " replicas up")
                         .orElse(group.notice());
         String election = scene.isShown() ? scene.headline() : group.electing() ? "Electing an auctioneer" : "";
         int others = view.groups().size() - 1;

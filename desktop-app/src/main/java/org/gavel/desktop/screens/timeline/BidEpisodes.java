@@ -34,10 +34,11 @@ final class BidEpisodes {
             boolean atAuctioneer = event.node().equals(submitted.event().node());
             return switch (Way.message(event)) {
                 case "append" -> atAuctioneer ? committed == null : isReplica(event.node(), event.peer());
-                case "held" -> isFirst(event)
-                        && (event.isSending()
-                                ? isReplica(event.node(), event.peer())
-                                : isReplica(event.peer(), event.node()));
+                case "held" ->
+                    isFirst(event)
+                            && (event.isSending()
+                                    ? isReplica(event.node(), event.peer())
+                                    : isReplica(event.peer(), event.node()));
                 case "committed" -> atAuctioneer && event.message() == 0 && committed == null;
                 case "delivered" -> atAuctioneer && isFirst(event);
                 default -> false;

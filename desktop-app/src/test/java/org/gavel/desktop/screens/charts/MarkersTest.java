@@ -12,8 +12,8 @@ import org.gavel.desktop.model.election.Step;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
-import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -97,9 +97,12 @@ class MarkersTest {
 
     @Test
     void shouldStartAReplayAfterALongWaitForNodes() {
-        ElectionAccount account = failover(Cause.ENDED, 10_000, 23_000).election().account();
-        assertThat(new Election(account, "", List.of(tokensAt(22_000))).fromMs()).isEqualTo(20_500);
-        assertThat(new Election(account, "", List.of(tokensAt(11_000))).fromMs()).isEqualTo(8_500);
+        ElectionAccount account =
+                failover(Cause.ENDED, 10_000, 23_000).election().account();
+        assertThat(new Election(account, "", List.of(tokensAt(22_000))).fromMs())
+                .isEqualTo(20_500);
+        assertThat(new Election(account, "", List.of(tokensAt(11_000))).fromMs())
+                .isEqualTo(8_500);
     }
 
     private static Step tokensAt(long atMs) {

@@ -16,8 +16,8 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
-import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -133,8 +133,8 @@ class ActivityModelTest {
 
     private static String detail(ClusterView view, long group, Cause cause, Uid former, List<Uid> candidates) {
         Uid leader = Collections.max(candidates);
-        ElectionAccount account =
-                new ElectionAccount(group, 1, 2, leader, former, 1, cause, 0, 9, candidates, 5, true, 1, 0, false, false);
+        ElectionAccount account = new ElectionAccount(
+                group, 1, 2, leader, former, 1, cause, 0, 9, candidates, 5, true, 1, 0, false, false);
         return ActivityModel.leader(new Election(account, ""), view, Map.of()).detail();
     }
 }

@@ -63,8 +63,9 @@ class LearnScreenTest {
                 if (scene.lookup("#election-back") instanceof Button back) {
                     if (back.isDisabled()) {
                         scene.getRoot().lookupAll("#election-steps .stage").stream()
-                                .max(Comparator.comparingInt(mark ->
-                                        mark.getParent().getChildrenUnmodifiable().indexOf(mark)))
+                                .max(Comparator.comparingInt(mark -> mark.getParent()
+                                        .getChildrenUnmodifiable()
+                                        .indexOf(mark)))
                                 .orElseThrow()
                                 .getOnMouseClicked()
                                 .handle(null);

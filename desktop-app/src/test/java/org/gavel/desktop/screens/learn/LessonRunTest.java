@@ -34,11 +34,16 @@ class LessonRunTest {
             run.next();
             await(run, () -> run.view().state() == State.ASKING);
             run.predict(run.view().choices().get(0));
-            await(run, () -> run.view().state() == State.READING && view.elections().scripts().stream()
-                    .anyMatch(script -> !script.former().isNobody() && view.elections().of(script).isPresent()));
+            await(
+                    run,
+                    () -> run.view().state() == State.READING
+                            && view.elections().scripts().stream()
+                                    .anyMatch(script -> !script.former().isNobody()
+                                            && view.elections().of(script).isPresent()));
             assertThat(view.elections().scripts())
                     .filteredOn(script -> !script.former().isNobody())
-                    .extracting(script -> view.elections().of(script).orElseThrow().account())
+                    .extracting(
+                            script -> view.elections().of(script).orElseThrow().account())
                     .singleElement()
                     .matches(account -> account.isWhole(), "is whole");
         }

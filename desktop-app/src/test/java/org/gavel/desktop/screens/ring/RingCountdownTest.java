@@ -25,8 +25,7 @@ class RingCountdownTest {
         ClusterView view = new ClusterModel().absorb(feed.take());
         TestWindow window = TestWindow.open(new FakeFeed());
         try {
-            assertThat(TestWindow.call(() -> drawnClock(view, window)))
-                    .isEqualTo("8:19 left");
+            assertThat(TestWindow.call(() -> drawnClock(view, window))).isEqualTo("8:19 left");
         } finally {
             window.close();
         }

@@ -140,8 +140,24 @@ class RingPicturesTest {
         draw(crisis(7, List.of()), 14, 965, 580, ring -> {
             Node button = ring.lookup(".restart");
             button.fireEvent(new MouseEvent(
-                    MouseEvent.MOUSE_PRESSED, 0, 0, 0, 0, MouseButton.PRIMARY, 1,
-                    false, false, false, false, true, false, false, false, false, true, null));
+                    MouseEvent.MOUSE_PRESSED,
+                    0,
+                    0,
+                    0,
+                    0,
+                    MouseButton.PRIMARY,
+                    1,
+                    false,
+                    false,
+                    false,
+                    false,
+                    true,
+                    false,
+                    false,
+                    false,
+                    false,
+                    true,
+                    null));
             assertThat(ring.getScene().getFocusOwner())
                     .as("a focus on the button would pass to the next node")
                     .isNotSameAs(button);

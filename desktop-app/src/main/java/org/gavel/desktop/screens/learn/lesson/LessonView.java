@@ -67,8 +67,8 @@ public record LessonView(
     }
 
     /**
-     * Returns this page as it may be shown while a picture is still playing: the lines that were already on show,
-     * the steps that follow them, and the outcomes of the steps that the diagram has shown.
+     * Returns this page as it may be shown while a picture is still playing: the lines that were already on show, the
+     * steps that follow them, and the outcomes of the steps that the diagram has shown.
      *
      * @param framesSeen the number of diagram frames that have been shown, or -1 to withhold every outcome
      */
