@@ -151,7 +151,9 @@ public final class ClusterScreen implements Screen {
 
     private void present(ClusterView live) {
         presented = election.present(live);
-        if ((power.isWanted() || guide.precedes(live)) && election.wantsSlot()) {
+        // The manager of a starting cluster hands over to each higher ID that joins, which must not hide the guide.
+        boolean startingUp = guide.isAtStart() && election.isWithoutFailure();
+        if ((power.isWanted() || startingUp) && election.wantsSlot()) {
             // Another card covers the captions, so the ring must not play the election.
             election.skip();
             election.dismissResult();

@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.Optional;
 import javafx.scene.Node;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.ui.BidPanel;
@@ -50,9 +51,9 @@ final class Guide {
         return isPossible() && !desk.preferences().get().guideHidden();
     }
 
-    /** Returns whether the guide keeps the slot even if there is an election. */
-    boolean precedes(ClusterView live) {
-        return model.precedesElections(live) && isWanted();
+    /** Returns whether the guide is showing its first step. */
+    boolean isAtStart() {
+        return isWanted() && model.current().equals(Optional.of(GuideModel.Task.START));
     }
 
     Node node() {

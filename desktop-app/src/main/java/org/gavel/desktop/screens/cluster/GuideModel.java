@@ -55,7 +55,6 @@ final class GuideModel {
     private NodeView auctioneer;
     private boolean possible;
     private boolean bid;
-    private boolean failureSeen;
     private Long sinceMs;
     private String failover;
 
@@ -73,7 +72,6 @@ final class GuideModel {
         steps = List.of();
         possible = false;
         bid = false;
-        failureSeen = false;
         sinceMs = null;
         failover = null;
         killed.clear();
@@ -180,15 +178,6 @@ final class GuideModel {
     /** Returns whether the guide applies. It does not if this app can kill no node, as in a club's real cluster. */
     boolean isPossible() {
         return possible;
-    }
-
-    /**
-     * Returns whether the guide comes before any election. It does until an auction runs or a node fails, because the
-     * manager of a starting cluster hands over to each higher ID that joins, which would hide a newcomer's first step.
-     */
-    boolean precedesElections(ClusterView live) {
-        failureSeen |= live.alive() < live.nodes().size();
-        return !failureSeen && current().equals(Optional.of(Task.START));
     }
 
     List<Step> steps() {

@@ -15,6 +15,8 @@ import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
 
 /** Presents the elections of one ring: the step bar, the Tokens card and the result card. */
 public final class ElectionPanel {
@@ -146,6 +148,16 @@ public final class ElectionPanel {
 
     public boolean wantsSlot() {
         return player.current().isPresent() || player.outcome().isPresent();
+    }
+
+    /** Returns whether the election on show is over, and did not follow a leader's failure. */
+    public boolean isWithoutFailure() {
+        return player.current()
+                .map(Playback::script)
+                .or(() -> player.outcome().map(ElectionPlayer.Outcome::script))
+                .filter(ElectionScript::isFinished)
+                .filter(script -> script.cause() != Cause.ENDED && script.cause() != Cause.SILENT)
+                .isPresent();
     }
 
     /** Returns the Tokens card. */

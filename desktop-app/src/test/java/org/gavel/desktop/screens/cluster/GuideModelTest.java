@@ -63,22 +63,6 @@ class GuideModelTest {
     }
 
     @Test
-    void shouldComeBeforeElectionsUntilAnAuctionRuns() {
-        states(null, false);
-        assertThat(guide.precedesElections(cluster.absorb(feed.take()))).isTrue();
-        startAuction();
-        states(LAMP, false);
-        assertThat(guide.precedesElections(cluster.absorb(feed.take()))).isFalse();
-    }
-
-    @Test
-    void shouldGiveWayToTheElectionAfterAFailure() {
-        states(null, false);
-        feed.lose(Statuses.of(1, RING, "idle", "", null), "its process has exited");
-        assertThat(guide.precedesElections(cluster.absorb(feed.take()))).isFalse();
-    }
-
-    @Test
     void shouldNotOfferAnAuctionToTooFewIdleNodes() {
         feed = FakeFeed.ringOf(3);
         assertThat(states(null, false)).containsOnly(WAITING);
