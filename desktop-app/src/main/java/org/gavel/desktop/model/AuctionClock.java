@@ -79,12 +79,12 @@ public final class AuctionClock {
         return shownMs;
     }
 
-    /** Returns whether the countdown stood still at the last {@link #update}, because nobody can bid. */
+    /** Returns whether the countdown was paused at the last {@link #update}, because nobody can bid. */
     public boolean isStopped() {
         return stopped;
     }
 
-    /** Returns whether the auction's time stands still, as far as the view shows. */
+    /** Returns whether the auction's time is paused, as far as the view shows. */
     public static boolean standsStill(AuctionInfo info, ClusterView view) {
         if (info.standsStill() || view.isStale()) {
             return true;

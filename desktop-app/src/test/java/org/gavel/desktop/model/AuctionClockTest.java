@@ -43,7 +43,7 @@ class AuctionClockTest {
     }
 
     @Test
-    void shouldStandStillWithoutAnAuctioneerAndResumeWithoutJumpingBack() {
+    void shouldPauseWithoutAnAuctioneerAndResumeWithoutJumpingBack() {
         report(60_000);
         assertThat(after(1_000, true)).isEqualTo(59_000);
         feed.lose(AUCTIONEER, "its port is closed");

@@ -29,9 +29,9 @@ final class AuctionBook {
     static final int PARTICIPANTS_MAX = 500;
 
     private final String me;
-    /** By their numbers: the answer to an own bid may come before the events that are told to all. */
+    /** By their numbers: the answer to one of the user's bids may come before the events that are told to all. */
     private final NavigableMap<Long, BidLine> lines = new TreeMap<>();
-    /** By their numbers too, so that the event of an own bid corrects the time that was estimated for its answer. */
+    /** By their numbers too, so that the event of the user's bid corrects the time that was estimated for its answer. */
     private final NavigableMap<Long, PriceStep> steps = new TreeMap<>();
     private final NavigableMap<Long, OwnBid> ownBids = new TreeMap<>();
     private final Map<String, String> participants = new LinkedHashMap<>();
@@ -82,7 +82,7 @@ final class AuctionBook {
     }
 
     /**
-     * Records the answer to an own bid, whose event may come later or never, as after a failover.
+     * Records the answer to one of the user's bids, whose event may come later or never, as after a failover.
      *
      * @param estimatedTimeMs the auction time, which an answer does not carry
      */
@@ -119,7 +119,7 @@ final class AuctionBook {
 
     private void onBid(AuctionEvent event, Outcome outcome, long nowMs) {
         boolean accepted = outcome.result().equals("accepted");
-        // A clerk enters the bids of others through the own session.
+        // A clerk enters the bids of others through this app's session.
         boolean own = event.own() && outcome.lot().isEmpty() || outcome.by().equals(me);
         iBid |= own && accepted;
         String reason = outcome.reason();

@@ -15,7 +15,7 @@ import org.gavel.node.text.Durations;
  * @param bids         accepted so far
  * @param minimumCents what the next bid must reach; -1 if none would be taken
  * @param leftMs       time left; 0 when over, -1 while unknown
- * @param paused    the auction's clock stands still
+ * @param paused    the auction's clock is paused
  * @param belowReserve there are bids, and it would not be sold for the highest
  * @param mine         what the person has to do with it
  * @param result       when it is over: 'sold to zed for 70.00'; else empty

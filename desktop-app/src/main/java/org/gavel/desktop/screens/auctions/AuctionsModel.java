@@ -65,7 +65,7 @@ final class AuctionsModel {
     private final Set<String> lapsed = new HashSet<>();
     /** Those that have many lots. */
     private final Map<String, SaleModel> sales = new LinkedHashMap<>();
-    /** The own bids of each auction as they were last read from or written to the preferences. */
+    /** The user's bids in each auction as they were last read from or written to the preferences. */
     private final Map<String, List<OwnBid>> saved = new HashMap<>();
     private String storedBids = "";
 
@@ -311,7 +311,7 @@ final class AuctionsModel {
         books.computeIfAbsent(auctionId, this::newBook).answered(result, timeMs(auctionId), nowMs);
     }
 
-    /** Returns an auction's own time, which stands still during a pause. */
+    /** Returns an auction's own time, which stops during a pause. */
     long timeMs(String auctionId) {
         return book(auctionId).timeMsAt(row(auctionId).filter(row -> !row.isOver()).map(AuctionRow::leftMs).orElse(-1L));
     }

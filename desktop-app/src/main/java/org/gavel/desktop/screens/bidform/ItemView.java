@@ -46,7 +46,7 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      * The item's time.
      *
      * @param leftMs the time left, or -1 if there is no closing time or it is unknown
-     * @param stopped whether the clock stands still
+     * @param stopped whether the clock is paused
      */
     public record Clock(Section section, long leftMs, boolean stopped) {
         public static final Clock ENDED = new Clock(Section.ENDED, -1, false);

@@ -55,7 +55,7 @@ final class StepBar {
     /**
      * Creates the bar.
      *
-     * @param redraw shows the player's new position, so that no step is passed over between two frames
+     * @param redraw shows the player's new position, so that no step is skipped between two frames
      */
     StepBar(ElectionPlayer player, Runnable redraw) {
         this.player = player;

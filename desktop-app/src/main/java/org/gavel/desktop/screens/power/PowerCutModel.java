@@ -66,7 +66,7 @@ final class PowerCutModel {
                 : off + (off == 1 ? " node is" : " nodes are") + " still stopped.";
         String detail = cut.auctions() == 0
                 ? "Their memory is gone. Only what they wrote to disk is left."
-                : "Only what they wrote to disk is left. An auction’s clock stands still while nobody can bid.";
+                : "Only what they wrote to disk is left. An auction’s clock is paused while nobody can bid.";
         Figure time = new Figure(Durations.clock(cut.offMs(view.nowMs())), "without power");
         return new PowerReport(Stage.OFF, headline, detail, figures(time));
     }

@@ -154,7 +154,7 @@ final class BidJourneys {
         return hops;
     }
 
-    /** Adds a hop if it is under way, and returns the time of its end. */
+    /** Adds a hop if it is in flight, and returns the time of its end. */
     private static long add(List<Hop> hops, Leg leg, Uid follower, long startMs, long clockMs) {
         if (clockMs >= startMs && clockMs < startMs + HOP_MS) {
             hops.add(new Hop(leg, follower, (clockMs - startMs) / (double) HOP_MS));

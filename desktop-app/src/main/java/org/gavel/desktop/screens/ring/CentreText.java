@@ -12,7 +12,7 @@ import org.gavel.desktop.ui.BoardLine;
  * The lines in the middle of the ring. Each may be empty.
  *
  * @param clock the time left
- * @param paused whether the clock stands still
+ * @param paused whether the clock is paused
  * @param state who serves the auction, or what holds it up
  * @param tone the style class of the state
  * @param others how many other auctions are running

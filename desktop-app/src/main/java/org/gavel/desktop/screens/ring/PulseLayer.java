@@ -25,7 +25,7 @@ final class PulseLayer extends Group {
     private Set<Heartbeats.Link> drawn = Set.of();
     private Seating seating;
 
-    /** Returns the lines, which belong to the part of the picture that stands still. */
+    /** Returns the lines, which belong to the part of the picture that does not move. */
     Group lines() {
         return lines;
     }

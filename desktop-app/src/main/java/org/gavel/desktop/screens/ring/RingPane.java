@@ -83,7 +83,7 @@ public final class RingPane extends Pane {
     private boolean centreStale;
     private boolean animating;
 
-    /** @param select is told when the user selects a node */
+    /** @param select receives the node that the user selects */
     public RingPane(Consumer<Uid> select) {
         this.select = select;
         setId(Ids.Cluster.RING);
@@ -129,7 +129,7 @@ public final class RingPane extends Pane {
         controls.addAll(List.of(overlaid));
     }
 
-    /** Takes the events of a tick, from which bids travel. After a jump in time, nothing is under way. */
+    /** Takes the events of a tick, from which bids travel. After a jump in time, nothing is in flight. */
     public void absorb(Tick tick) {
         if (tick.reset()) {
             rest();
