@@ -54,6 +54,7 @@ import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.bench.BenchCommand;
 import org.gavel.node.tools.demo.DemoCommand;
 import org.gavel.node.tools.processes.NodeFailedException;
+import org.gavel.node.tools.processes.RepeatedCommand;
 import org.gavel.protocol.client.ClientException;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -81,7 +82,7 @@ public final class GavelNode {
         if (!ProgramInMemory.run(GavelNode.class, args, entry -> isNeeded(entry, isNode(args)))) {
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), System.getProperty("os.name")).ifPresent(context.lines()::err);
-            System.exit(run(context, SystemText.arguments(args)));
+            System.exit(run(context, RepeatedCommand.decode(SystemText.arguments(args))));
         }
     }
 

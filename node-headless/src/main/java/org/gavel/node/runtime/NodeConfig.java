@@ -44,11 +44,13 @@ public record NodeConfig(
      * Says where the node stores its state.
      *
      * @param folder the data folder, or null for the default
+     * @param firstNumber the number of the first default folder to try, from 1
      * @param disabled whether the node stores nothing
      * @param moved whether the user confirms that no other node uses this folder or its original
      * @param environment the variables that locate the default folder
      */
-    public record Storage(Path folder, boolean disabled, boolean moved, Map<String, String> environment) {}
+    public record Storage(
+            Path folder, int firstNumber, boolean disabled, boolean moved, Map<String, String> environment) {}
 
     /** Holds the parameters that are passed on to {@link NodeSettings}. */
     public record Protocol(

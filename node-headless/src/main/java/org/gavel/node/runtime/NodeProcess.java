@@ -100,14 +100,10 @@ public final class NodeProcess {
         }
     }
 
-    /**
-     * Returns null if the node stores nothing. That is the default on loopback, where every experiment should start
-     * afresh, and for a node of another program, which names a folder if it wants one.
-     */
+    /** Returns null if the node stores nothing. */
     private NodeDataDirectory openDataFolder(Uid randomUid, long nowMs) {
         NodeConfig.Storage storage = config.storage();
-        boolean temporaryByDefault = config.network().bind().isLoopback() || config.parent() != null;
-        if (storage.disabled() || storage.folder() == null && temporaryByDefault) {
+        if (storage.disabled()) {
             return null;
         }
         String osName = System.getProperty("os.name");
@@ -122,7 +118,7 @@ public final class NodeProcess {
         }
         NodeFolders folders = own.orAccounts(accounts, NodeFolders.firstName(config.cluster(), config.name()));
         try {
-            return folders.open(config.cluster(), config.name(), start, output::onNotice);
+            return folders.open(config.cluster(), config.name(), storage.firstNumber(), start, output::onNotice);
         } catch (NodeDataDirectory.RefusedException e) {
             throw e;
         } catch (DataFolderException e) {

@@ -2,6 +2,7 @@ package org.gavel.node.cli.admin;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.ProgramVersion;
 import org.gavel.node.cli.command.Surroundings;
@@ -9,6 +10,7 @@ import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.options.DurationConverter;
 import org.gavel.node.cli.options.MetricsConverter;
 import org.gavel.node.cli.options.NameConverter;
+import org.gavel.node.cli.options.StandardInput;
 import org.gavel.node.cli.options.UidConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -18,25 +20,45 @@ import org.gavel.node.runtime.NodeOutput;
 import org.gavel.node.runtime.NodeProcess;
 import org.gavel.node.runtime.NodeStartException;
 import org.gavel.node.text.BoundedCommand;
+import org.gavel.node.tools.processes.NodeSupervisor;
+import org.gavel.node.tools.processes.RepeatedCommand;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Names;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-@Command(name = "node", description = "Runs a server node until it is stopped. Prints the line 'ready uid=.. address=..' once it is listening.",
+@Command(name = "node", description = "Runs a server node, or several, until it is stopped. Each prints the line 'ready uid=.. address=..' once it is listening.",
         footer = {"", "Examples:", "  gavel-node node", "  gavel-node node --name amber --uid 0x2a --data /var/lib/gavel/amber",
-            "  gavel-node node --bind lan --cluster hall --items items.json", "  gavel-node node --bind 192.168.1.7 --peer 192.168.2.9:45454"})
+            "  gavel-node node --nodes 2 --bind lan --cluster hall --items items.json", "  gavel-node node --bind 192.168.1.7 --peer 192.168.2.9:45454"})
 public final class NodeCommand extends BoundedCommand {
     static final long HEARTBEAT_MS_MIN = 50;
     static final long HEARTBEAT_MS_MAX = 60_000;
     static final int FOUNDERS_MAX = 100;
+    static final int MACHINES_MAX = 100;
+    /** A client that names a machine with --peer asks this many of its ports. */
+    static final int NODES_MAX = 16;
+    static final int PORT_MAX = 65_535;
     static final long EXTEND_WINDOW_MS_MAX = 3_600_000;
 
     @Mixin
     ClusterOptions cluster;
+
+    @Option(names = "--nodes", paramLabel = "N", defaultValue = "1",
+            description = "number of nodes to run on this machine, each in its own process; the second one gets the name NAME-2, the folder DIR/node-2, "
+                    + "the next ports and an ID of its own (default: ${DEFAULT-VALUE})")
+    int nodes;
+
+    @Option(names = "--machines", paramLabel = "N",
+            description = "number of machines that run this command; the first auction waits until more than half of their nodes have joined, "
+                    + "so that a split network cannot form two clusters (default: 3, or 1 with --bind loopback)")
+    Integer machines;
+
+    @Option(names = RepeatedCommand.NUMBER_OPTION, hidden = true, description = "run only this one of the machine's nodes, and exit when standard input closes")
+    Integer nodeNumber;
 
     @Option(names = "--name", paramLabel = "NAME", converter = NameConverter.class, description = "the node's display name (default: a word derived from the node ID)")
     public String name;
@@ -71,9 +93,9 @@ public final class NodeCommand extends BoundedCommand {
     @Option(names = "--min-followers", paramLabel = "N", defaultValue = "2", description = "minimum number of followers (nodes that replicate an auction) needed to start one, 2 or 3 (default: ${DEFAULT-VALUE})")
     int minFollowers;
 
-    @Option(names = "--founders", paramLabel = "N", defaultValue = "3",
-            description = "number of nodes that must have joined before auctions can start; choose more than half of your machines (default: ${DEFAULT-VALUE})")
-    int founders;
+    @Option(names = "--founders", paramLabel = "N",
+            description = "number of nodes that must have joined before auctions can start (default: derived from --machines and --nodes, and at least 3)")
+    Integer founders;
 
     @Option(names = "--extend-window", paramLabel = "TIME", converter = DurationConverter.OrZero.class, preprocessor = DurationConverter.OrZero.class, defaultValue = "0s",
             description = "soft close: a bid accepted within this time of the end extends the auction; 0s turns this off (default: ${DEFAULT-VALUE})")
@@ -99,8 +121,11 @@ public final class NodeCommand extends BoundedCommand {
     CommandContext context;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         validate();
+        if (nodes > 1 && nodeNumber == null) {
+            return superviseNodes();
+        }
         if (verbose) {
             // Read by logback.xml, which is not loaded before the first line is logged.
             System.setProperty("gavel.log.level", "INFO");
@@ -117,15 +142,46 @@ public final class NodeCommand extends BoundedCommand {
         }
     }
 
+    private int superviseNodes() throws InterruptedException {
+        List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
+        String passphrase = cluster.readsStandardInput() ? StandardInput.readLine(context.in()) : null;
+        NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase),
+                NodeSupervisor.RESTART_DELAY_MS, context.lines()::out, context.lines()::err);
+        Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop-nodes"));
+        if (exitWithParent) {
+            supervisor.stopAtEndOf(context.in());
+        }
+        return supervisor.run(nodes);
+    }
+
     private void validate() {
         require(!noData || data == null || !spec.commandLine().getParseResult().hasMatchedOption("--data"), "--no-data and --data cannot be combined");
         data = noData ? null : data; // a kept setting gives way
         require(heartbeatMs >= HEARTBEAT_MS_MIN && heartbeatMs <= HEARTBEAT_MS_MAX, "--heartbeat must be 50ms to 60s, not " + heartbeatMs + "ms");
-        require(listen == null || listen >= 0 && listen <= 65_535, "--listen must be 1 to 65535, or 0 for any free port, not " + listen);
+        require(listen == null || listen >= 0 && listen <= PORT_MAX, "--listen must be 1 to 65535, or 0 for any free port, not " + listen);
         require(listen == null || listen != cluster.port(), "--listen must differ from --port, which all nodes share");
         require(minFollowers == 2 || minFollowers == 3, "--min-followers must be 2 or 3, not " + minFollowers);
-        require(founders >= 1 && founders <= FOUNDERS_MAX, "--founders must be 1 to " + FOUNDERS_MAX + ", not " + founders);
+        require(founders == null || founders >= 1 && founders <= FOUNDERS_MAX, "--founders must be 1 to " + FOUNDERS_MAX + ", not " + founders);
         require(extendWindowMs <= EXTEND_WINDOW_MS_MAX, "--extend-window must be at most 1h");
+        require(machines == null || machines >= 1 && machines <= MACHINES_MAX, "--machines must be 1 to " + MACHINES_MAX + ", not " + machines);
+        require(nodes >= 1 && nodes <= NODES_MAX, "--nodes must be 1 to " + NODES_MAX + ", not " + nodes);
+        if (nodes > 1) {
+            validateLastNode(new MachinePlan(nodes));
+        }
+    }
+
+    private void validateLastNode(MachinePlan last) {
+        String lastName = last.name(name);
+        require(name == null || lastName.codePointCount(0, lastName.length()) <= Names.CHARS_MAX,
+                "--name is too long for " + nodes + " nodes: '" + lastName + "' has more than " + Names.CHARS_MAX + " characters");
+        require(listen == null || last.listen(listen) <= PORT_MAX && (cluster.port() < listen || cluster.port() > last.listen(listen)),
+                nodes + " nodes use the ports " + listen + " to " + last.listen(listen) + ", which must not include --port or exceed " + PORT_MAX + "; choose another --listen");
+        require(metrics == null || metrics.getPort() + nodes - 1 <= PORT_MAX, nodes + " nodes need " + nodes + " consecutive ports; choose a lower port for --metrics");
+    }
+
+    private int founders(BindAddress bind) {
+        int usualMachines = bind.isLoopback() ? 1 : MachinePlan.USUAL_MACHINES;
+        return founders != null ? founders : MachinePlan.founders(machines == null ? usualMachines : machines, nodes);
     }
 
     private NodeConfig config() {
@@ -135,13 +191,16 @@ public final class NodeCommand extends BoundedCommand {
         }
         // A person or a service's log reads the status lines. A program that starts nodes queries them instead.
         boolean status = context.interactive() || !exitWithParent;
-        return new NodeConfig(cluster.cluster(), name, uid, items,
-                new NodeConfig.Network(bind, cluster.port(), listen, cluster.peers(), cluster.admission(context.in())),
-                new NodeConfig.Storage(data, noData, moved, context.environment()),
-                new NodeConfig.Protocol(heartbeatMs, minFollowers, founders, extendWindowMs,
+        // On loopback every experiment starts afresh. Another program names a folder if it wants one.
+        boolean storesNothing = noData || data == null && (bind.isLoopback() || exitWithParent);
+        MachinePlan plan = new MachinePlan(nodeNumber == null ? 1 : nodeNumber);
+        return new NodeConfig(cluster.cluster(), plan.name(name), plan.uid(uid), items,
+                new NodeConfig.Network(bind, cluster.port(), plan.listen(listen), cluster.peers(), cluster.admission(context.in())),
+                new NodeConfig.Storage(plan.data(data), plan.firstFolder(name), storesNothing, moved, context.environment()),
+                new NodeConfig.Protocol(heartbeatMs, minFollowers, founders(bind), extendWindowMs,
                         allowFaults == null ? bind.isLoopback() : allowFaults, !noCrashHints),
-                new NodeConfig.Reporting(status, verbose, metrics, ProgramVersion.number()),
-                exitWithParent ? context.in() : null);
+                new NodeConfig.Reporting(status, verbose, plan.metrics(metrics), ProgramVersion.number()),
+                exitWithParent || nodeNumber != null ? context.in() : null);
     }
 
     private record Printer(Lines lines) implements NodeOutput {

@@ -87,11 +87,16 @@ public final class ClusterOptions {
         return peers;
     }
 
+    /** Returns whether the passphrase comes from standard input. */
+    public boolean readsStandardInput() {
+        return classFile != null && classFile.toString().equals(STANDARD_INPUT);
+    }
+
     /** @param in where words may stand that no file has */
     public Admission admission(InputStream in) {
         if (key == null && classFile != null) {
             try {
-                boolean typed = classFile.toString().equals(STANDARD_INPUT);
+                boolean typed = readsStandardInput();
                 operators = typed ? List.of() : Passphrases.operators(classFile);
                 admit(typed ? Passphrases.parse(StandardInput.readLine(in)) : Passphrases.read(classFile));
             } catch (IllegalArgumentException e) {

@@ -38,10 +38,17 @@ public final class Settings implements IDefaultValueProvider {
             Set.of("config", "help", "version", "moved", "yes", "exit-with-parent");
     /**
      * Options that share a setting's name but mean something else, and so never take its value: a sale's name, a
-     * scratch folder, and histories that are overwritten instead of appended to.
+     * scratch folder, histories that are overwritten instead of appended to, and the sizes of clusters made for one run.
      */
-    private static final Set<String> OTHER_MEANING =
-            Set.of("sell --name", "bench --data", "bench --history", "demo --history", "simulate --history");
+    private static final Set<String> OTHER_MEANING = Set.of(
+            "sell --name",
+            "bench --data",
+            "bench --history",
+            "demo --history",
+            "demo --nodes",
+            "simulate --history",
+            "simulate --nodes",
+            "simulate --machines");
     /** Maps the alias of a setting to its main name. */
     private static final Map<String, String> ALIASES = Map.of("class-file", "passphrase-file");
 

@@ -40,18 +40,19 @@ public record NodeFolders(Path folder) {
      * to another machine that shares this home folder.
      *
      * @param name the node's name, or null if none was given
+     * @param firstNumber the number of the first folder to try, from 1
      * @param onNotice receives a message if a skipped folder may hold this node's data
      * @throws NodeDataDirectory.RefusedException if this node's folder is a copy; the next folder is not tried
      */
     public NodeDataDirectory open(
-            String cluster, String name, NodeDataDirectory.Start start, Consumer<String> onNotice) {
+            String cluster, String name, int firstNumber, NodeDataDirectory.Start start, Consumer<String> onNotice) {
         if (!folder.isAbsolute()) {
             throw new DataFolderException(
                     "this user has no home folder to store data in; name a folder with --data DIR");
         }
         String first = firstName(cluster, name);
         DataFolderException taken = null;
-        for (int number = 1; number <= FOLDERS_MAX; number++) {
+        for (int number = firstNumber; number <= FOLDERS_MAX; number++) {
             try {
                 NodeDataDirectory opened = NodeDataDirectory.open(numbered(first, number), start);
                 if (taken != null) {

@@ -53,6 +53,14 @@ public record OwnProgram(String java, String classPath, String mainClass) {
         return ManagementFactory.getRuntimeMXBean().getInputArguments();
     }
 
+    /** Returns the options on this Java's command line, except for a debugger, whose port is taken. */
+    static List<String> commandLineFlags() {
+        List<String> flags = new ArrayList<>(machineFlags());
+        inheritedFlags(System.getenv()).forEach(flags::remove);
+        flags.removeIf(DEBUGGER.asMatchPredicate());
+        return flags;
+    }
+
     /** What a process that this one starts is told by its surroundings, beside its own command line. */
     static List<String> inheritedFlags(Map<String, String> environment) {
         return OPTION_VARIABLES.stream().filter(environment::containsKey).flatMap(variable -> Stream.of(environment.get(variable).strip().split("\\s+"))).toList();

@@ -42,7 +42,7 @@ class NodeFoldersTest {
     }
 
     private NodeDataDirectory open(String cluster, String name, NodeDataDirectory.Start start) {
-        return folders.open(cluster, name, start, notices::add);
+        return folders.open(cluster, name, 1, start, notices::add);
     }
 
     /** Copies a folder into new files, as a copying program does. */

@@ -1,0 +1,196 @@
+package org.gavel.node.tools.processes;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Runs the nodes of one machine, each in a process of its own, so that the crash of one leaves the others running. It
+ * relays their output and restarts a node that crashes. A node exits when its standard input closes, so none outlives
+ * this process.
+ */
+public final class NodeSupervisor {
+    /** Is long enough to watch the failover, and keeps a node that crashes at once from using up a core. */
+    public static final long RESTART_DELAY_MS = 5_000;
+    /** A node shuts down within 1 s unless it is frozen. After this time it is killed. */
+    private static final long STOP_TIMEOUT_MS = 3_000;
+    /** A node exits with these codes if its data folder fails, if it is refused, and on Ctrl-C and SIGTERM. */
+    private static final Set<Integer> DELIBERATE_EXITS = Set.of(2, 4, 130, 143);
+
+    /** Starts the process of a node. */
+    public interface Launcher {
+        /**
+         * Starts a node.
+         *
+         * @param number counts the nodes from 1
+         * @param restart whether this supervisor has started the node before
+         */
+        Process start(int number, boolean restart) throws IOException;
+    }
+
+    /** Describes how one process of a node ended. */
+    private record Outcome(int exitCode, boolean wasReady) {}
+
+    private final Launcher launcher;
+    private final long restartDelayMs;
+    private final Consumer<String> out;
+    private final Consumer<String> err;
+    private final Set<Process> running = new HashSet<>();
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private volatile int lastExitCode;
+
+    /**
+     * Creates a supervisor.
+     *
+     * @param out receives the nodes' ready lines unchanged
+     * @param err receives all other lines, each marked with its node's number
+     */
+    public NodeSupervisor(Launcher launcher, long restartDelayMs, Consumer<String> out, Consumer<String> err) {
+        this.launcher = launcher;
+        this.restartDelayMs = restartDelayMs;
+        this.out = out;
+        this.err = err;
+    }
+
+    /**
+     * Runs the nodes until none is left. They start one after the other, so that they take their ports and folders in
+     * order, and a mistake in the options is reported once. If one cannot start, the others are stopped.
+     *
+     * @return the exit code of the node that could not start, or else of the last one to exit
+     */
+    public int run(int nodes) throws InterruptedException {
+        CountDownLatch ended = new CountDownLatch(nodes);
+        for (int number = 1; number <= nodes; number++) {
+            int own = number;
+            CompletableFuture<Outcome> start = new CompletableFuture<>();
+            daemon("node-" + own, () -> supervise(own, start, ended));
+            Outcome outcome = start.join();
+            if (!outcome.wasReady()) {
+                if (number > 1 && !isStopping()) {
+                    err.accept("node " + number + " could not start, so the other nodes of this machine are stopped");
+                }
+                stop();
+                return outcome.exitCode();
+            }
+        }
+        ended.await();
+        return lastExitCode;
+    }
+
+    /** Shuts all nodes down gracefully, and returns when they have exited. */
+    public void stop() {
+        Set<Process> processes;
+        synchronized (running) {
+            stopping.countDown();
+            processes = Set.copyOf(running);
+        }
+        // Process.destroy would also close standard input, and the node would exit without notifying its peers.
+        processes.forEach(process -> process.toHandle().destroy());
+        CompletableFuture.allOf(processes.stream().map(Process::onExit).toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .join();
+        processes.forEach(process -> process.toHandle().destroyForcibly());
+        processes.forEach(process -> process.onExit().join());
+    }
+
+    /** Stops the nodes when this stream ends, which it does when the program that holds its other end exits. */
+    public void stopAtEndOf(InputStream parent) {
+        daemon("nodes-parent", () -> {
+            relay(parent, line -> {});
+            stop();
+        });
+    }
+
+    private boolean isStopping() {
+        return stopping.getCount() == 0;
+    }
+
+    private void supervise(int number, CompletableFuture<Outcome> start, CountDownLatch ended) {
+        Outcome outcome = new Outcome(1, false);
+        try {
+            outcome = runOnce(number, false, () -> start.complete(new Outcome(0, true)));
+            while (start.isDone() && awaitRestart(number, outcome)) {
+                outcome = runOnce(number, true, () -> {});
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            lastExitCode = outcome.exitCode();
+            start.complete(outcome);
+            ended.countDown();
+        }
+    }
+
+    /** Returns false if the node stays down. A restart that fails is repeated, because the network may return. */
+    private boolean awaitRestart(int number, Outcome outcome) throws InterruptedException {
+        if (isStopping()) {
+            return false;
+        }
+        String exited = "node " + number + " exited with code " + outcome.exitCode();
+        if (outcome.wasReady() && DELIBERATE_EXITS.contains(outcome.exitCode())) {
+            err.accept(exited + " and stays down until this command is started again");
+            return false;
+        }
+        err.accept(exited + " and restarts in " + TimeUnit.MILLISECONDS.toSeconds(restartDelayMs) + " s");
+        return !stopping.await(restartDelayMs, TimeUnit.MILLISECONDS);
+    }
+
+    private Outcome runOnce(int number, boolean restart, Runnable onReady) throws InterruptedException {
+        Consumer<String> notices = line -> err.accept("node " + number + ": " + line);
+        Process process;
+        synchronized (running) {
+            if (isStopping()) {
+                return new Outcome(0, false);
+            }
+            try {
+                process = launcher.start(number, restart);
+            } catch (IOException e) {
+                notices.accept("its process cannot be started (" + e.getMessage() + ")");
+                return new Outcome(1, false);
+            }
+            running.add(process);
+        }
+        Thread errors = daemon("node-" + number + "-errors", () -> relay(process.getErrorStream(), notices));
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        relay(process.getInputStream(), line -> {
+            if (line.startsWith("ready ")) {
+                out.accept(line);
+                ready.complete(null);
+                onReady.run();
+            } else {
+                notices.accept(line); // Java reports on standard output why it does not start
+            }
+        });
+        int exitCode = process.waitFor();
+        errors.join();
+        synchronized (running) {
+            running.remove(process);
+        }
+        return new Outcome(exitCode, ready.isDone());
+    }
+
+    private void relay(InputStream stream, Consumer<String> onLine) {
+        try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                onLine.accept(line);
+            }
+        } catch (IOException e) {
+            err.accept("a pipe to another process cannot be read (" + e.getMessage() + ")");
+        }
+    }
+
+    private static Thread daemon(String name, Runnable task) {
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+}

@@ -1,0 +1,113 @@
+package org.gavel.node.tools.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Supervises shell scripts that stand in for nodes. */
+@Timeout(60)
+@DisabledOnOs(OS.WINDOWS)
+class NodeSupervisorTest {
+    /** Reports that it is ready, and exits with the code that it reads. */
+    private static final String NODE = "echo ready $0; read code; exit $code";
+
+    private static final String FAILING = "echo no network >&2; exit 2";
+
+    private final BlockingQueue<String> out = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> err = new LinkedBlockingQueue<>();
+    private final List<Process> started = new CopyOnWriteArrayList<>();
+    private NodeSupervisor supervisor;
+
+    /** Runs two nodes. Each process that is started takes the next script. */
+    private FutureTask<Integer> run(String... scripts) {
+        NodeSupervisor.Launcher launcher = (number, restart) -> {
+            String label = number + (restart ? "-again" : "");
+            Process process = new ProcessBuilder("sh", "-c", scripts[started.size()], label).start();
+            started.add(process);
+            return process;
+        };
+        supervisor = new NodeSupervisor(launcher, 0, out::add, err::add);
+        FutureTask<Integer> exit = new FutureTask<>(() -> supervisor.run(2));
+        new Thread(exit).start();
+        return exit;
+    }
+
+    private void awaitBoth() throws InterruptedException {
+        assertThat(List.of(out.take(), out.take())).containsExactly("ready 1", "ready 2");
+    }
+
+    private void exit(int process, int code) throws IOException {
+        started.get(process).getOutputStream().write((code + "\n").getBytes());
+        started.get(process).getOutputStream().flush();
+    }
+
+    @AfterEach
+    void stop() {
+        supervisor.stop();
+    }
+
+    @Test
+    void shouldStopBothNodesWithSigterm() throws Exception {
+        FutureTask<Integer> exit = run(NODE, NODE);
+        awaitBoth();
+
+        supervisor.stop();
+
+        assertThat(started).extracting(Process::exitValue).containsExactly(143, 143);
+        assertThat(exit.get()).isEqualTo(143);
+        assertThat(err).isEmpty();
+    }
+
+    @Test
+    void shouldRestartAKilledNodeUntilItIsReadyAndLeaveTheOtherRunning() throws Exception {
+        run(NODE, NODE, FAILING, NODE);
+        awaitBoth();
+
+        exit(0, 137);
+
+        assertThat(out.take()).isEqualTo("ready 1-again");
+        assertThat(started.get(1).isAlive()).isTrue();
+        assertThat(err)
+                .containsExactly(
+                        "node 1 exited with code 137 and restarts in 0 s",
+                        "node 1: no network",
+                        "node 1 exited with code 2 and restarts in 0 s");
+    }
+
+    @Test
+    void shouldLeaveARefusedNodeDownAndExitWithTheLastNode() throws Exception {
+        FutureTask<Integer> exit = run(NODE, NODE);
+        awaitBoth();
+
+        exit(1, 4);
+        assertThat(err.take()).startsWith("node 2 exited with code 4 and stays down");
+        assertThat(exit).isNotDone();
+        exit(0, 4);
+
+        assertThat(exit.get()).isEqualTo(4);
+        assertThat(started).hasSize(2);
+    }
+
+    @Test
+    void shouldReportOnceThatNoNodeCanStart() throws Exception {
+        assertThat(run(FAILING).get()).isEqualTo(2);
+        assertThat(err).containsExactly("node 1: no network");
+    }
+
+    @Test
+    void shouldStopTheFirstNodeIfTheSecondCannotStart() throws Exception {
+        assertThat(run(NODE, FAILING).get()).isEqualTo(2);
+        assertThat(started).noneMatch(Process::isAlive);
+        assertThat(err).last().asString().startsWith("node 2 could not start");
+    }
+}
