@@ -20,11 +20,13 @@ final class Figures {
 
     /** A table in Markdown. */
     List<String> table() {
-        List<String> lines = new ArrayList<>(List.of("| scenario | rounds passed | bids accepted + rejected | failover ms: p50, p99, max (n) | healed ms: p50, p99, max (n) |",
-            "| --- | --- | --- | --- | --- |"));
+        List<String> lines = new ArrayList<>(List.of("| scenario | rounds passed | bids accepted + rejected | failover ms: p50, p99, max (n) | healed ms: p50, p99, max (n) |"
+            + " bidder's wait ms: p50, p99, max (n) |",
+            "| --- | --- | --- | --- | --- | --- |"));
         rounds.forEach((name, of) -> lines.add("| " + name + " | " + of.stream().filter(RoundResult::held).count() + " of " + of.size() + " | "
             + of.stream().mapToLong(RoundResult::accepted).sum() + " + " + of.stream().mapToLong(RoundResult::rejected).sum() + " | "
-            + percentiles(of, RoundResult::takeOverMs) + " | " + percentiles(of, RoundResult::healMs) + " |"));
+            + percentiles(of, RoundResult::takeOverMs) + " | " + percentiles(of, RoundResult::healMs) + " | "
+            + percentiles(of, RoundResult::waitMs) + " |"));
         return lines;
     }
 

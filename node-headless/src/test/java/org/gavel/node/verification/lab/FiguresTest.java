@@ -27,10 +27,10 @@ class FiguresTest {
         figures.add(result(List.of("a bid was lost")));
 
         assertThat(figures.allHeld()).isFalse();
-        assertThat(figures.table()).last().isEqualTo("| kill | 1 of 2 | 16 + 2 | - | 300, 300, 300 (2) |");
+        assertThat(figures.table()).last().isEqualTo("| kill | 1 of 2 | 16 + 2 | - | 300, 300, 300 (2) | 70, 70, 70 (2) |");
     }
 
     private static RoundResult result(List<String> complaints) {
-        return new RoundResult("kill", 1, List.of(), List.of(300L), 9, 8, 1, List.of(), complaints);
+        return new RoundResult("kill", 1, List.of(), List.of(300L), List.of(70L), 9, 8, 1, List.of(), complaints);
     }
 }

@@ -27,6 +27,7 @@ final class LabClient implements AutoCloseable {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private BidLedger ledger;
     private BidLedger.Watcher watcher;
+    private AnswerTimes answerTimes;
     private String auctionId = "";
     private long answeredAtNs;
     private String failed;
@@ -52,6 +53,7 @@ final class LabClient implements AutoCloseable {
     synchronized void join(String auction, long startCents, BidLedger books) {
         ledger = books;
         watcher = books.watcher("client " + machine.name());
+        answerTimes = new AnswerTimes();
         auctionId = auction;
         order(auction + " " + startCents);
     }
@@ -59,6 +61,20 @@ final class LabClient implements AutoCloseable {
     /** Bids from now on, until the auction is over. */
     synchronized void go() {
         order("go");
+    }
+
+    /** Makes no further bid until {@link #go} or {@link #bidOnce}. */
+    synchronized void stop() {
+        order("stop");
+    }
+
+    synchronized void bidOnce() {
+        order("once");
+    }
+
+    /** Returns the times of the bids in the current auction. */
+    synchronized AnswerTimes answerTimes() {
+        return answerTimes;
     }
 
     private void order(String line) {
@@ -106,9 +122,13 @@ final class LabClient implements AutoCloseable {
             return; // a late word of the auction before, which is judged already
         }
         switch (kind) {
-            case "sent" -> ledger.sent(uid.toString(), line.get("cents").getAsLong());
+            case "sent" -> {
+                answerTimes.sent(line.get("cents").getAsLong(), line.get("ns").getAsLong());
+                ledger.sent(uid.toString(), line.get("cents").getAsLong());
+            }
             case "answered" -> {
                 answeredAtNs = System.nanoTime();
+                answerTimes.answered(line.get("cents").getAsLong(), line.get("accepted").getAsBoolean(), line.get("ns").getAsLong());
                 ledger.answered(uid.toString(), line.get("cents").getAsLong(), line.get("accepted").getAsBoolean(), line.get("seq").getAsLong());
             }
             case "failed" -> {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 
 /**
  * {@code lab-client}: one of the lab's two clients. A line 'AUCTION CENTS' on standard input joins that auction; 'go' starts to bid there, from so
- * many cents on; the end of the input ends the program.
+ * many cents on; 'stop' suspends the bidding; 'once' makes a single bid; the end of the input ends the program.
  */
 @Command(name = "lab-client", hidden = true, description = "A bidding client that the lab starts.")
 public final class LabClientCommand implements Callable<Integer> {
@@ -85,7 +85,9 @@ public final class LabClientCommand implements Callable<Integer> {
 
     private void obey(AuctionClient client, String[] words) {
         going = words[0].equals("go");
-        if (!going) {
+        if (words[0].equals("once")) {
+            bidder.onPace();
+        } else if (words.length > 1) {
             bidder = new LabBidder((auction, cents) -> client.bid(auction, cents, null), words[0], Long.parseLong(words[1]), this::say);
             client.join(words[0], bidder);
         }
@@ -98,6 +100,7 @@ public final class LabClientCommand implements Callable<Integer> {
     }
 
     private void say(JsonObject line) {
+        line.addProperty("ns", System.nanoTime());
         out.accept(line.toString());
     }
 }

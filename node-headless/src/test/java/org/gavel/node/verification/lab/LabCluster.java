@@ -64,10 +64,13 @@ final class LabCluster {
     private final Map<Machine, LocalNode> nodes = new LinkedHashMap<>();
     private final Map<Machine, SmallDisk> smallDisks = new LinkedHashMap<>();
     private final List<LabClient> clients = new ArrayList<>();
+    /** The nodes that were heard at the start. On three machines they draw their own IDs, and none is ever killed. */
+    private final Set<String> firstUids = new HashSet<>();
     private final WatchedCluster watched;
     private final GavelClient house;
     /** Asks often and waits shortly. */
     private final GavelClient eye;
+    private int auctions;
 
     LabCluster(Settings settings, LabNetwork network, Random random) throws IOException {
         this.settings = settings;
@@ -94,7 +97,11 @@ final class LabCluster {
 
     /** Starts everything and waits for one ring. */
     void start() throws IOException, InterruptedException {
-        for (Machine machine : LabNetwork.SERVERS) {
+        for (Machine machine : isOnThreeMachines() ? MachineLoss.MACHINES : LabNetwork.SERVERS) {
+            if (isOnThreeMachines()) {
+                startMachine(machine);
+                continue;
+            }
             Uid uid = newUid();
             if (settings.nodes() == Scenario.Nodes.WITH_SMALL_DISKS) {
                 smallDisks.put(machine, new SmallDisk(settings.disk(uid)));
@@ -113,6 +120,27 @@ final class LabCluster {
         for (LabClient client : clients) {
             client.awaitReady(READY_MS);
         }
+        int expected = nodes.size() * MachineLoss.NODES_PER_MACHINE;
+        if (isOnThreeMachines() && !watched.await(cluster -> cluster.isSettled(expected), READY_MS)) {
+            throw new LabException("the machines did not form a ring of " + expected + " nodes: " + describe());
+        }
+        watched.statuses().forEach(status -> firstUids.add(status.uid()));
+    }
+
+    private boolean isOnThreeMachines() {
+        return settings.nodes() == Scenario.Nodes.ON_THREE_MACHINES;
+    }
+
+    /** Starts a machine's nodes as an organiser does: with one command, and without node IDs or {@code --founders}. */
+    private void startMachine(Machine machine) {
+        Path data = settings.files().resolve(settings.cluster()).resolve(machine.name());
+        launch(machine, null, List.of("--nodes", String.valueOf(MachineLoss.NODES_PER_MACHINE), "--data", data.toString(),
+            "--items", settings.items().toString(), "--extend-window", MachineLoss.EXTEND_WINDOW_MS + "ms"));
+    }
+
+    /** Counts one more auction of this cluster and returns its number, from 1. */
+    int countAuction() {
+        return ++auctions;
     }
 
     Uid newUid() {
@@ -131,6 +159,11 @@ final class LabCluster {
         if (settings.nodes() == Scenario.Nodes.WITH_DISKS || settings.nodes() == Scenario.Nodes.WITH_SMALL_DISKS) {
             options.addAll(List.of("--data", settings.disk(uid).toString()));
         }
+        return launch(machine, uid, options);
+    }
+
+    private LocalNode launch(Machine machine, Uid uid, List<String> given) {
+        List<String> options = new ArrayList<>(given);
         List<String> runner = new ArrayList<>();
         if (settings.logs() != null) {
             options.add("--verbose");
@@ -156,8 +189,8 @@ final class LabCluster {
     // ---------------------------------------------------------------- processes
 
     Machine machineOf(NodeStatus status) {
-        return nodes.entrySet().stream().filter(entry -> status.uid().equals(entry.getValue().launch().uid().toString())).map(Map.Entry::getKey)
-            .findFirst().orElseThrow(() -> new LabException("no node of this lab has the node ID " + status.uid()));
+        return nodes.keySet().stream().filter(machine -> status.address().startsWith(network.address(machine) + ":"))
+            .findFirst().orElseThrow(() -> new LabException("no host of this lab has the address " + status.address()));
     }
 
     LocalNode node(Machine machine) {
@@ -213,6 +246,9 @@ final class LabCluster {
     }
 
     private Set<String> livingUids() {
+        if (isOnThreeMachines()) {
+            return firstUids;
+        }
         return living().stream().map(machine -> nodes.get(machine).launch().uid().toString()).collect(Collectors.toCollection(HashSet::new));
     }
 

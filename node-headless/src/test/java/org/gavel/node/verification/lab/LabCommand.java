@@ -44,6 +44,13 @@ public final class LabCommand extends BoundedCommand {
     @Option(names = "--every", paramLabel = "MS", defaultValue = "20", description = "ms between two bids of each client (default: ${DEFAULT-VALUE})")
     long everyMs;
 
+    @Option(names = "--minutes", paramLabel = "N", defaultValue = "1",
+        description = "length of a round of the scenario calm (default: ${DEFAULT-VALUE})")
+    int minutes;
+
+    @Option(names = "--already-busy", description = "the scenario calm starts no load, because other programs keep the cores busy")
+    boolean alreadyBusy;
+
     @Option(names = "--seed", paramLabel = "N", description = "random seed that chooses the nodes affected by faults (default: random)")
     Long seed;
 
@@ -73,7 +80,7 @@ public final class LabCommand extends BoundedCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<Scenario> all = Scenarios.all();
+        List<Scenario> all = Scenarios.all(new CalmScenario(minutes, !alreadyBusy));
         if (list) {
             all.forEach(scenario -> out.accept(String.format(Locale.ROOT, "%-15s %s", scenario.name(), scenario.description())));
             return 0;
@@ -81,6 +88,8 @@ public final class LabCommand extends BoundedCommand {
         require(prefix != null && net != null, "the lab needs its hosts: run node-headless/lab/run instead, as root");
         require(rounds >= 1 && rounds <= ROUNDS_MAX, "--rounds must be from 1 to " + ROUNDS_MAX + ", not " + rounds);
         require(everyMs >= EVERY_MS_MIN, "--every must be at least " + EVERY_MS_MIN + " ms");
+        require(minutes >= 1 && minutes <= CalmScenario.MINUTES_MAX,
+            "--minutes must be from 1 to " + CalmScenario.MINUTES_MAX + ", not " + minutes);
         for (String name : names) {
             require(all.stream().anyMatch(scenario -> scenario.name().equals(name)), "there is no scenario '" + name + "'; --list shows them");
         }
@@ -162,8 +171,10 @@ public final class LabCommand extends BoundedCommand {
 
     private void tell(RoundResult result) throws IOException {
         figures.add(result);
-        out.accept(String.format(Locale.ROOT, "%-15s %3d/%d %-6s %d bids, %d accepted; failover ms %s, healed ms %s; %s", result.scenario(), result.number(), rounds,
-            result.held() ? "held" : "FAILED", result.sent(), result.accepted(), result.takeOverMs(), result.healMs(), String.join("; ", result.notes())));
+        out.accept(String.format(Locale.ROOT, "%-15s %3d/%d %-6s %d bids, %d accepted; failover ms %s, healed ms %s, wait ms %s; %s",
+            result.scenario(), result.number(), rounds,
+            result.held() ? "held" : "FAILED", result.sent(), result.accepted(), result.takeOverMs(), result.healMs(), result.waitMs(),
+            String.join("; ", result.notes())));
         result.complaints().forEach(complaint -> out.accept("    " + complaint));
         if (json != null) {
             Files.writeString(json, new Gson().toJson(result) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

@@ -24,7 +24,7 @@ class LabCommandTest {
     @Test
     void shouldListEveryScenarioWithoutHosts() {
         assertThat(run("--list")).isZero();
-        assertThat(lines).hasSize(Scenarios.all().size()).anyMatch(line -> line.startsWith("partition-3-3"));
+        assertThat(lines).hasSize(Scenarios.all(new CalmScenario(1, true)).size()).anyMatch(line -> line.startsWith("partition-3-3"));
     }
 
     @Test
@@ -39,6 +39,8 @@ class LabCommandTest {
         assertThat(complaints.toString()).contains("--rounds must be from 1 to 1000, not 0");
         assertThat(runOnHosts("--every", "0")).isEqualTo(2);
         assertThat(complaints.toString()).contains("--every must be at least 1 ms");
+        assertThat(runOnHosts("--minutes", "0")).isEqualTo(2);
+        assertThat(complaints.toString()).contains("--minutes must be from 1 to 60, not 0");
         assertThat(runOnHosts("--scenario", "flood")).isEqualTo(2);
         assertThat(complaints.toString()).contains("there is no scenario 'flood'; --list shows them");
     }

@@ -14,7 +14,8 @@ public final class LabMain {
     public static void main(String[] args) {
         CommandLine commands = new CommandLine(CommandSpec.create().name("run"))
                 .addSubcommand(new LabCommand(System.out::println))
-                .addSubcommand(new LabClientCommand(System.out::println, System.in));
+                .addSubcommand(new LabClientCommand(System.out::println, System.in))
+                .addSubcommand(new LabLoadCommand(System.in));
         System.exit(commands.execute(args));
     }
 
@@ -23,7 +24,7 @@ public final class LabMain {
         return OwnProgram.of(System.getProperty("gavel.nodeJar"));
     }
 
-    /** Returns this program, for starting a {@code lab-client}. */
+    /** Returns this program, for starting a {@code lab-client} or {@code lab-load}. */
     static OwnProgram clientProgram() {
         OwnProgram current = OwnProgram.current();
         return new OwnProgram(current.java(), current.classPath(), LabMain.class.getName());

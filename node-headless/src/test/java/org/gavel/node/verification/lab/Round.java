@@ -24,6 +24,8 @@ final class Round {
     static final long HEAL_MS = 30_000;
     private static final long TAKE_OVER_MS = 25_000;
     private static final long IDLE_MS = 45_000;
+    /** A cluster's first auction lasts at least this long, because the processes are slow until their code is compiled. */
+    private static final long FIRST_AUCTION_MS = 12_000;
     private static final long POLL_MS = 40;
     private static final int BIDS_BEFORE_FAULT = 50;
 
@@ -46,9 +48,11 @@ final class Round {
     private final BidLedger ledger = new BidLedger();
     private final List<Long> takeOvers = new ArrayList<>();
     private final List<Long> heals = new ArrayList<>();
+    private final List<Long> waits = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();
     private String auctionId = "";
+    private boolean abandoned;
 
     Round(LabCluster cluster, LabNetwork network, Scenario scenario, int number, Random random) {
         this.cluster = cluster;
@@ -73,12 +77,14 @@ final class Round {
         cluster.unexpectedEnd().ifPresent(this::complain);
         cluster.clients().stream().filter(client -> client.failure() != null).forEach(client -> complain(client.failure()));
         Verdict verdict = ledger.verdict();
-        return new RoundResult(scenario.name(), number, takeOvers, heals, verdict.sent(), verdict.accepted(), verdict.rejected(), notes, complaints);
+        return new RoundResult(scenario.name(), number, takeOvers, heals, waits, verdict.sent(), verdict.accepted(), verdict.rejected(),
+            notes, complaints);
     }
 
     private void hold() throws IOException, InterruptedException {
         ItemInfo item = cluster.house().list().join().items().get(0);
-        StartResult auction = cluster.house().start(StartRequest.of(item.id(), scenario.auctionMs())).join();
+        long auctionMs = cluster.countAuction() == 1 ? Math.max(scenario.auctionMs(), FIRST_AUCTION_MS) : scenario.auctionMs();
+        StartResult auction = cluster.house().start(StartRequest.of(item.id(), auctionMs)).join();
         auctionId = auction.auctionId();
         cluster.clients().forEach(client -> client.join(auctionId, item.startPriceCents(), ledger));
         if (!ledger.awaitWatching(TAKE_OVER_MS)) {
@@ -91,7 +97,10 @@ final class Round {
             return;
         }
         scenario.fault().befall(this);
-        if (!ledger.awaitEnd(scenario.auctionMs() + HEAL_MS)) {
+        if (abandoned) {
+            return;
+        }
+        if (!ledger.awaitEnd(auctionMs + HEAL_MS)) {
             complain("the auction did not end, or bids are still unanswered");
         }
         complaints.addAll(ledger.verdict().complaints());
@@ -141,6 +150,27 @@ final class Round {
         complaints.add(sentence);
     }
 
+    /** Ends a failed round without waiting for its auction to close. */
+    void abandon() {
+        abandoned = true;
+    }
+
+    void recordFailover(long ms) {
+        takeOvers.add(ms);
+    }
+
+    void recordWait(long ms) {
+        waits.add(ms);
+    }
+
+    /** Waits until every node has sent a new status, so that none from before a fault is taken for current. */
+    void awaitFreshStatuses() throws InterruptedException {
+        long sinceMs = System.currentTimeMillis();
+        await("a new status from every node", HEAL_MS, () -> cluster.watched().statuses().stream()
+            .filter(status -> status.sentAtMs() < sinceMs).map(status -> status.name() + " has sent none")
+            .findFirst().orElseGet(() -> cluster.brokenness(auctionId)));
+    }
+
     /** Whoever has that role now; a follower or idle node by lot. */
     NodeStatus holder(String role) throws InterruptedException {
         cluster.watched().await(c -> cluster.byRole(role) != null, TAKE_OVER_MS);
@@ -178,7 +208,7 @@ final class Round {
         return answered ? cluster.brokenness(auctionId) : "a client is not getting answers";
     }
 
-    private boolean isOver() {
+    boolean isOver() {
         try {
             return ledger.awaitEnd(0);
         } catch (InterruptedException e) {
@@ -234,7 +264,8 @@ final class Round {
         return ms;
     }
 
-    private boolean await(String what, long withinMs, java.util.function.Supplier<String> missing) throws InterruptedException {
+    /** Waits until {@code missing} returns null; otherwise complains with its last description and returns false. */
+    boolean await(String what, long withinMs, java.util.function.Supplier<String> missing) throws InterruptedException {
         Moment start = Moment.now();
         for (String last = missing.get(); last != null; last = missing.get()) {
             if (start.sinceMs() > withinMs) {

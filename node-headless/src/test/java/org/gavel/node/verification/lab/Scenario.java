@@ -18,7 +18,9 @@ record Scenario(String name, String description, long auctionMs, Nodes nodes, Fa
         /** They keep what they know on a disk. */
         WITH_DISKS,
         /** The same, on disks that can be filled. */
-        WITH_SMALL_DISKS
+        WITH_SMALL_DISKS,
+        /** Three hosts run two nodes each, with disks. */
+        ON_THREE_MACHINES
     }
 
     /** What is done while both clients bid. */

@@ -29,7 +29,7 @@ final class Scenarios {
 
     private Scenarios() { }
 
-    static List<Scenario> all() {
+    static List<Scenario> all(CalmScenario calm) {
         List<Scenario> all = new ArrayList<>();
         for (String role : List.of("active", "inm", "follower", "idle")) {
             all.add(scenario("kill-" + role, "kill -9 of the " + displayName(role) + ", then a restart or a replacement", KILL_AUCTION_MS, round -> kill(round, role)));
@@ -65,6 +65,9 @@ final class Scenarios {
         }
         all.add(new Scenario("disk-full", "the disk of the auctioneer, a follower or an idle node is full until the node exits and is restarted", DISK_AUCTION_MS, Nodes.WITH_SMALL_DISKS,
             Scenarios::diskFull));
+        all.addAll(SilentFailures.all());
+        all.add(calm.scenario());
+        all.add(MachineLoss.scenario());
         return all;
     }
 
