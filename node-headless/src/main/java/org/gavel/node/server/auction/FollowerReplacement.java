@@ -32,6 +32,7 @@ final class FollowerReplacement {
     private final ReplicatedGroup log;
     private final Roster roster;
     private final DirectoryView directory;
+    private final Placement placement;
     /** The joining nodes, which receive the log but are not acceptors yet. */
     private final Map<Uid, Acceptor> learners = new LinkedHashMap<>();
 
@@ -50,6 +51,7 @@ final class FollowerReplacement {
         this.node = node;
         this.roster = roster;
         this.directory = directory;
+        placement = new Placement(context::machineOf);
         number = replica.number();
         auctionId = replica.auctionId();
         log = replica.log();
@@ -189,6 +191,9 @@ final class FollowerReplacement {
      *
      * <p>Nodes that the ring has assigned come first, because all nodes go by the ring's assignments. An acceptor that
      * returns after the ring has given its place away therefore stays only until its replacement has caught up.
+     *
+     * <p>If two of these acceptors share a machine, any choice on three machines is better, even one that includes the
+     * auctioneer. The follower that is left over then stays a learner.
      */
     private List<Acceptor> wantedAcceptors(Configuration committed) {
         List<NodeRef> living = roster.living();
@@ -211,7 +216,16 @@ final class FollowerReplacement {
         if (wanted.size() < AuctionGroup.ACCEPTORS && (isAcceptor(own) || noneIdle)) {
             wanted.add(own);
         }
-        return wanted;
+        if (wanted.size() < AuctionGroup.ACCEPTORS) {
+            return wanted;
+        }
+        List<Acceptor> candidates = new ArrayList<>(wanted);
+        ready.stream()
+                .filter(n -> directory.isAssigned(n.node()))
+                .filter(n -> wanted.stream().noneMatch(a -> a.node().uid().equals(n.node().uid())))
+                .forEach(candidates::add);
+        candidates.add(own);
+        return placement.onSeparateMachines(candidates, Acceptor::node).orElse(wanted);
     }
 
     private static void addIfRoom(List<Acceptor> wanted, Acceptor candidate) {

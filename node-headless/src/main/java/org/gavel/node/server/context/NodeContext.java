@@ -1,6 +1,7 @@
 package org.gavel.node.server.context;
 
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -18,6 +19,11 @@ public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links 
     public long randomId() {
         long id = host.random();
         return id == 0 ? 1 : id;
+    }
+
+    /** Returns the machine on which a node runs, judged by its current address rather than the one that it joined with. */
+    public MachineId machineOf(NodeRef node) {
+        return MachineId.of(links.current(node).address());
     }
 
     public boolean isSelf(NodeRef node) {

@@ -12,10 +12,8 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingOutcome;
 import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.RingView;
-import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -32,6 +30,7 @@ public final class AuctionDesk {
     private final Answers answers;
     private final StartAuctionService starts;
     private final ReplacementDesk replacements;
+    private final Rebalancer rebalancer;
     private final NameService names;
     private final Map<String, Message.ActiveReport> reports = new LinkedHashMap<>();
     /** By auction: when this INM last knew that a living active sells, or began and could not know it, in ms of the host's clock. */
@@ -52,6 +51,7 @@ public final class AuctionDesk {
         names = new NameService(context, ring, answers);
         starts = new StartAuctionService(context, ring, idle, answers, names, reports::get);
         replacements = new ReplacementDesk(context, ring, idle, reports::get);
+        rebalancer = new Rebalancer(context, ring, idle);
     }
 
     private RingState state() {
@@ -104,6 +104,7 @@ public final class AuctionDesk {
         serving = false;
         starts.stop();
         replacements.stop();
+        rebalancer.stop();
         idle.clear();
         names.stop();
         answers.stop();
@@ -146,6 +147,7 @@ public final class AuctionDesk {
         noteWhoSells(report);
         lingeringSinceMs.remove(report.auctionId());
         replacements.nameAgain(auction, report);
+        rebalancer.onReport(auction, report);
         if (report.state().equals("over")) {
             ring.group().propose(new RingCommand.Freed(auction.auctionId()).toBytes(), 0);
         } else if (!auction.stage().isOver() && (auction.group().activeNode() == null || auction.group().epoch() < report.epoch())) {

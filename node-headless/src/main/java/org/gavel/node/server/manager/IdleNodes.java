@@ -44,6 +44,11 @@ final class IdleNodes {
         return free;
     }
 
+    /** Leaves out the suspected nodes, which may be as lost as the ones that they would replace. */
+    List<NodeRef> unsuspected() {
+        return free().stream().filter(n -> !context.watchlist().isDoubted(n)).toList();
+    }
+
     private boolean hasRefused(NodeRef node) {
         return refusedUntil.getOrDefault(node.peer(), Long.MIN_VALUE) > context.host().nowMs();
     }

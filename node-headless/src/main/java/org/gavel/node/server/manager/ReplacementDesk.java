@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
@@ -25,6 +27,7 @@ final class ReplacementDesk {
     private final NodeContext context;
     private final RingGroup ring;
     private final IdleNodes idle;
+    private final Placement placement;
     private final Function<String, Message.ActiveReport> reports;
     /** By auction, while a change of its nodes is under way; so no more than those. */
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
@@ -35,6 +38,7 @@ final class ReplacementDesk {
         this.ring = ring;
         this.idle = idle;
         this.reports = reports;
+        placement = new Placement(context::machineOf);
     }
 
     /**
@@ -71,11 +75,13 @@ final class ReplacementDesk {
     }
 
     private void fill(NodeRef active, DirectoryEntry auction, List<NodeRef> present, Message.NeedMember need, boolean nobodyComes) {
-        int places = AuctionGroup.MEMBERS - present.size();
         // One that the active has just lost comes last: it may be as lost as before.
-        List<NodeRef> free = newcomers().stream().sorted(Comparator.comparing(n -> need.lost().contains(n.uid()))).toList();
-        if (!free.isEmpty()) {
-            propose(auction, present, free.stream().limit(places).toList());
+        Map<Boolean, List<NodeRef>> byLost = idle.unsuspected().stream().collect(Collectors.partitioningBy(n -> need.lost().contains(n.uid())));
+        List<NodeRef> members = new ArrayList<>(present);
+        members.addAll(placement.replacements(members, active, byLost.get(false)));
+        members.addAll(placement.replacements(members, active, byLost.get(true)));
+        if (members.size() > present.size()) {
+            propose(auction, present, members.subList(present.size(), members.size()));
         } else if (nobodyComes) {
             sayNoneIsIdle(active, auction, need);
         }
@@ -115,11 +121,6 @@ final class ReplacementDesk {
             .limit(AuctionGroup.MEMBERS - 1L).toList(), List.of(active));
     }
 
-    /** Not one that is suspected: it may be as lost as the one whose place it would take, and its verdict is due within moments. */
-    private List<NodeRef> newcomers() {
-        return idle.free().stream().filter(n -> !context.watchlist().isDoubted(n)).toList();
-    }
-
     private void propose(DirectoryEntry auction, List<NodeRef> kept, List<NodeRef> newcomers) {
         List<NodeRef> members = new ArrayList<>(kept);
         members.addAll(newcomers);
@@ -149,7 +150,7 @@ final class ReplacementDesk {
         List<NodeRef> kept = auction.group().members().stream().filter(m -> !m.sameStart(from)).toList();
         boolean inTheMaking = auction.group().contains(from.uid()) && !report.members().contains(from.uid());
         if (inTheMaking && !idle.isUnderWay(auction.auctionId())) {
-            propose(auction, kept, newcomers().stream().limit(1).toList());
+            propose(auction, kept, placement.replacements(kept, report.active(), idle.unsuspected()).stream().limit(1).toList());
         }
     }
 

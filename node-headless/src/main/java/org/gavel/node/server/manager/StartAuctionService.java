@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.membership.RingGroup;
@@ -58,6 +58,7 @@ public final class StartAuctionService {
     private final NodeContext context;
     private final RingGroup ring;
     private final IdleNodes idle;
+    private final Placement placement;
     private final Answers answers;
     private final NameService names;
     private final Function<String, Message.ActiveReport> reports;
@@ -93,6 +94,7 @@ public final class StartAuctionService {
         this.idle = idle;
         this.answers = answers;
         this.names = names;
+        placement = new Placement(context::machineOf);
         timers = new Timers<>(context.host(), this::onTimer);
     }
 
@@ -179,8 +181,7 @@ public final class StartAuctionService {
     }
 
     private boolean claim(RingCommand.Start start) {
-        List<NodeRef> free = idle.free();
-        List<NodeRef> members = List.copyOf(free.subList(0, Math.min(free.size(), AuctionGroup.MEMBERS)));
+        List<NodeRef> members = placement.firstMembers(idle.free());
         return idle.propose(start.requestId(), members, new RingCommand.Claim(start, members, acceptors(members)));
     }
 
@@ -239,13 +240,8 @@ public final class StartAuctionService {
                                         : ", or try again when an auction is over"));
     }
 
-    /**
-     * Picks the three lowest node IDs. In a group of three this includes the auctioneer (protocol.md sections 8 and 9).
-     */
     private List<Acceptor> acceptors(List<NodeRef> members) {
-        return members.stream()
-                .sorted((a, b) -> a.uid().compareTo(b.uid()))
-                .limit(AuctionGroup.ACCEPTORS)
+        return placement.firstAcceptors(members).stream()
                 .map(n -> new Acceptor(n, context.randomId()))
                 .toList();
     }

@@ -1,11 +1,11 @@
 package org.gavel.node.server.membership;
 
 import java.util.List;
+import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
 
 /** Lists missing nodes for a message: by name, with the address of each node that runs on another machine. */
 public final class MissingNodes {
-    private static final int LOOPBACK = 127;
     private static final int MAX_NAMES = 5;
 
     private MissingNodes() {}
@@ -35,8 +35,7 @@ public final class MissingNodes {
 
     private static String describe(NodeRef node) {
         String name = node.name().isEmpty() ? node.uid().shortForm() : node.name();
-        boolean thisMachine =
-                node.address().ipv4() >>> 24 == LOOPBACK || node.address().ipv4() == 0;
-        return thisMachine ? name : name + " (" + node.address().host() + ")";
+        MachineId machine = MachineId.of(node.address());
+        return machine.isLocal() ? name : name + " (" + machine + ")";
     }
 }

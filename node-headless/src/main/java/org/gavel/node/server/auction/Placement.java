@@ -1,0 +1,129 @@
+package org.gavel.node.server.auction;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.gavel.protocol.identity.MachineId;
+import org.gavel.protocol.identity.NodeRef;
+
+/**
+ * Decides which nodes serve an auction and which of them are its acceptors, so that the auction survives the loss of
+ * any one machine (protocol.md section 9). That takes three acceptors on three machines. Among equally good nodes, the
+ * one that the caller lists first is chosen.
+ */
+public final class Placement {
+    /** A follower that gives up its place, and the idle node that takes it. */
+    public record Move(NodeRef leaving, NodeRef joining) {}
+
+    private final Function<NodeRef, MachineId> machineOf;
+
+    public Placement(Function<NodeRef, MachineId> machineOf) {
+        this.machineOf = machineOf;
+    }
+
+    /** Returns true if these nodes run on enough machines to give each acceptor its own. */
+    public boolean isSpread(List<NodeRef> nodes) {
+        return machines(nodes.stream()) >= AuctionGroup.ACCEPTORS;
+    }
+
+    /** Chooses the members of a new auction, in the order of the idle nodes. */
+    public List<NodeRef> firstMembers(List<NodeRef> idle) {
+        List<NodeRef> chosen = additions(List.of(), idle, Placement::firstAuctioneer);
+        return idle.stream().filter(chosen::contains).toList();
+    }
+
+    /**
+     * Chooses the acceptors of a new auction: the three lowest node IDs, unless another choice spreads them. The
+     * highest ID wins the first election, so it is an acceptor only if it is needed.
+     */
+    public List<NodeRef> firstAcceptors(List<NodeRef> members) {
+        List<NodeRef> byId =
+                members.stream().sorted(Comparator.comparing(NodeRef::uid)).toList();
+        return onSeparateMachines(byId, node -> node)
+                .orElse(byId.subList(0, Math.min(byId.size(), AuctionGroup.ACCEPTORS)));
+    }
+
+    /** Returns the first three candidates that run on three different machines, if there are any. */
+    <T> Optional<List<T>> onSeparateMachines(List<T> candidates, Function<T, NodeRef> nodeOf) {
+        Set<MachineId> used = new HashSet<>();
+        List<T> chosen = new ArrayList<>();
+        for (T candidate : candidates) {
+            if (chosen.size() < AuctionGroup.ACCEPTORS && used.add(machineOf.apply(nodeOf.apply(candidate)))) {
+                chosen.add(candidate);
+            }
+        }
+        return chosen.size() == AuctionGroup.ACCEPTORS ? Optional.of(chosen) : Optional.empty();
+    }
+
+    /** Chooses idle nodes for the vacant places of a running auction. */
+    public List<NodeRef> replacements(List<NodeRef> members, NodeRef auctioneer, List<NodeRef> idle) {
+        return additions(members, idle, all -> auctioneer);
+    }
+
+    /**
+     * Returns the next move that spreads a full group, if the idle nodes make that possible. Every move adds a machine,
+     * so moves cannot undo each other. The auctioneer never moves.
+     */
+    public Optional<Move> nextMove(List<NodeRef> members, NodeRef auctioneer, List<NodeRef> idle) {
+        if (isSpread(members)
+                || !isSpread(Stream.concat(members.stream(), idle.stream()).toList())) {
+            return Optional.empty();
+        }
+        List<NodeRef> followers = without(members, auctioneer);
+        NodeRef leaving = Collections.max(followers, Comparator.comparingLong(node -> onMachineOf(node, followers)));
+        return Optional.of(new Move(leaving, best(members, idle, all -> auctioneer)));
+    }
+
+    private List<NodeRef> additions(
+            List<NodeRef> members, List<NodeRef> idle, Function<List<NodeRef>, NodeRef> auctioneerOf) {
+        List<NodeRef> group = new ArrayList<>(members);
+        List<NodeRef> left = new ArrayList<>(idle);
+        while (group.size() < AuctionGroup.MEMBERS && !left.isEmpty()) {
+            NodeRef next = best(group, left, auctioneerOf);
+            left.remove(next);
+            group.add(next);
+        }
+        return List.copyOf(group.subList(members.size(), group.size()));
+    }
+
+    /**
+     * Prefers the machine with the fewest members. Next comes the one with the most idle nodes, which leaves other
+     * auctions a choice, and then the node that spreads the followers, so that the auctioneer need not be an acceptor.
+     */
+    private NodeRef best(List<NodeRef> members, List<NodeRef> idle, Function<List<NodeRef>, NodeRef> auctioneerOf) {
+        return Collections.min(
+                idle,
+                Comparator.<NodeRef>comparingLong(node -> onMachineOf(node, members))
+                        .thenComparingLong(node -> -onMachineOf(node, idle))
+                        .thenComparingLong(node -> {
+                            List<NodeRef> all = Stream.concat(members.stream(), Stream.of(node))
+                                    .toList();
+                            return -machines(without(all, auctioneerOf.apply(all)).stream());
+                        }));
+    }
+
+    private static NodeRef firstAuctioneer(List<NodeRef> members) {
+        return Collections.max(members, Comparator.comparing(NodeRef::uid));
+    }
+
+    private static List<NodeRef> without(List<NodeRef> nodes, NodeRef excluded) {
+        return nodes.stream().filter(node -> !node.sameStart(excluded)).toList();
+    }
+
+    private long onMachineOf(NodeRef node, List<NodeRef> nodes) {
+        return nodes.stream()
+                .map(machineOf)
+                .filter(machineOf.apply(node)::equals)
+                .count();
+    }
+
+    private long machines(Stream<NodeRef> nodes) {
+        return nodes.map(machineOf).distinct().count();
+    }
+}

@@ -1,0 +1,101 @@
+package org.gavel.node.server.manager;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Placement;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.AuctionStage;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingCommand;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.wire.Message;
+
+/**
+ * Moves a follower to another machine when that lets its auction survive the loss of any one (protocol.md section 9).
+ * The manager only gives the follower's place to an idle node. The auctioneer keeps the follower as an acceptor until
+ * that node has caught up, as in any replacement.
+ */
+final class Rebalancer {
+    /** A move must have been the right one for this many heartbeats, so a machine that comes and goes causes none. */
+    private static final int STEADY_HEARTBEATS = 3;
+
+    private record Pending(Placement.Move move, long sinceMs) {}
+
+    private final NodeContext context;
+    private final RingGroup ring;
+    private final IdleNodes idle;
+    private final Placement placement;
+    /** The move that each running auction is waiting for. */
+    private final Map<String, Pending> pending = new LinkedHashMap<>();
+
+    Rebalancer(NodeContext context, RingGroup ring, IdleNodes idle) {
+        this.context = context;
+        this.ring = ring;
+        this.idle = idle;
+        placement = new Placement(context::machineOf);
+    }
+
+    void onReport(DirectoryEntry auction, Message.ActiveReport report) {
+        pending.keySet().removeIf(id -> !isRunning(id));
+        Pending before = pending.remove(auction.auctionId());
+        if (!isSteady(auction, report)) {
+            return;
+        }
+        long nowMs = context.host().nowMs();
+        placement
+                .nextMove(auction.group().members(), report.active(), idle.unsuspected())
+                .ifPresent(move -> {
+                    long sinceMs = before != null && before.move().equals(move) ? before.sinceMs() : nowMs;
+                    if (nowMs - sinceMs < STEADY_HEARTBEATS * context.settings().heartbeatMs()) {
+                        pending.put(auction.auctionId(), new Pending(move, sinceMs));
+                    } else {
+                        propose(auction, move);
+                    }
+                });
+    }
+
+    void stop() {
+        pending.clear();
+    }
+
+    private boolean isRunning(String auctionId) {
+        return ring.state()
+                .auction(auctionId)
+                .filter(auction -> auction.stage() == AuctionStage.RUNNING)
+                .isPresent();
+    }
+
+    /** Returns true if the group is full and commits, and the auctioneer and the ring agree on its members. */
+    private boolean isSteady(DirectoryEntry auction, Message.ActiveReport report) {
+        List<NodeRef> members = auction.group().members();
+        return auction.stage() == AuctionStage.RUNNING
+                && report.state().equals("running")
+                && !idle.isUnderWay(auction.auctionId())
+                && members.size() == AuctionGroup.MEMBERS
+                && report.members().size() == AuctionGroup.MEMBERS
+                && members.stream()
+                        .allMatch(m -> report.members().contains(m.uid())
+                                && ring.isMember(m.peer())
+                                && !ring.isDead(m.uid()));
+    }
+
+    private void propose(DirectoryEntry auction, Placement.Move move) {
+        List<NodeRef> members = new ArrayList<>(auction.group().members());
+        members.remove(move.leaving());
+        members.add(move.joining());
+        String auctionId = auction.auctionId();
+        if (idle.propose(auctionId, List.of(move.joining()), new RingCommand.Members(auctionId, members))) {
+            context.trace(
+                    "ring",
+                    "rebalanced",
+                    auction.assignment().group(),
+                    move.joining().uid(),
+                    "replaces " + move.leaving() + " with " + move.joining() + " to spread " + auctionId
+                            + " over more machines");
+        }
+    }
+}
