@@ -64,6 +64,9 @@ final class LabBidder implements AuctionListener {
 
     @Override
     public void onEvent(AuctionEvent event) {
+        if (event.type().equals("extended")) {
+            return; // A soft close repeats the number of its bid, and the ledger expects each number once.
+        }
         Outcome outcome = event.outcome();
         outbid(outcome.minimumCents());
         over |= event.type().equals("closed");
