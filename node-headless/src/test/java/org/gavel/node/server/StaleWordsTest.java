@@ -109,8 +109,10 @@ class StaleWordsTest {
         List<SimulatedHost> rest = Stream.of(inm, other).map(n -> n.host).toList();
         cluster.net.partition(List.of(putOut.host), rest);
         cluster.await("the INM takes it for dead", () -> inm.node.ring().isDead(putOut.uid()), 20_000);
-        cluster.net.partition(List.of(inm.host), List.of(other.host));
         cluster.await("a view without it is proposed", () -> !inm.node.ring().group().latestConfiguration().contains(putOut.uid()), 1_000);
+        cluster.net.partition(List.of(inm.host), List.of(other.host));
+        cluster.run(1);
+        assertThat(other.node.ring().group().latestConfiguration().contains(putOut.uid())).as("the view has not reached the other").isTrue();
         rest.forEach(host -> cluster.net.mend(host, putOut.host));
         rest.forEach(host -> cluster.net.mend(putOut.host, host));
         cluster.net.runUntil(() -> !putOut.isMember(), 4_500); // the worst moment: it has just given its copy up

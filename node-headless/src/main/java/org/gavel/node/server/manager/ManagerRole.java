@@ -28,6 +28,8 @@ import org.gavel.protocol.wire.Message;
 public final class ManagerRole {
     /** Joins and deaths within this time make one view. */
     static final long VIEW_BATCH_MS = 100;
+    /** A roll call that finds no quorum starts again after this time, so that no answer counts for longer. */
+    static final long ROLL_CALL_MS = 1_000;
     /** A better INM, idle and of higher uid or of any while this one is busy, must have been one for so many heartbeats before it takes over. */
     static final int BETTER_BEATS = 3;
     /** At most one such election in this time. */
@@ -37,7 +39,7 @@ public final class ManagerRole {
     /** Newcomers that are being brought up to date at once; more have to ask again. */
     static final int LEARNERS_MAX = 100;
 
-    private enum Timer { VIEW, FOUNDERS, DRAINED }
+    private enum Timer { VIEW, ROLL_CALL, FOUNDERS, DRAINED }
 
     private final NodeContext context;
     private final RingGroup ring;
@@ -153,7 +155,7 @@ public final class ManagerRole {
 
     /** Newcomers that were nearly there did not get there: the view goes without them, and they ask again. */
     public void onReconfigurationFailed() {
-        ready.clear();
+        ready.keySet().removeIf(uid -> !uid.equals(context.self().uid()));
         timers.set(Timer.VIEW, VIEW_BATCH_MS);
     }
 
@@ -234,18 +236,36 @@ public final class ManagerRole {
 
     private void onTimer(Timer timer) {
         switch (timer) {
-            case VIEW -> {
-                if (serving && !(ready.isEmpty() && gone.isEmpty())) {
-                    changeView();
-                }
-            }
+            case VIEW, ROLL_CALL -> changeView();
             case FOUNDERS -> sayFoundedOnceKnown();
             case DRAINED -> yieldNow();
         }
     }
 
-    /** Proposes the next view; if a config entry is still under way, or too few would stay, tries again soon: none is built on an uninstalled one. */
+    /** Returns true if members have to be added or removed, or if the view is still that of an earlier epoch. */
+    private boolean isViewOutdated() {
+        return serving && ring.view() != null && (!ready.isEmpty() || !gone.isEmpty() || ring.view().id().epoch() != ring.group().epoch());
+    }
+
+    /**
+     * Proposes the next view once a quorum of its members has answered. Some of them may be gone without having been
+     * detected yet, and a view that needs them could never be replaced.
+     */
     private void changeView() {
+        if (!isViewOutdated()) {
+            return;
+        }
+        List<Acceptor> members = nextView().acceptors();
+        // Those put out may only be silent. Were they needed to commit it, they would hear of it in the moment in which they are back, and leave the ring to too few.
+        if (ring.group().isEnough(members)) {
+            timers.set(Timer.ROLL_CALL, ROLL_CALL_MS);
+            ring.group().callRoll(members, () -> proposeView(members));
+        } else {
+            timers.set(Timer.VIEW, VIEW_BATCH_MS);
+        }
+    }
+
+    private RingView nextView() {
         RingView view = ring.view();
         List<Member> members = new ArrayList<>();
         for (Member member : view.members()) {
@@ -255,9 +275,16 @@ public final class ManagerRole {
         }
         ready.values().stream().filter(r -> members.stream().noneMatch(m -> m.uid().equals(r.node().uid())))
             .forEach(r -> members.add(new Member(r.node(), r.logId())));
-        RingView proposed = new RingView(view.id(), members, view.inm()).next(ring.group().epoch(), context.self().uid());
-        // Those put out may only be silent. Were they needed to commit it, they would hear of it in the moment in which they are back, and leave the ring to too few.
-        if (!ring.group().isEnough(proposed.acceptors()) || !ring.group().reconfigure(proposed.acceptors(), RingState.payload(proposed))) {
+        return new RingView(view.id(), members, view.inm()).next(ring.group().epoch(), context.self().uid());
+    }
+
+    /** Proposes the next view; if a config entry is still under way, or too few would stay, tries again soon: none is built on an uninstalled one. */
+    private void proposeView(List<Acceptor> called) {
+        timers.cancel(Timer.ROLL_CALL);
+        RingView proposed = nextView();
+        if (!isViewOutdated() || !proposed.acceptors().equals(called)) {
+            changeView();
+        } else if (!ring.group().isEnough(called) || !ring.group().reconfigure(proposed.acceptors(), RingState.payload(proposed))) {
             timers.set(Timer.VIEW, VIEW_BATCH_MS);
         }
     }
@@ -282,7 +309,7 @@ public final class ManagerRole {
         if (!serving) {
             return;
         }
-        if (!(ready.isEmpty() && gone.isEmpty())) {
+        if (isViewOutdated()) {
             timers.setIfIdle(Timer.VIEW, VIEW_BATCH_MS);
         }
         if (!ring.state().hasCatalogue()) {

@@ -251,6 +251,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
             }
             unblock();
             wake();
+            now.completeRollCall();
         }
     }
 

@@ -35,6 +35,8 @@ final class Leadership {
     /** Last entry of the log when its newest committed configuration was found committed: whoever holds one behind it was told so. */
     private long untoldUpTo;
     private String paused = "";
+    /** Null unless one is waiting for answers. */
+    private RollCall rollCall;
 
     Leadership(long epoch, NodeRef self, Replica replica, GroupLinks links, Quorum quorum, GroupListener listener, GroupSettings settings) {
         this.epoch = epoch;
@@ -129,8 +131,31 @@ final class Leadership {
                     cursor.node() + " acknowledged entry " + m.index() + " of epoch " + epoch + ", but the leader's log ends at " + replica.log().last());
         }
         cursor.holds(m.index(), m.logId());
+        if (rollCall != null) {
+            rollCall.onAnswer(m.logId());
+        }
         sayIfCaughtUp(cursor);
         return true;
+    }
+
+    /** Asks the acceptors for an answer, in place of any earlier roll call. Those that are behind owe one already. */
+    void callRoll(List<Acceptor> acceptors, Runnable onQuorum) {
+        rollCall = new RollCall(acceptors, replica.logId(), onQuorum);
+        for (Acceptor acceptor : acceptors) {
+            Cursor cursor = cursors.get(acceptor.node().uid());
+            if (cursor != null && cursor.held == replica.log().last()) {
+                cursor.probeFrom(cursor.held + 1);
+            }
+        }
+        completeRollCall();
+    }
+
+    void completeRollCall() {
+        RollCall call = rollCall;
+        if (call != null && call.isComplete(quorum)) {
+            rollCall = null;
+            call.complete();
+        }
     }
 
     private void sayIfCaughtUp(Cursor cursor) {

@@ -125,6 +125,22 @@ public final class ReplicatedGroup implements EntrySource {
         return true;
     }
 
+    /** Returns true if a command would have to wait behind a change of acceptors before it is appended. */
+    public boolean isReconfiguring() {
+        return isServing() && roles.reconfiguration().isBlocking();
+    }
+
+    /**
+     * Runs {@code onQuorum} once a quorum of these acceptors has answered this serving leader, counting from this call.
+     * A later call, or the end of the epoch, cancels it.
+     */
+    public void callRoll(List<Acceptor> acceptors, Runnable onQuorum) {
+        if (isServing()) {
+            roles.wake();
+            roles.leadership().callRoll(acceptors, onQuorum);
+        }
+    }
+
     /** True on a serving leader if those of its acceptors that are among these can commit without the others. */
     public boolean isEnough(List<Acceptor> acceptors) {
         return isServing() && roles.leadership().quorum().reached(committedConfiguration().acceptors(), a -> acceptors.stream().anyMatch(b -> b.logId() == a.logId()));

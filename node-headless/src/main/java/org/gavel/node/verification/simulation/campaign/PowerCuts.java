@@ -70,18 +70,13 @@ final class PowerCuts {
     /** @param gapMs the delay between one machine and the next, in random order */
     private void cut(double share, long gapMs, SplittableRandom random) {
         long offMs = 20 + random.nextLong(OFF_MS_MAX);
-        boolean allAtOnce = share >= 1 && gapMs == 0; // No node is left that could decide anything meanwhile.
         List<SimulatedNode> left = new ArrayList<>(world.livingNodes());
         long atMs = 0;
         while (!left.isEmpty()) {
             SimulatedNode victim = left.remove(random.nextInt(left.size()));
             SplittableRandom own = random.split();
             if (own.nextDouble() < share) {
-                world.in(atMs, () -> {
-                    if (allAtOnce || tolerance.allowsAbsenceOf(victim)) {
-                        powerOff(victim, offMs + own.nextLong(SPREAD_MS_MAX), own);
-                    }
-                });
+                world.in(atMs, () -> powerOff(victim, offMs + own.nextLong(SPREAD_MS_MAX), own));
                 atMs += gapMs;
             }
         }

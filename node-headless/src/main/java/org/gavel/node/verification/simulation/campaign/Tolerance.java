@@ -92,16 +92,6 @@ final class Tolerance {
     }
 
     /**
-     * False where members of its ring are gone for good, which the ring has not left out yet, and most would not run without this one, though it comes back. Their INM may leave out that
-     * one first: then most of the members that the new view waits for are the ones that are gone.
-     */
-    boolean allowsAbsenceOf(SimulatedNode victim) {
-        ReplicatedGroup ring = victim.inside().ringGroup();
-        Configuration view = ring == null ? null : ring.latestConfiguration();
-        return view == null || allAre(view.acceptors(), lasting()) || mostAre(view.acceptors(), world.livingNodes().stream().filter(n -> n != victim).toList());
-    }
-
-    /**
      * True of a member whose ring went on while it was off, and is no more: most of the view that it knows are gone for good, and nobody is left who knows a later one.
      * That ring may have sold since, for all it knows, so it waits for a person.
      */
@@ -119,10 +109,6 @@ final class Tolerance {
     /** True if most of these very starts live. */
     boolean mostLive(List<Acceptor> acceptors) {
         return mostAre(acceptors, lasting());
-    }
-
-    private static boolean allAre(List<Acceptor> acceptors, List<SimulatedNode> among) {
-        return count(acceptors, among) == acceptors.size();
     }
 
     private static boolean mostAre(List<Acceptor> acceptors, List<SimulatedNode> among) {
