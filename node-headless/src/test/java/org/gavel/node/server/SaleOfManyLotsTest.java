@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
+import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -112,6 +114,32 @@ class SaleOfManyLotsTest {
         cluster.run(60_000);
         cluster.net.heal();
         assertThat(await(bid).accepted()).isTrue();
+    }
+
+    /**
+     * The lot's end passes while a change of acceptors waits for a quorum that is already lost. A close that waited
+     * behind that change would enter the log ahead of the extension.
+     */
+    @Test
+    void shouldExtendALotThatRanOutDuringAChangeOfAcceptors() {
+        begin(SaleWay.SILENT, 1);
+        Running auctioneer = cluster.active(EVENING);
+        AuctionGroup group = cluster.group(auctioneer, EVENING);
+        List<Running> followers = cluster.followers(EVENING);
+        cluster.run(group.machine().state().dueAtMs() - group.clock().nowMs() - 400);
+        followers.get(0).host.crash();
+        mika.client.say(EVENING, SaleWord.bid("1", 1, 0)); // The bid is too low, but sending it reveals the crash.
+        cluster.await(
+                "a change of acceptors is in the log",
+                () -> group.group().latestConfiguration().index()
+                        > group.group().committedConfiguration().index(),
+                350);
+        cluster.losePower(followers.subList(1, 2), 15_000);
+
+        cluster.run(20_000);
+
+        assertThat(cluster.active(EVENING)).isSameAs(auctioneer);
+        assertThat(send(mika, SaleWord.bid("1", 5_00, 0)).accepted()).isTrue();
     }
 
     @Test

@@ -35,7 +35,7 @@ public final class Auctioneer {
     private static final int LATE_MS = 500;
     /** After this many silent heartbeat periods the failure detector has decided whether there is a quorum. */
     private static final int SILENCE_MAX_HEARTBEATS = 4;
-    /** How often a close that is due checks again whether a quorum is responding. */
+    /** How often a close that is due checks again whether it must wait. */
     private static final int QUORUM_CHECK_MS = 50;
     /** How soon a close is checked again after it was proposed. */
     private static final int CLOSE_RETRY_MS = 200;
@@ -77,6 +77,8 @@ public final class Auctioneer {
 
     private boolean serving;
     private boolean proposedClose;
+    /** Whether the lots' extension after an interruption has yet to be taken by the log. No lot closes before that. */
+    private boolean owesExtension;
     /** The auction time at which the end timer fires. */
     private long endTimerAtMs;
 
@@ -186,14 +188,23 @@ public final class Auctioneer {
         long leftMs = state().dueAtMs() - clock.nowMs();
         if (leftMs > 0) {
             setEndTimer();
-        } else if (quorumSilentMs() > context.settings().heartbeatMs()
-                && -leftMs < SILENCE_MAX_HEARTBEATS * context.settings().heartbeatMs()) {
-            // A close that is in the log takes effect when the quorum returns, however long nobody was able to bid.
+        } else if (mustCloseWait(-leftMs)) {
             timers.set(Timer.END, QUORUM_CHECK_MS);
         } else if (!proposedClose) {
             proposedClose = log.propose(AuctionCommand.close(), clock.nowMs()) >= 0;
             timers.set(Timer.END, CLOSE_RETRY_MS);
         }
+    }
+
+    /**
+     * Returns true if a close could take effect after an interruption, however long nobody was able to bid. That would
+     * happen to one that waits in the log for a silent quorum, or in the queue behind a change of acceptors.
+     */
+    private boolean mustCloseWait(long overdueMs) {
+        long heartbeatMs = context.settings().heartbeatMs();
+        return owesExtension
+                || log.isReconfiguring()
+                || quorumSilentMs() > heartbeatMs && overdueMs < SILENCE_MAX_HEARTBEATS * heartbeatMs;
     }
 
     /** Sets the end timer by auction time, which does not advance while the auction is paused. */
@@ -206,8 +217,9 @@ public final class Auctioneer {
 
     /** Gives a sale's bidders time to return after a failover or a pause, during which they could not see the lots. */
     private void extendLotsAfterInterruption() {
+        owesExtension = false;
         if (isRunning() && state().isSale()) {
-            log.propose(AuctionCommand.goOn(), clock.nowMs());
+            owesExtension = log.propose(AuctionCommand.goOn(), clock.nowMs()) < 0;
         }
     }
 
@@ -461,6 +473,9 @@ public final class Auctioneer {
             return;
         }
         clock.tell(quorumSilentMs(), context.settings().heartbeatMs() + LATE_MS);
+        if (owesExtension) {
+            extendLotsAfterInterruption(); // The queue was full of commands that arrived during the interruption.
+        }
         setEndTimer();
         heartbeats.sendToFollowers();
         attached.values().forEach(heartbeats::sendToClient);
