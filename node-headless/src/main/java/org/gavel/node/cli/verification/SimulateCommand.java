@@ -45,6 +45,9 @@ public final class SimulateCommand extends BoundedCommand {
     @Option(names = "--nodes", paramLabel = "A..B", converter = RangeConverter.class, defaultValue = "8..16", description = "number of server nodes at the start (default: ${DEFAULT-VALUE})")
     RangeConverter.Range nodes;
 
+    @Option(names = "--nodes-per-machine", paramLabel = "N", description = "put N nodes on each machine, and add the fault of losing a whole machine (default: the seed places the nodes)")
+    Integer nodesPerMachine;
+
     @Option(names = "--auctions", paramLabel = "N", defaultValue = "3", description = "number of concurrent auctions (default: ${DEFAULT-VALUE})")
     int auctions;
 
@@ -111,6 +114,7 @@ public final class SimulateCommand extends BoundedCommand {
     private CampaignSettings settings() {
         require(minutes * 60_000 > RunSpec.HEALING_MS && minutes <= MINUTES_MAX, "--minutes must be above 0.5 (the last 30 s are free of faults) and at most " + (long) MINUTES_MAX);
         require(nodes.first() >= NODES_MIN && nodes.last() <= NODES_MAX, "--nodes must be " + NODES_MIN + " to " + NODES_MAX);
+        require(nodesPerMachine == null || nodesPerMachine >= 1 && nodesPerMachine <= nodes.first(), "--nodes-per-machine must be 1 to " + nodes.first() + ", the number of nodes");
         require(sales >= 0 && sales <= AUCTIONS_MAX, "--sales must be 0 to " + AUCTIONS_MAX);
         require(auctions >= (sales == 0 ? 1 : 0) && auctions <= AUCTIONS_MAX, "--auctions must be 1 to " + AUCTIONS_MAX + ", or 0 with --sales");
         require(clients >= 1 && clients <= CLIENTS_MAX, "--clients must be 1 to " + CLIENTS_MAX);
@@ -119,7 +123,7 @@ public final class SimulateCommand extends BoundedCommand {
         require(threads >= 1 && threads <= Campaign.JOBS_MAX, "--jobs must be 1 to " + Campaign.JOBS_MAX);
         require(history == null || seeds.first() == seeds.last(), "--history needs a single seed, such as --seeds 17, because different runs use the same auction names");
         return new CampaignSettings(seeds.first(), seeds.last(), Math.round(minutes * 60_000), (int) nodes.first(), (int) nodes.last(), auctions, clients, faultNumbers(),
-            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales);
+            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales, nodesPerMachine == null ? 0 : nodesPerMachine);
     }
 
     private List<Integer> faultNumbers() {

@@ -25,7 +25,8 @@ final class SimulationReport implements Campaign.Listener {
 
     void begin(CampaignSettings settings) {
         out.accept("seeds " + settings.firstSeed() + ".." + settings.lastSeed() + ", " + settings.durationMs() / 60_000.0 + " simulated minutes each, "
-            + settings.nodesMin() + ".." + settings.nodesMax() + " nodes, " + settings.auctions() + " auctions, " + (settings.sales() == 0 ? "" : settings.sales() + " sales of many lots, ") + settings.clients() + " clients, " + settings.jobs() + " at a time");
+            + settings.nodesMin() + ".." + settings.nodesMax() + " nodes, " + (settings.nodesPerMachine() == 0 ? "" : settings.nodesPerMachine() + " on each machine, ")
+            + settings.auctions() + " auctions, " + (settings.sales() == 0 ? "" : settings.sales() + " sales of many lots, ") + settings.clients() + " clients, " + settings.jobs() + " at a time");
     }
 
     @Override

@@ -56,6 +56,11 @@ public final class SimulatedNode implements NodeControl {
         return startedAtMs;
     }
 
+    /** Returns the name of the machine on which this node runs. */
+    public String machine() {
+        return host.process().host();
+    }
+
     public SimulatedHost host() {
         return host;
     }

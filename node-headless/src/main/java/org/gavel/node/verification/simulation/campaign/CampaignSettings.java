@@ -15,9 +15,16 @@ import java.util.List;
  * @param keepGoing  whether to go on after a failure, naming each and shrinking none but the first
  * @param shrinkRuns runs that the shrinker may use; 0: none
  * @param sales      of many lots, at the same time, in each run
+ * @param nodesPerMachine see {@link RunSpec}
  */
 public record CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults,
-                               int jobs, boolean keepGoing, int shrinkRuns, int sales) {
+                               int jobs, boolean keepGoing, int shrinkRuns, int sales, int nodesPerMachine) {
+    /** Leaves it to each seed how nodes share machines. */
+    public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults, int jobs, boolean keepGoing,
+                            int shrinkRuns, int sales) {
+        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, 0);
+    }
+
     /** Without sales. */
     public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults, int jobs, boolean keepGoing,
                             int shrinkRuns) {
@@ -27,13 +34,13 @@ public record CampaignSettings(long firstSeed, long lastSeed, long durationMs, i
     /** What the seed makes of these. */
     public RunSpec spec(long seed) {
         int nodes = nodesMin + (int) Math.floorMod(seed * 7 + seed / 11, (long) nodesMax - nodesMin + 1);
-        return new RunSpec(seed, durationMs, nodes, auctions, clients, faults, sales);
+        return new RunSpec(seed, durationMs, nodes, auctions, clients, faults, sales, nodesPerMachine);
     }
 
     /** How many faults the whole plan of that seed has. */
     public int plannedFaults(long seed) {
         RunSpec spec = spec(seed);
-        return Plan.of(new RunSpec(seed, durationMs, spec.nodes(), auctions, clients, null)).faults().size();
+        return Plan.of(new RunSpec(seed, durationMs, spec.nodes(), auctions, clients, null, sales, nodesPerMachine)).faults().size();
     }
 
     long seeds() {

@@ -26,6 +26,7 @@ final class FaultDriver {
     private final Coverage coverage;
     private final Killer killer;
     private final PowerCuts powerCuts;
+    private final MachineLosses machineLosses;
     private final NetworkDials dials;
     private final Customers customers;
     private final long quietFromMs;
@@ -36,6 +37,7 @@ final class FaultDriver {
         this.customers = customers;
         this.killer = killer;
         this.powerCuts = powerCuts;
+        this.machineLosses = new MachineLosses(world, spec, plan, killer.tolerance(), coverage);
         this.quietFromMs = spec.quietFromMs();
         this.dials = new NetworkDials(world, quietFromMs);
         for (PlannedFault fault : plan.faults()) {
@@ -62,6 +64,7 @@ final class FaultDriver {
             case PAUSE, STARVED, SLOW_DISK, CLOCK_JUMP -> onNode(fault.kind(), dice);
             case CLIENT_PAUSE, CLIENT_CRASH -> onClient(fault.kind(), dice);
             case POWER_CUT_OF_ALL, POWER_CUT_OF_SOME, POWER_CUT_ROLLING, POWER_CUT_IN_A_DECISION -> powerCuts.inject(fault.kind(), dice);
+            case MACHINE_LOSS -> machineLosses.inject(dice);
             default -> killer.inject(fault.kind(), dice);
         };
         if (done) {

@@ -38,7 +38,9 @@ enum FaultKind {
     POWER_CUT_OF_ALL(4, "power cut of all machines"),
     POWER_CUT_OF_SOME(4, "power cut of some machines"),
     POWER_CUT_ROLLING(3, "machines lose power one after the other"),
-    POWER_CUT_IN_A_DECISION(5, "power cut within a decision");
+    POWER_CUT_IN_A_DECISION(5, "power cut within a decision"),
+    /** It is never drawn by weight. Only the plans of runs with a set number of nodes per machine contain it. */
+    MACHINE_LOSS(0, "a whole machine goes silent");
 
     private final int weight;
     private final String words;

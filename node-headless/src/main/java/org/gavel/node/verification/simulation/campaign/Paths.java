@@ -11,7 +11,7 @@ import org.gavel.protocol.monitor.TraceEvent;
 /** Counts which recovery paths nodes and clients really took, as their traces tell, and what the network did. */
 final class Paths {
     /** What a long campaign must have met, every one, and every kind of fault; a path that nobody took was not tested. */
-    static final List<String> REQUIRED = Stream.concat(Arrays.stream(FaultKind.values()).map(Paths::of), Stream.of(
+    static final List<String> REQUIRED = Stream.concat(Arrays.stream(FaultKind.values()).filter(kind -> kind != FaultKind.MACHINE_LOSS).map(Paths::of), Stream.of(
         "crash of INM", "crash of active", "crash of follower", "crash of idle node", "crash of newcomer", "crash of a client",
         "restart with its disk", "restart without its disk",
         "restart without one of its logs", "restart without its facts", "met power cut within a decision", "auctions that went on after a power cut of all",
@@ -34,7 +34,8 @@ final class Paths {
     private Paths() { }
 
     static List<String> required(CampaignSettings settings) {
-        return Stream.concat(REQUIRED.stream().filter(path -> settings.auctions() > 0 || !OF_ONE_ITEM.contains(path)), settings.sales() > 0 ? OF_SALES.stream() : Stream.empty()).toList();
+        Stream<String> paths = Stream.concat(REQUIRED.stream().filter(path -> settings.auctions() > 0 || !OF_ONE_ITEM.contains(path)), settings.sales() > 0 ? OF_SALES.stream() : Stream.empty());
+        return Stream.concat(paths, settings.nodesPerMachine() > 0 ? Stream.of(of(FaultKind.MACHINE_LOSS)) : Stream.empty()).toList();
     }
 
     /** What a fault that was really injected counts as. */

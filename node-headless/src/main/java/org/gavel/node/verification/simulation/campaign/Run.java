@@ -12,6 +12,7 @@ import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.node.verification.simulation.check.ResultsCheck;
 import org.gavel.node.verification.simulation.check.ResumeCheck;
+import org.gavel.node.verification.simulation.check.SpreadCheck;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.host.simulation.Faults;
@@ -142,6 +143,10 @@ public final class Run {
             throw new Violation(InvariantNames.HEALS, "30 s after the last fault: " + String.join("; ", healing.problems()));
         }
         coverage.count("auctions beyond what is tolerated", healing.excused().size());
+        SpreadCheck spread = new SpreadCheck(world);
+        if (spec.nodesPerMachine() > 0 && !comesWithin(RunSpec.HEALING_MS, () -> spread.problems().isEmpty())) {
+            throw new Violation(InvariantNames.SURVIVES_A_MACHINE, "30 s after healing: " + String.join("; ", spread.problems()));
+        }
         world.run(Math.max(0, spec.durationMs() - world.nowMs()));
         invariants.judgeMulticasts();
         coverage.count("verdicts agreed on", invariants.multicastsAgreed());

@@ -27,7 +27,7 @@ class FaultDriverTest {
 
     private void inject(int nodes, List<FaultKind> kinds) {
         List<PlannedFault> faults = IntStream.range(0, kinds.size()).mapToObj(i -> new PlannedFault(i + 1, world.nowMs() + i * 10L, kinds.get(i), i)).toList();
-        Plan plan = new Plan(nodes, Plan.Machines.OWN, true, JOINING, (NODES + JOINING) / 2 + 1, faults);
+        Plan plan = new Plan(nodes, Plan.Machines.OWN, true, JOINING, (NODES + JOINING) / 2 + 1, faults, 0);
         RunSpec spec = new RunSpec(7, 60_000, NODES, 0, 3, null);
         Customers customers = new Customers(world, spec, coverage);
         Tolerance tolerance = new Tolerance(world);

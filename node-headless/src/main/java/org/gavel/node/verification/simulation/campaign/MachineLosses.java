@@ -1,0 +1,174 @@
+package org.gavel.node.verification.simulation.campaign;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.gavel.node.verification.simulation.SimulatedClient;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.node.verification.simulation.check.InvariantNames;
+import org.gavel.node.verification.simulation.check.SpreadCheck;
+import org.gavel.node.verification.simulation.check.Violation;
+import org.gavel.protocol.host.simulation.SimulatedHost;
+
+/**
+ * Takes a whole machine away without any sign to the others, and brings it back. It is unplugged, sleeps or loses
+ * power. Only one machine is away at a time.
+ *
+ * <p>If a plan has no other faults, nothing else can excuse a standstill. The machine then stays away until the ring
+ * and every spread auction have committed without it, and the next loss waits until the auctions are spread again.
+ */
+final class MachineLosses {
+    /** The coverage counter of bids that were committed while a machine was away. */
+    static final String BIDS_ANSWERED = "bids answered without a machine";
+    /** The coverage counter of returns after which a running auction was spread. */
+    static final String SPREAD_RESTORED = "spread restored after a machine's return";
+
+    /** This allows for the idle detection of a manager and then of an auctioneer. */
+    private static final long CONTINUE_MS = 20_000;
+
+    private static final long AWAY_MS_MAX = 15_000;
+    private static final long POLL_MS = 100;
+
+    private enum Way {
+        UNPLUGGED,
+        ASLEEP,
+        POWERED_OFF
+    }
+
+    private final World world;
+    private final Tolerance tolerance;
+    private final Coverage coverage;
+    private final SpreadCheck spread;
+    private final long quietFromMs;
+    /** The client that bids when a machine is lost, or null if the plan has other faults too. */
+    private final SimulatedClient bidder;
+
+    private boolean underWay;
+
+    MachineLosses(World world, RunSpec spec, Plan plan, Tolerance tolerance, Coverage coverage) {
+        this.world = world;
+        this.tolerance = tolerance;
+        this.coverage = coverage;
+        spread = new SpreadCheck(world);
+        quietFromMs = spec.quietFromMs();
+        bidder = plan.losesOnlyMachines() ? world.newClient("bidder-without-a-machine") : null;
+    }
+
+    /** Returns false if no machine can be lost at the moment. */
+    boolean inject(SplittableRandom random) {
+        List<SimulatedNode> living = world.livingNodes();
+        if (underWay || living.isEmpty() || bidder != null && !world.isSettled()) {
+            return false;
+        }
+        String machine = FaultDriver.pick(living, random).machine();
+        List<SimulatedNode> lost =
+                living.stream().filter(node -> node.machine().equals(machine)).toList();
+        long backAtMs = Math.min(quietFromMs, world.nowMs() + 1 + random.nextLong(AWAY_MS_MAX));
+        underWay = true;
+        Supplier<List<String>> standstills = bidder == null ? List::of : watchProgress(lost);
+        Runnable bringBack = takeAway(lost, backAtMs, random);
+        await(standstills, CONTINUE_MS, quietFromMs, "without " + machine, () -> world.at(backAtMs, () -> {
+            bringBack.run();
+            awaitSpread(machine);
+        }));
+        return true;
+    }
+
+    /** Returns the action that brings the machine back. */
+    private Runnable takeAway(List<SimulatedNode> lost, long backAtMs, SplittableRandom random) {
+        List<SimulatedHost> inside = lost.stream().map(SimulatedNode::host).toList();
+        List<SimulatedHost> outside = new ArrayList<>(world.network().hosts());
+        outside.removeAll(inside);
+        world.partition(inside, outside);
+        Way way = FaultDriver.pick(List.of(Way.values()), random);
+        List<SimulatedNode> off = new ArrayList<>();
+        for (SimulatedNode node : lost) {
+            if (way == Way.ASLEEP) {
+                node.pause(backAtMs - world.nowMs());
+            } else if (way == Way.POWERED_OFF && node.self().process().isLasting()) {
+                tolerance.awaits(node);
+                node.powerOff();
+                off.add(node);
+            }
+        }
+        return () -> {
+            inside.forEach(one -> outside.forEach(other -> {
+                world.network().mend(one, other);
+                world.network().mend(other, one);
+            }));
+            off.stream().filter(world.nodes()::contains).forEach(node -> world.restart(node, random.nextBoolean(), true));
+        };
+    }
+
+    /** Bids in every spread auction, and returns a view of what has not yet committed without the lost nodes. */
+    private Supplier<List<String>> watchProgress(List<SimulatedNode> lost) {
+        Map<String, String> unanswered = new LinkedHashMap<>();
+        for (SimulatedNode auctioneer : spread.spreadAuctioneers()) {
+            String auctionId = auctioneer.inside().auctionId();
+            boolean sale = auctioneer.inside().auctionState().isSale();
+            unanswered.put(auctionId, auctionId + " has not answered a bid");
+            bidder.host().execute(() -> command(auctionId, sale).whenComplete((result, failure) -> {
+                unanswered.remove(auctionId); // A call has no timeout here, so it fails only if the auction is over.
+                coverage.count(BIDS_ANSWERED, failure == null ? 1 : 0);
+            }));
+        }
+        boolean ringHasQuorum = 2 * lost.size() < world.livingNodes().size();
+        return () -> {
+            List<String> standstills = new ArrayList<>(ringHasQuorum ? unanswered.values() : List.of());
+            if (ringHasQuorum && !hasRingEvicted(lost)) {
+                standstills.add("the ring has not committed a view");
+            }
+            return standstills;
+        };
+    }
+
+    /** A bid that is too low, like a sale's join, is answered only after its commit and leaves the price alone. */
+    private CompletableFuture<?> command(String auctionId, boolean sale) {
+        return sale ? bidder.join(auctionId) : bidder.bid(auctionId, 1);
+    }
+
+    private boolean hasRingEvicted(List<SimulatedNode> lost) {
+        return world.livingNodes().stream()
+                .filter(node -> node.inside().isManager() && !lost.contains(node))
+                .anyMatch(manager ->
+                        lost.stream().noneMatch(node -> manager.inside().view().contains(node.uid())));
+    }
+
+    private void awaitSpread(String machine) {
+        if (bidder == null) {
+            underWay = false;
+            return;
+        }
+        Supplier<List<String>> problems =
+                () -> world.isSettled() ? spread.problems() : List.of("the nodes do not agree on one view");
+        await(problems, RunSpec.HEALING_MS, Long.MAX_VALUE, "after the return of " + machine, () -> {
+            coverage.count(SPREAD_RESTORED, spread.spreadAuctioneers().isEmpty() ? 0 : 1);
+            underWay = false;
+        });
+    }
+
+    /** Runs {@code then} once there are no problems, or at {@code giveUpAtMs}. Problems that last are a violation. */
+    private void await(Supplier<List<String>> problems, long limitMs, long giveUpAtMs, String when, Runnable then) {
+        long deadlineMs = world.nowMs() + limitMs;
+        world.in(POLL_MS, new Runnable() {
+            @Override
+            public void run() {
+                List<String> found = problems.get();
+                if (found.isEmpty() || world.nowMs() + POLL_MS > giveUpAtMs) {
+                    then.run();
+                } else if (world.nowMs() >= deadlineMs) {
+                    throw new Violation(
+                            InvariantNames.SURVIVES_A_MACHINE,
+                            limitMs / 1_000 + " s " + when + ": " + String.join("; ", found));
+                } else {
+                    world.in(POLL_MS, this);
+                }
+            }
+        });
+    }
+}

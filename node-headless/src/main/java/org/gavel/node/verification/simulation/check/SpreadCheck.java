@@ -1,0 +1,72 @@
+package org.gavel.node.verification.simulation.check;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.replication.Configuration;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.auction.AuctionPhase;
+import org.gavel.protocol.wire.Acceptor;
+
+/**
+ * Checks that every running auction has its acceptors on three machines, where its own and the idle nodes allow that.
+ * It goes by the simulation's machines, not by what the nodes believe.
+ */
+public final class SpreadCheck {
+    private final World world;
+
+    public SpreadCheck(World world) {
+        this.world = world;
+    }
+
+    /** Returns the auctioneers of the running auctions that should survive the loss of any one machine. */
+    public List<SimulatedNode> spreadAuctioneers() {
+        return auctioneers().filter(SpreadCheck::isSpread).toList();
+    }
+
+    /** Describes each auction that could be spread but is not. */
+    public List<String> problems() {
+        return auctioneers()
+                .filter(auctioneer -> !isSpread(auctioneer) && couldBeSpread(auctioneer))
+                .map(auctioneer -> "the acceptors of " + auctioneer.inside().auctionId()
+                        + " are not on three machines: "
+                        + auctioneer.inside().auctionGroup().committedConfiguration().acceptors().stream()
+                                .map(acceptor -> acceptor.node() + " on " + machineOf(acceptor))
+                                .toList())
+                .toList();
+    }
+
+    private Stream<SimulatedNode> auctioneers() {
+        return world.livingNodes().stream()
+                .filter(node -> node.inside().isActive()
+                        && !node.inside().isAuctionPaused()
+                        && node.inside().auctionState().phase() == AuctionPhase.RUNNING);
+    }
+
+    private static boolean isSpread(SimulatedNode auctioneer) {
+        Configuration committed = auctioneer.inside().auctionGroup().committedConfiguration();
+        return areEnough(committed.acceptors().stream().map(SpreadCheck::machineOf));
+    }
+
+    private boolean couldBeSpread(SimulatedNode auctioneer) {
+        String auctionId = auctioneer.inside().auctionId();
+        return areEnough(world.livingNodes().stream()
+                .filter(node -> auctionId.equals(node.inside().auctionId()) || isIdle(node))
+                .map(SimulatedNode::machine));
+    }
+
+    private static boolean isIdle(SimulatedNode node) {
+        return node.inside().isMember()
+                && !node.inside().isManager()
+                && node.inside().auctionId() == null;
+    }
+
+    private static String machineOf(Acceptor acceptor) {
+        return acceptor.node().process().host();
+    }
+
+    private static boolean areEnough(Stream<String> machines) {
+        return machines.distinct().count() >= AuctionGroup.ACCEPTORS;
+    }
+}
