@@ -19,6 +19,7 @@ final class Sides {
     private long readOnlySinceMs = -1;
     private Map<String, List<NodeView>> sides = Map.of();
     private boolean lasting;
+    private final MachineRiskBanner machineRisk = new MachineRiskBanner();
 
     List<Banner> banners(List<NodeView> all, List<GroupView> groups, Map<Uid, String> names, PowerView power, FeedFrame frame) {
         List<NodeView> living = all.stream().filter(node -> node.health().isLiving()).toList();
@@ -63,6 +64,8 @@ final class Sides {
         } else if (!told.isEmpty() && !power.isStarting()) {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
         }
+        // What has gone wrong already matters more than what might.
+        machineRisk.update(frame.market(), now).filter(risk -> banners.isEmpty()).ifPresent(banners::add);
         return banners;
     }
 
@@ -112,6 +115,7 @@ final class Sides {
     }
 
     void clear() {
+        machineRisk.clear();
         disagreeSinceMs = -1;
         readOnlySinceMs = -1;
         sides = Map.of();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.election.Stage;
@@ -14,6 +15,7 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -284,6 +286,18 @@ class ClusterModelTest {
         List<NodeInfo> members = IntStream.range(0, RING).mapToObj(i -> new NodeInfo(Statuses.uid(i).toString(), "n" + i, "", "idle", null, 1, 0)).toList();
         late.market(new Market(null, new ClusterStatus("gavel", "1.2", null, members, List.of(), null, null), late.nowMs(), ""));
         assertThat(model.absorb(late.take()).banners()).extracting(Banner::sentence).containsExactly("1 of 6 machines are responding. No auction can be started until more are back.");
+    }
+
+    @Test
+    void shouldWarnOfAMachineThatMustNotFailOnceTheRiskLasts() {
+        List<MachineRisk> risks = Stream.of("a", "b").map(name -> new MachineRisk(name, List.of(), true, List.of(), "Losing " + name + " stops it.", "Add one.")).toList();
+        feed.market(new Market(null, new ClusterStatus("gavel", "1.2", null, null, null, null, null, null, null, risks), feed.nowMs(), ""));
+        assertThat(view().banners()).isEmpty();
+        feed.pass(MachineRiskBanner.LASTING_MS);
+        allSpeak();
+        assertThat(view().banners()).extracting(Banner::sentence).containsExactly("Losing a stops it. Losing b stops it. Add one.");
+        feed.market(new Market(null, new ClusterStatus("gavel", "1.2", null, null, null, null), feed.nowMs(), ""));
+        assertThat(view().banners()).isEmpty();
     }
 
     @Test

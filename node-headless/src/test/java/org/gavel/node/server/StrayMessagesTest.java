@@ -52,7 +52,7 @@ class StrayMessagesTest {
     void shouldDropWhatAStrangerSaysToTheInm() {
         Running inm = cluster.inm();
         forge(inm, new Message.Finished(LAMP, soldTo("forger")));
-        forge(inm, new Message.ActiveReport(LAMP, 99, forger, List.of(forger.uid()), 1, forger.uid(), "forger", 1, 0, "over"));
+        forge(inm, new Message.ActiveReport(LAMP, 99, forger, List.of(forger.uid()), 1, forger.uid(), "forger", 1, 0, "over", List.of()));
         forge(inm, new Message.NeedMember(LAMP, 99, List.of(), before.group().members().stream().map(NodeRef::uid).toList()));
         forge(inm, new Message.AssignReply(LAMP, true, "", 7));
 
@@ -181,6 +181,6 @@ class StrayMessagesTest {
     }
 
     private static Message.ActiveReport report(NodeRef active, long epoch) {
-        return new Message.ActiveReport(LAMP, epoch, active, List.of(active.uid()), 1, active.uid(), active.name(), 1, 0, "over");
+        return new Message.ActiveReport(LAMP, epoch, active, List.of(active.uid()), 1, active.uid(), active.name(), 1, 0, "over", List.of());
     }
 }

@@ -14,9 +14,10 @@ import org.gavel.protocol.text.Names;
  * @param switchOn which machines to switch on so that a ring without a majority goes on, such as 'cedar or delta'; else null
  * @param words    what operators have said last, the newest at the end; null in a cluster without such
  * @param warning  says that two clusters have this name, and which one answered; else null
+ * @param machineRisks the machines whose loss would stop the ring or an auction; empty without a manager, or on a single machine
  */
 public record ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                            List<Word> words, String warning) {
+                            List<Word> words, String warning, List<MachineRisk> machineRisks) {
     /**
      * An operator's word.
      *
@@ -24,6 +25,12 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
      * @param said     such as 'kill birch(0600)'
      */
     public record Word(long atMs, String operator, String said) { }
+
+    /** Without machines at risk. */
+    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions,
+                         String notice, String switchOn, List<Word> words, String warning) {
+        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, null);
+    }
 
     /** Without a warning. */
     public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions,
@@ -44,10 +51,11 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
     public ClusterStatus {
         nodes = nodes == null ? List.of() : List.copyOf(nodes);
         auctions = auctions == null ? List.of() : List.copyOf(auctions);
+        machineRisks = machineRisks == null ? List.of() : List.copyOf(machineRisks);
     }
 
     ClusterStatus withWarning(String sentence) {
-        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence);
+        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks);
     }
 
     /**

@@ -14,6 +14,7 @@ import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
@@ -40,6 +41,7 @@ public final class Tables {
         if (status.notice() != null && status.nodes().stream().anyMatch(NodeInfo::isMissing)) {
             lines.add("If they never come back, 'forget NODE' lets the others continue. It shows what may be lost and asks first.");
         }
+        lines.addAll(MachineRisk.sentences(status.machineRisks()));
         lines.add("");
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("RING", "NODE", "UID", "ADDRESS", "ROLE", "AUCTION", "LAST HEARD"));

@@ -7,6 +7,7 @@ import java.util.List;
 import org.gavel.node.server.auction.ReachableReplicas;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.SaleTerms;
@@ -14,6 +15,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.Duty;
@@ -79,7 +81,35 @@ final class ClusterReporter {
                 auctions(true),
                 health.notice(),
                 health.nodesToSwitchOn(),
-                operatorCommands()));
+                operatorCommands(),
+                null,
+                machineRisks()));
+    }
+
+    private List<MachineRisk> machineRisks() {
+        if (!health.isManagerWithQuorum()) {
+            return List.of();
+        }
+        RingState state = current.ring().state();
+        List<NodeRef> reachable =
+                current.view().nodes().stream().filter(health::isReachable).toList();
+        List<MachineRisks.Auction> auctions = new ArrayList<>();
+        for (DirectoryEntry auction : state.auctionsRunning()) {
+            Message.ActiveReport report = replicas.auctioneerReport(auction);
+            if (report != null) {
+                auctions.add(new MachineRisks.Auction(
+                        auction.auctionId(),
+                        reachable.stream()
+                                .filter(node -> auction.group().contains(node.uid()))
+                                .toList(),
+                        reachable.stream()
+                                .filter(node -> report.acceptors().contains(node.uid()))
+                                .toList()));
+            }
+        }
+        List<NodeRef> idle =
+                state.idleNodes().stream().filter(health::isReachable).toList();
+        return new MachineRisks(context::machineOf, current.view().size(), reachable, idle).find(auctions);
     }
 
     private List<ClusterStatus.Word> operatorCommands() {

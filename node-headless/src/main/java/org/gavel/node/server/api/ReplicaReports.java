@@ -122,7 +122,8 @@ public final class ReplicaReports {
                         report.content.leaderName(),
                         report.content.bids(),
                         report.content.leftMs(),
-                        "running"))
+                        "running",
+                        List.of()))
                 .orElse(null);
     }
 

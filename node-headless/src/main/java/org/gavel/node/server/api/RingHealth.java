@@ -116,7 +116,7 @@ public final class RingHealth {
         return needed > 0 && durable.size() >= needed ? MissingNodes.some(needed, durable) : null;
     }
 
-    private boolean isManagerWithQuorum() {
+    boolean isManagerWithQuorum() {
         return current.isManager() && !current.ring().isPaused();
     }
 }

@@ -544,7 +544,8 @@ public final class Auctioneer {
                             standing.leaderName(),
                             standing.bids(),
                             Math.max(0, standing.endsAtMs() - clock.nowMs()),
-                            replica.isPaused() && !replica.isOver() ? "paused" : stateName));
+                            replica.isPaused() && !replica.isOver() ? "paused" : stateName,
+                            replacement.livingAcceptors()));
         }
     }
 }

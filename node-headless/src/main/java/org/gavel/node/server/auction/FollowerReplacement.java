@@ -155,6 +155,14 @@ final class FollowerReplacement {
         return committed != null && committed.contains(replica.node().uid(), replica.logId());
     }
 
+    /** Returns the acceptors of the committed configuration that are alive and have their replica. */
+    List<Uid> livingAcceptors() {
+        return log.committedConfiguration().acceptors().stream()
+                .filter(a -> roster.isLiving(a.node().peer()) && !roster.isLost(a))
+                .map(a -> a.node().uid())
+                .toList();
+    }
+
     /** Proposes a new configuration if three acceptors are available and they, or the members, have changed. */
     void reconfigureIfNeeded() {
         Configuration committed = log.committedConfiguration();

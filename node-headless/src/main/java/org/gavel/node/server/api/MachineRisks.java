@@ -1,0 +1,122 @@
+package org.gavel.node.server.api;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Placement;
+import org.gavel.node.server.context.NodeSummary;
+import org.gavel.protocol.client.MachineRisk;
+import org.gavel.protocol.identity.MachineId;
+import org.gavel.protocol.identity.NodeRef;
+
+/**
+ * Finds the machines whose loss would stop the ring or an auction. A cluster on a single machine has no findings,
+ * because its user does not expect it to survive that machine.
+ */
+final class MachineRisks {
+    /**
+     * A running auction.
+     *
+     * @param members its reachable members
+     * @param acceptors its reachable acceptors
+     */
+    record Auction(String id, List<NodeRef> members, List<NodeRef> acceptors) {}
+
+    private final Function<NodeRef, MachineId> machineOf;
+    private final int ringSize;
+    private final List<NodeRef> reachable;
+    private final List<NodeRef> idle;
+    private final Map<MachineId, List<NodeRef>> byMachine = new LinkedHashMap<>();
+
+    /**
+     * Describes a ring that has a quorum.
+     *
+     * @param ringSize the number of members in the view, reachable or not
+     * @param idle the reachable members that the manager could assign
+     */
+    MachineRisks(Function<NodeRef, MachineId> machineOf, int ringSize, List<NodeRef> reachable, List<NodeRef> idle) {
+        this.machineOf = machineOf;
+        this.ringSize = ringSize;
+        this.reachable = reachable;
+        this.idle = idle;
+        reachable.forEach(node -> byMachine
+                .computeIfAbsent(machineOf.apply(node), machine -> new ArrayList<>())
+                .add(node));
+    }
+
+    List<MachineRisk> find(List<Auction> auctions) {
+        List<MachineRisk> risks = new ArrayList<>();
+        for (MachineId machine : byMachine.keySet()) {
+            boolean stopsRing = losesQuorum(reachable, ringSize, machine);
+            List<Auction> stopped = auctions.stream()
+                    .filter(auction -> losesQuorum(auction.acceptors(), AuctionGroup.ACCEPTORS, machine))
+                    .toList();
+            if (byMachine.size() > 1 && (stopsRing || !stopped.isEmpty())) {
+                risks.add(describe(machine, stopsRing, stopped));
+            }
+        }
+        return risks;
+    }
+
+    /** Returns true if the voters are a majority of the group, but would not be without that machine. */
+    private boolean losesQuorum(List<NodeRef> voters, int groupSize, MachineId machine) {
+        return voters.size() > groupSize / 2 && elsewhere(voters, machine) <= groupSize / 2;
+    }
+
+    private long elsewhere(List<NodeRef> nodes, MachineId machine) {
+        return nodes.stream()
+                .filter(node -> !machineOf.apply(node).equals(machine))
+                .count();
+    }
+
+    private MachineRisk describe(MachineId machine, boolean stopsRing, List<Auction> stopped) {
+        List<String> names = byMachine.get(machine).stream()
+                .map(node -> node.name().isEmpty() ? node.uid().shortForm() : node.name())
+                .sorted()
+                .toList();
+        List<String> ids = stopped.stream().map(Auction::id).toList();
+        List<String> effects = new ArrayList<>();
+        if (!ids.isEmpty()) {
+            effects.add("pause " + NodeSummary.joinNames(ids));
+        }
+        if (stopsRing) {
+            effects.add("stop the ring, so that no auction could start");
+        }
+        String warning = "Losing the machine at " + machine + " (" + NodeSummary.joinNames(names) + ") would "
+                + String.join(" and ", effects) + ".";
+        return new MachineRisk(machine.toString(), names, stopsRing, ids, warning, remedy(machine, stopsRing, stopped));
+    }
+
+    private String remedy(MachineId machine, boolean stopsRing, List<Auction> stopped) {
+        if (byMachine.size() < AuctionGroup.ACCEPTORS) {
+            return "Run nodes on a third machine, and the same number on each.";
+        }
+        if (stopsRing) {
+            long more = ringSize + 1 - 2 * elsewhere(reachable, machine);
+            return more == 1
+                    ? "Start one more node on another machine."
+                    : "Start " + more + " more nodes on other machines.";
+        }
+        Placement placement = new Placement(machineOf);
+        for (Auction auction : stopped) {
+            List<NodeRef> available =
+                    Stream.concat(auction.members().stream(), idle.stream()).toList();
+            if (!placement.isSpread(available)) {
+                return "Start another node on the machine at " + unusedMachine(available) + ".";
+            }
+        }
+        return "No action is needed: a node on another machine is about to take over a replica.";
+    }
+
+    /** Returns a machine without any of these nodes. They are on fewer than three, and the ring is on at least three. */
+    private MachineId unusedMachine(List<NodeRef> nodes) {
+        return byMachine.keySet().stream()
+                .filter(machine -> elsewhere(nodes, machine) == nodes.size())
+                .findFirst()
+                .orElseThrow();
+    }
+}
