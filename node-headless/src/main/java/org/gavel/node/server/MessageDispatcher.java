@@ -63,6 +63,8 @@ final class MessageDispatcher {
         // Failure detection
         on(Message.Probe.class, this::toDetector);
         on(Message.ProbeRequest.class, this::toDetector);
+        on(Message.Overdue.class, this::onOverdue);
+        on(Message.Unreachable.class, this::toDetector);
         on(Message.Goodbye.class, this::toDetector);
         on(Message.ProbeReply.class, this::onProbeReply);
         on(Message.Verdict.class, (from, notice) -> participant.onFailureNotice(notice));
@@ -143,6 +145,13 @@ final class MessageDispatcher {
         ManagerRole manager = participant.manager();
         if (manager == null || !manager.onProbeReply(reply)) {
             toDetector(from, reply);
+        }
+    }
+
+    private void onOverdue(Origin from, Message.Overdue question) {
+        if (participant.isKnownServer(from.peer())
+                && participant.isKnownServer(question.suspect().peer())) {
+            detector.onOverdue(from.peer(), from.address(), question);
         }
     }
 

@@ -173,15 +173,20 @@ final class RingParticipant implements CurrentRing {
 
     /** Verifies another node's failure notice with this node's own detector. */
     void onFailureNotice(Message.Verdict notice) {
-        if (!context.isSelf(notice.dead()) && isKnownServer(notice.dead().peer())) {
+        if (context.isSelf(notice.dead()) || !isKnownServer(notice.dead().peer())) {
+            return;
+        }
+        if (notice.crashed()) {
             detector.verifyNow(notice.dead(), notice.reason());
+        } else {
+            detector.verifySilence(notice.dead(), notice.reason());
         }
     }
 
     /** Multicasts a failure notice if the failed node is a member. */
-    void announceFailure(NodeRef node, String reason) {
-        if (isMember(node.peer())) {
-            session.failureNotices().tell(new Message.Verdict(node, reason));
+    void announceFailure(Message.Verdict notice) {
+        if (isMember(notice.dead().peer())) {
+            session.failureNotices().tell(notice);
         }
     }
 

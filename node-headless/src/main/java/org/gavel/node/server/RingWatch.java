@@ -3,6 +3,8 @@ package org.gavel.node.server;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
@@ -15,6 +17,9 @@ import org.gavel.protocol.wire.Message;
 
 /** To whom a member of the ring shows that it lives, and whose life it watches itself (protocol.md section 5). */
 final class RingWatch {
+    /** In a large ring, a sample of the members stands for all. */
+    private static final int WITNESSES_MAX = 8;
+
     private final NodeContext context;
     private final RingParticipant seat;
     private final Auctions auctions;
@@ -57,6 +62,18 @@ final class RingWatch {
         RingView view = ring.view();
         ring.links().sendUnreliable(node, Links.RING_GROUP, new Message.Heartbeat(view == null ? ViewId.NONE : view.id(), ring.group().epoch(),
             ring.group().lastIndex(), ring.group().committedIndex(), 0, List.of()));
+    }
+
+    /** Returns who has a say on an overdue peer: the members of the auction that it shares with this node, or else of the ring. */
+    List<NodeRef> witnesses(NodeRef suspect) {
+        AuctionGroup auction = auctions.current();
+        Stream<NodeRef> group;
+        if (auction != null && auction.isMember(suspect.peer())) {
+            group = auction.livingMembers().stream();
+        } else {
+            group = seat.view() == null ? Stream.empty() : seat.view().nodes().stream().filter(n -> !seat.ring().isDead(n.uid()));
+        }
+        return group.filter(n -> !context.isSelf(n) && !n.sameStart(suspect)).limit(WITNESSES_MAX).toList();
     }
 
     /** INM and idle nodes each other, actives and their followers, actives and the INM; without an INM all. */

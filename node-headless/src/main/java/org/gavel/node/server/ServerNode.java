@@ -59,13 +59,11 @@ public final class ServerNode {
         NodeRef self = new NodeRef(
                 settings.uid(), settings.incarnation(), host.address(), settings.name(), settings.process());
         this.control = control;
-        links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), LinkSettings.DEFAULTS);
-        detector = new FailureDetector(
-                self,
-                host,
-                links,
-                new DetectorEvents(),
-                HeartbeatSettings.DEFAULT.withPeriodMs(settings.heartbeatMs()).withCrashHints(settings.crashHints()));
+        HeartbeatSettings timeouts =
+                HeartbeatSettings.DEFAULT.withPeriodMs(settings.heartbeatMs()).withCrashHints(settings.crashHints());
+        LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
+        links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
+        detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);
         context = new NodeContext(settings, self, host, links, new Watchlist(detector, links, host));
         auctions = new Auctions(context, new AuctionsListener());
         participant = new RingParticipant(context, detector, auctions, items, control, new RingListener());
@@ -198,7 +196,13 @@ public final class ServerNode {
     private final class LinkEvents implements LinkListener {
         @Override
         public void onMessage(PeerId from, Address address, long group, Message message) {
-            detector.heard(from);
+            if (message instanceof Message.Probe
+                    || message instanceof Message.ProbeRequest
+                    || message instanceof Message.Overdue) {
+                detector.heardAsking(from);
+            } else {
+                detector.heard(from);
+            }
             NodeRef returned = evicted.find(from);
             if (returned != null) {
                 onNodeAlive(returned);
@@ -207,8 +211,13 @@ public final class ServerNode {
         }
 
         @Override
-        public void onUnacknowledged(PeerId peer) {
+        public void onOverdue(PeerId peer) {
             detector.hint(peer, HintKind.UNACKNOWLEDGED);
+        }
+
+        @Override
+        public void onUnacknowledged(PeerId peer) {
+            onOverdue(peer);
             if (!participant.isKnownServer(peer)) {
                 dropNonMember(peer);
             }
@@ -259,6 +268,11 @@ public final class ServerNode {
 
     private final class DetectorEvents implements DetectorListener {
         @Override
+        public List<NodeRef> witnesses(NodeRef node) {
+            return participant.watch().witnesses(node);
+        }
+
+        @Override
         public void onSuspected(NodeRef node, String reason) {
             api.status().changed();
         }
@@ -271,7 +285,7 @@ public final class ServerNode {
 
         @Override
         public void onDead(NodeRef node, boolean confirmedDead, String reason) {
-            onNodeDead(node, confirmedDead, reason);
+            onNodeDead(new Message.Verdict(node, reason, detector.hasCrashed(node.peer())), confirmedDead);
         }
 
         @Override
@@ -284,9 +298,11 @@ public final class ServerNode {
         }
     }
 
-    private void onNodeDead(NodeRef node, boolean confirmedDead, String reason) {
+    private void onNodeDead(Message.Verdict verdict, boolean confirmedDead) {
+        NodeRef node = verdict.dead();
+        String reason = verdict.reason();
         evicted.onDead(node, confirmedDead);
-        participant.announceFailure(node, reason);
+        participant.announceFailure(verdict);
         auctions.onDead(node, confirmedDead, reason);
         participant.onDead(node, confirmedDead, reason);
         api.status().changed();
@@ -303,7 +319,7 @@ public final class ServerNode {
     private final class RingListener implements RingParticipant.Listener {
         @Override
         public void onIncarnationReplaced(NodeRef older, boolean confirmedDead) {
-            onNodeDead(older, confirmedDead, "it was restarted");
+            onNodeDead(new Message.Verdict(older, "it was restarted", true), confirmedDead);
         }
 
         @Override

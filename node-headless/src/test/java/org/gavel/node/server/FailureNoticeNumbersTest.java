@@ -46,7 +46,7 @@ class FailureNoticeNumbersTest {
         first.host.storeDelay(SLOW_DISK_MS);
         cluster.await("it is a member", () -> isMember(first), 20_000);
         first.host.execute(() ->
-                first.node.participant().announceFailure(members.get(0).node.self(), "so it seems"));
+                first.node.participant().announceFailure(new Message.Verdict(members.get(0).node.self(), "so it seems")));
         cluster.run(1);
         first.host.powerOff();
 
@@ -54,7 +54,7 @@ class FailureNoticeNumbersTest {
         second.node.participant().watchVerdicts(watcher(own, numbers));
         cluster.await("it is a member again", () -> isMember(second), 20_000);
         second.host.execute(() ->
-                second.node.participant().announceFailure(members.get(1).node.self(), "so it seems"));
+                second.node.participant().announceFailure(new Message.Verdict(members.get(1).node.self(), "so it seems")));
         cluster.start(1).settle();
         cluster.run(1_000);
 
@@ -83,7 +83,7 @@ class FailureNoticeNumbersTest {
                         manager.uid())
                 .next(manager.node.ring().group().epoch(), manager.uid());
         manager.host.execute(() ->
-                manager.node.participant().announceFailure(idle.get(0).node.self(), "so it seems"));
+                manager.node.participant().announceFailure(new Message.Verdict(idle.get(0).node.self(), "so it seems")));
         cluster.run(1_000);
         manager.host.execute(
                 () -> manager.node.ring().group().reconfigure(without.acceptors(), RingState.payload(without)));
@@ -96,7 +96,7 @@ class FailureNoticeNumbersTest {
         cluster.settle();
         long back = manager.node.ring().view().id().number();
         manager.host.execute(() ->
-                manager.node.participant().announceFailure(idle.get(1).node.self(), "so it seems"));
+                manager.node.participant().announceFailure(new Message.Verdict(idle.get(1).node.self(), "so it seems")));
         cluster.run(1_000);
 
         assertThat(delivered.values())

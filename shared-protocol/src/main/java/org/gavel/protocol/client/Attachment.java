@@ -67,6 +67,9 @@ final class Attachment {
         /** The house does not know this auction, or no active could be found in time. */
         void onFailed(ClientException failure);
 
+        /** Returns true if a command that was sent has no answer yet. */
+        boolean isWaiting();
+
         /** Every half heartbeat period while attached. */
         void onBeat();
     }
@@ -81,6 +84,7 @@ final class Attachment {
     private final Lookup lookup;
     private final Timers<Timer> timers;
     private final CrashHints hints;
+    private final OverdueAnswers overdue;
     private State state = State.LOOKING;
     private NodeRef active;
     private long group;
@@ -97,6 +101,7 @@ final class Attachment {
     private long startedAtMs;
     private long heardAtMs;
     private long beatAtMs;
+    private boolean paused;
     /** Why there is no active, as was said last; empty while nobody has said it. */
     private String standstill = "";
 
@@ -110,6 +115,7 @@ final class Attachment {
         lookup = new Lookup(context.host(), context.links(), auctionId, calls::servers);
         timers = new Timers<>(context.host(), this::onTimer);
         hints = new CrashHints(context.host());
+        overdue = new OverdueAnswers(context.host(), () -> isAttached() && owner.isWaiting(), () -> context.links().roundTripMicros(active), this::onOverdue);
     }
 
     void start() {
@@ -141,11 +147,22 @@ final class Attachment {
 
     /** To the present active, in order; false if its window is full, or there is none. */
     boolean send(Message message) {
+        overdue.onSent();
         return state == State.ATTACHED && context.links().send(active, group, message);
     }
 
     void heard() {
         heardAtMs = context.host().nowMs();
+        overdue.onHeard();
+    }
+
+    /** The lookups make the auction's other nodes probe the auctioneer. The client stays attached until a successor answers. */
+    private void onOverdue(boolean isOverdue) {
+        if (isAttached() && isOverdue) {
+            lookup.start(true);
+        } else if (isAttached() && !paused) {
+            lookup.conclude();
+        }
     }
 
     // ---------------------------------------------------------------- finding
@@ -188,12 +205,12 @@ final class Attachment {
      * An active's own word counts always, even unasked; another's only while looking, and not on one that has just failed us. One that is paused
      * may have a successor of which it cannot hear.
      */
-    private boolean isNews(NodeRef named, boolean ownWord, boolean paused) {
+    private boolean isNews(NodeRef named, boolean ownWord, boolean isPaused) {
         boolean failedUs = named.peer().equals(suspect) && context.host().nowMs() - suspectedAtMs < SUSPECT_MS;
         boolean turnedUsAway = named.peer().equals(turnedAwayBy) && context.host().nowMs() - turnedAwayAtMs < TURNED_AWAY_MS;
         return !turnedUsAway && switch (state) {
             case LOOKING -> ownWord || !failedUs;
-            case ATTACHING, ATTACHED -> ownWord && !paused && !named.sameStart(active);
+            case ATTACHING, ATTACHED -> ownWord && !isPaused && !named.sameStart(active);
             case ENDED -> false;
         };
     }
@@ -258,7 +275,8 @@ final class Attachment {
     }
 
     /** The active followed cannot commit anything, perhaps since the others go on without it: its successor is followed as soon as it is heard. */
-    void onPaused(boolean paused) {
+    void onPaused(boolean nowPaused) {
+        paused = nowPaused;
         if (paused && state == State.ATTACHED) {
             lookup.start(false);
         } else if (state == State.ATTACHED) {
@@ -314,6 +332,8 @@ final class Attachment {
         follow(by, itsGroup);
         state = State.ATTACHED;
         standstill = "";
+        paused = false;
+        overdue.stop();
         trace("attached", "follows " + by);
         lookup.conclude();
         timers.cancelAll();
@@ -326,6 +346,7 @@ final class Attachment {
         trace("ended", why);
         unwatch();
         state = State.ENDED;
+        overdue.stop();
         lookup.stop();
         timers.cancelAll();
     }

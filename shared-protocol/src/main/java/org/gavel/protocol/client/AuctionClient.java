@@ -313,6 +313,11 @@ public final class AuctionClient {
         }
 
         @Override
+        public void onOverdue(PeerId peer) {
+            calls.onCrashHint(peer);
+        }
+
+        @Override
         public void onUnacknowledged(PeerId peer) {
             calls.onCrashHint(peer);
             eachSession(session -> session.attachment().onSuspicion(peer, "does not acknowledge messages"));

@@ -195,6 +195,11 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
     }
 
     @Override
+    public boolean isWaiting() {
+        return !commands.areAnswered();
+    }
+
+    @Override
     public void onBeat() {
         pump();
     }

@@ -9,6 +9,8 @@ final class Beat {
     private enum Clock { BEAT, CHECK }
 
     private static final long CHECK_EVERY_MIN_MS = 20;
+    /** The measure of slowness fades to about a third within this many checks, which is four periods. */
+    private static final int SLOWNESS_CHECKS = 32;
 
     private final Host host;
     private final HeartbeatSettings settings;
@@ -18,6 +20,7 @@ final class Beat {
     private final Timers<Clock> clocks;
     private long nextBeatMs;
     private long nextCheckMs;
+    private long slownessMs;
     private long lastLateAtMs = Long.MIN_VALUE / 2;
 
     /** @param onOwnLateness this node was not scheduled for so many ms; called once for each such delay */
@@ -49,12 +52,18 @@ final class Beat {
     boolean tookBackForLateness(long dueMs) {
         long nowMs = host.nowMs();
         long latenessMs = Math.max(nowMs - dueMs, host.lastTimerLatenessMs());
+        slownessMs = Math.max(slownessMs, Math.min(latenessMs, settings.ownLatenessMs()));
         if (latenessMs <= settings.ownLatenessMs() || nowMs - lastLateAtMs <= settings.ownLatenessMs()) {
             return false; // in time, or another timer of a delay that was dealt with
         }
         lastLateAtMs = nowMs;
         onOwnLateness.accept(latenessMs);
         return true;
+    }
+
+    /** Returns how late this node's timers have recently been at worst. */
+    long slownessMs() {
+        return slownessMs;
     }
 
     private void onClock(Clock clock) {
@@ -64,6 +73,7 @@ final class Beat {
             clocks.set(Clock.BEAT, nextBeatMs - host.nowMs());
             onBeat.run();
         } else {
+            slownessMs = slownessMs * (SLOWNESS_CHECKS - 1) / SLOWNESS_CHECKS;
             boolean tookBack = tookBackForLateness(nextCheckMs);
             scheduleCheck();
             if (!tookBack) {

@@ -1,11 +1,17 @@
 package org.gavel.protocol.heartbeat;
 
+import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
 
 /** What the detector tells the roles, on the host's thread. */
 public interface DetectorListener {
     /** Every period: the roles send their heartbeats now. */
     void onBeat();
+
+    /** Returns the other nodes that have a say on an overdue peer: those of its group, without this node and the peer. */
+    default List<NodeRef> witnesses(NodeRef peer) {
+        return List.of();
+    }
 
     /** Verification of {@code peer} has begun; {@code why} is a clause such as "silent for 6000 ms". */
     void onSuspected(NodeRef peer, String why);

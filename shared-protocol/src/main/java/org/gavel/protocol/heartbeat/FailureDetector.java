@@ -29,6 +29,7 @@ public final class FailureDetector {
     static final long VERDICT_LATENESS_MS = 25;
 
     private static final String ENDED = "; its process has ended";
+    private static final String NO_ANSWER = "; no answer within ";
     private static final String VERIFYING = "verification requested by another member";
 
     private final NodeRef self;
@@ -121,10 +122,23 @@ public final class FailureDetector {
         }
     }
 
+    /**
+     * Like {@link #heard}, for a probe or another question of a failure detector. It does not clear an overdue peer, because a peer that can send but
+     * not receive asks all the time.
+     */
+    public void heardAsking(PeerId from) {
+        Watched peer = find(from);
+        if (peer != null && (peer.verification == null || peer.verification.poll == null)) {
+            heard(from);
+        }
+    }
+
     /** A reason to verify at once; without effect on one who is not watched. */
     public void hint(PeerId peerId, HintKind kind) {
         Watched peer = find(peerId);
-        if (peer != null && (kind != HintKind.PORT_UNREACHABLE || settings.crashHints())) {
+        if (peer != null && kind != HintKind.PORT_UNREACHABLE) {
+            suspectOverdue(peer, kind.sentence, true);
+        } else if (peer != null && settings.crashHints()) {
             takeUp(peer, kind.sentence);
         }
     }
@@ -138,15 +152,37 @@ public final class FailureDetector {
         }
     }
 
-    /** Another member accuses this start: a hint, whether it is watched or not. */
+    /** Another member saw this start crash: a crash hint, whether it is watched or not. */
     public void verifyNow(NodeRef accused, String why) {
-        if (!watched.containsKey(accused.uid())) {
-            monitor(accused, VERIFYING);
-        }
-        Watched peer = find(accused.peer());
+        Watched peer = watchAccused(accused);
         if (peer != null) {
             takeUp(peer, why);
         }
+    }
+
+    /** Another member gets no answer from this start, so it is treated as overdue, whether it is watched or not. */
+    public void verifySilence(NodeRef accused, String why) {
+        Watched peer = watchAccused(accused);
+        if (peer != null) {
+            int findings = why.indexOf(NO_ANSWER); // What follows is the other node's finding, and this node makes its own.
+            suspectOverdue(peer, findings < 0 ? why : why.substring(0, findings), false);
+        }
+    }
+
+    /** Acts as a witness: probes the suspect, and tells the asker once this node cannot reach it either. */
+    public void onOverdue(PeerId from, Address address, Message.Overdue question) {
+        verifySilence(question.suspect(), question.reason());
+        Watched peer = find(question.suspect().peer());
+        if (peer != null && peer.isUnreachable()) {
+            links.sendUnreliable(address, from, Links.NODE_GROUP, new Message.Unreachable(question.nonce()));
+        }
+    }
+
+    private Watched watchAccused(NodeRef accused) {
+        if (!watched.containsKey(accused.uid())) {
+            monitor(accused, VERIFYING);
+        }
+        return find(accused.peer());
     }
 
     /** Host time at which this party was last heard, in the start that is watched; -1 if it is not watched. */
@@ -163,7 +199,7 @@ public final class FailureDetector {
 
     public boolean isSuspected(Uid uid) {
         Watched peer = watched.get(uid);
-        return peer != null && peer.verification != null;
+        return peer != null && peer.isSuspected();
     }
 
     /** This start is watched, a verdict was given on it, and nothing of it was heard since. */
@@ -172,19 +208,25 @@ public final class FailureDetector {
         return peer != null && peer.dead;
     }
 
+    /** Returns true if this start is dead, and the verdict rests on more than silence. */
+    public boolean hasCrashed(PeerId start) {
+        return isDead(start) && find(start).crashed;
+    }
+
     public List<Suspicion> suspicions() {
-        return watched.values().stream().filter(peer -> peer.verification != null)
+        return watched.values().stream().filter(Watched::isSuspected)
             .map(peer -> peer.verification.status(peer.peer)).toList();
     }
 
     // ---------------------------------------------------------------- messages
 
-    /** PROBE, PROBE_REPLY, PROBE_REQUEST, GOODBYE; answers for itself from its making on, member or not. */
+    /** PROBE, PROBE_REPLY, PROBE_REQUEST, UNREACHABLE, GOODBYE; answers for itself from its making on, member or not. */
     public void onMessage(PeerId from, Address address, Message message) {
         switch (message.type()) {
             case PROBE -> responder.onProbe(from, address, (Message.Probe) message);
             case PROBE_REPLY -> onReply((Message.ProbeReply) message);
             case PROBE_REQUEST -> responder.onRequest(from, address, (Message.ProbeRequest) message);
+            case UNREACHABLE -> onUnreachable(from, (Message.Unreachable) message);
             case GOODBYE -> onGoodbye(from, (Message.Goodbye) message);
             default -> throw new IllegalArgumentException("not a failure detection message: " + message.type());
         }
@@ -213,6 +255,14 @@ public final class FailureDetector {
         }
     }
 
+    private void onUnreachable(PeerId witness, Message.Unreachable answer) {
+        Watched peer = prober.asked(answer.nonce());
+        if (peer != null && peer.verification.poll != null) {
+            peer.verification.poll.agree(witness);
+            decideByMajority(peer, peer.verification);
+        }
+    }
+
     private void onGoodbye(PeerId from, Message.Goodbye goodbye) {
         Watched peer = find(goodbye.leaver());
         if (peer != null && from.equals(goodbye.leaver())) {
@@ -224,8 +274,7 @@ public final class FailureDetector {
     // ---------------------------------------------------------------- transitions
 
     private void suspect(Watched peer, String why, boolean hinted) {
-        boolean first = peer.verification == null;
-        if (peer.dead || !first && (peer.verification.hinted || !hinted)) {
+        if (peer.dead || peer.verification != null && (peer.verification.hinted || !hinted)) {
             return;
         }
         peer.notedHint = null;
@@ -233,15 +282,38 @@ public final class FailureDetector {
             becomeDead(peer, true, why.endsWith(ENDED) ? why : why + ENDED); // another member may have said so
             return;
         }
-        endVerification(peer);
         long nowMs = host.nowMs();
-        peer.verification = hinted ? Verification.hinted(why, nowMs, links.resendTimerMs(peer.peer), settings)
-                : Verification.silent(why, nowMs, settings);
-        if (first) {
-            trace("suspected", peer, "suspects " + peer.peer + ": " + why);
-            listener.onSuspected(peer.peer, why);
+        begin(peer, hinted ? Verification.hinted(why, nowMs, links.resendTimerMs(peer.peer), settings) : Verification.silent(why, nowMs, settings));
+    }
+
+    /** Takes the place of a verification after missed heartbeats, whose deadline it keeps, but not of one after a crash hint. */
+    private void suspectOverdue(Watched peer, String why, boolean firstHand) {
+        Verification running = peer.verification;
+        long nowMs = host.nowMs();
+        if (peer.dead || nowMs < peer.overdueQuietUntilMs || running != null && (running.hinted || running.poll != null)) {
+            return;
+        }
+        peer.overdueQuietUntilMs = nowMs + Watched.HINTS_QUIET_MS;
+        long aloneAtMs = running != null ? running.verdictDueMs() : Math.max(peer.lastHeardMs + settings.silenceMs(), nowMs + settings.verdictMs());
+        begin(peer, Verification.overdue(running != null ? running.why : why, nowMs, new Poll(host.random(), firstHand, aloneAtMs), settings));
+    }
+
+    private void begin(Watched peer, Verification v) {
+        v.reported = peer.isSuspected();
+        endVerification(peer);
+        peer.verification = v;
+        if (v.poll == null) {
+            report(peer, v);
         }
         runSteps(peer);
+    }
+
+    private void report(Watched peer, Verification v) {
+        if (!v.reported) {
+            v.reported = true;
+            trace("suspected", peer, "suspects " + peer.peer + ": " + v.why);
+            listener.onSuspected(peer.peer, v.why);
+        }
     }
 
     /** An answer or any message: the suspicion, or a verdict that was wrong, is taken back. */
@@ -249,6 +321,7 @@ public final class FailureDetector {
         if (peer.knownEnded) {
             return; // datagrams that were still under way
         }
+        boolean wasReported = peer.dead || peer.isSuspected();
         boolean afterHint = peer.verification != null && peer.verification.hinted;
         peer.clearedNonces = peer.verification == null ? List.of() : List.copyOf(peer.verification.nonces);
         endVerification(peer);
@@ -257,8 +330,10 @@ public final class FailureDetector {
         if (peer.unconfirmed) {
             host.atEndOfPass(() -> checkOnceMore(peer));
         }
-        trace("cleared", peer, peer.peer + (byProbe ? " answered a probe" : " is responding again"));
-        listener.onCleared(peer.peer);
+        if (wasReported) {
+            trace("cleared", peer, peer.peer + (byProbe ? " answered a probe" : " is responding again"));
+            listener.onCleared(peer.peer);
+        }
         forget(peer.peer, VERIFYING);
     }
 
@@ -274,6 +349,7 @@ public final class FailureDetector {
     }
 
     private void becomeDead(Watched peer, boolean knownEnded, String why) {
+        peer.crashed = knownEnded || peer.verification != null && peer.verification.hinted;
         endVerification(peer);
         peer.dead = true;
         peer.knownEnded = knownEnded;
@@ -302,7 +378,7 @@ public final class FailureDetector {
 
     private boolean isDoubtful(NodeRef member) {
         Watched peer = watched.get(member.uid());
-        return member.uid().equals(self.uid()) || peer != null && (peer.dead || peer.verification != null);
+        return member.uid().equals(self.uid()) || peer != null && (peer.dead || peer.isSuspected());
     }
 
     private void remove(Watched peer) {
@@ -328,7 +404,10 @@ public final class FailureDetector {
         Verification v = peer.verification;
         while (v != null && v == peer.verification && v.stepDueMs() <= host.nowMs()) {
             Verification.Kind kind = v.step().kind();
-            if (kind == Verification.Kind.VERDICT) {
+            if (kind == Verification.Kind.VERDICT && v.poll != null) {
+                endRound(peer, v);
+                return;
+            } else if (kind == Verification.Kind.VERDICT) {
                 verdict(peer, v);
                 return;
             }
@@ -349,7 +428,51 @@ public final class FailureDetector {
             runSteps(peer);
             return;
         }
-        becomeDead(peer, ended || peer.saidGoodbye && !peer.peer.process().isLasting(), v.why + "; no answer within " + v.lengthMs() + " ms");
+        becomeDead(peer, ended || peer.saidGoodbye && !peer.peer.process().isLasting(), v.why + NO_ANSWER + v.lengthMs() + " ms");
+    }
+
+    /** A round of probes to an overdue peer went unanswered. The next one begins, unless there is a verdict. */
+    private void endRound(Watched peer, Verification v) {
+        long nowMs = host.nowMs();
+        v.poll.endRound(v.lengthMs(), patienceMs(peer));
+        if (!v.poll.isQuiet()) {
+            report(peer, v);
+        }
+        if (v != peer.verification) {
+            return;
+        }
+        boolean punctual = nowMs - v.verdictDueMs() <= VERDICT_LATENESS_MS;
+        if (host.hasEnded(peer.peer.process())) {
+            becomeDead(peer, true, v.why.endsWith(ENDED) ? v.why : v.why + ENDED);
+        } else if (nowMs >= v.poll.aloneAtMs && (punctual || v.extraRounds++ >= EXTRA_ROUNDS_MAX)) {
+            becomeDead(peer, false, unanswered(v));
+        } else if (punctual) {
+            decideByMajority(peer, v);
+        }
+        if (v == peer.verification) {
+            if (v.poll.asksWitnesses()) {
+                prober.ask(listener.witnesses(peer.peer), peer, v);
+            }
+            v.beginRound(nowMs);
+            runSteps(peer);
+        }
+    }
+
+    /** A slow network and a slow observer both lengthen the wait (Lifeguard). */
+    private long patienceMs(Watched peer) {
+        return settings.patienceMs() + 4 * links.roundTripMicros(peer.peer) / 1_000 + 2 * beat.slownessMs();
+    }
+
+    private void decideByMajority(Watched peer, Verification v) {
+        List<NodeRef> witnesses = listener.witnesses(peer.peer);
+        if (v.poll.hasMajority(witnesses)) {
+            String votes = "; " + v.poll.votes(witnesses) + " of " + (witnesses.size() + 1) + " nodes cannot reach it";
+            becomeDead(peer, false, unanswered(v) + (witnesses.isEmpty() ? "" : votes));
+        }
+    }
+
+    private String unanswered(Verification v) {
+        return v.why + NO_ANSWER + (host.nowMs() - v.beganMs) + " ms";
     }
 
     // ---------------------------------------------------------------- clocks
@@ -372,8 +495,9 @@ public final class FailureDetector {
                 continue;
             }
             peer.lastHeardMs = host.nowMs();
-            if (peer.verification != null) {
-                endVerification(peer);
+            boolean wasReported = peer.isSuspected();
+            endVerification(peer);
+            if (wasReported) {
                 trace("cleared", peer, "does not suspect " + peer.peer + ": the local timer fired " + latenessMs + " ms late");
                 listener.onCleared(peer.peer);
             }

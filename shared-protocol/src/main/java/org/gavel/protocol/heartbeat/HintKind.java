@@ -1,11 +1,15 @@
 package org.gavel.protocol.heartbeat;
 
-/** Why a peer is worth verifying at once. */
+/** Why a peer is worth verifying at once. Only a closed port indicates a crash; the others say what is overdue. */
 public enum HintKind {
     /** The operating system reported the peer's port as unreachable. */
     PORT_UNREACHABLE("its port is unreachable"),
-    /** A link got no acknowledgement for 5 s, or a token hop none in time. */
-    UNACKNOWLEDGED("it is not acknowledging messages");
+    /** A message on a link, such as an append, has not been acknowledged for a few round trips. */
+    UNACKNOWLEDGED("it is not acknowledging messages"),
+    /** An election skipped the peer. */
+    TOKEN_UNACKNOWLEDGED("it did not acknowledge an election token"),
+    /** A client is looking for the peer, which it also does when an answer is overdue. */
+    CLIENT_WAITING("a client is waiting for its answer");
 
     final String sentence;
 

@@ -16,7 +16,7 @@ final class Prober {
     private final Links links;
     /** True for one who is itself in doubt and so is no help. */
     private final Predicate<NodeRef> doubtful;
-    /** Four per verification and round, gone with it. */
+    /** At most four per verification and round, gone with it. */
     private final Map<Long, Watched> underWay = new LinkedHashMap<>();
     private List<NodeRef> helpers = List.of();
 
@@ -50,6 +50,15 @@ final class Prober {
             v.indirectSent++;
             links.sendUnreliable(helper, Links.NODE_GROUP, new Message.ProbeRequest(nonce, peer.peer));
         }
+    }
+
+    /** Asks the witnesses whether they cannot reach the peer either. */
+    void ask(List<NodeRef> witnesses, Watched peer, Verification v) {
+        if (underWay.put(v.poll.nonce, peer) == null) {
+            v.nonces.add(v.poll.nonce);
+        }
+        Message question = new Message.Overdue(v.poll.nonce, peer.peer, v.why);
+        witnesses.forEach(witness -> links.sendUnreliable(witness, Links.NODE_GROUP, question));
     }
 
     /** A probe outside of any verification: its answer counts as a message heard. */

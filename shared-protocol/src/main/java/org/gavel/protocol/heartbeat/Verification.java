@@ -20,6 +20,10 @@ final class Verification {
     int nextStep;
     int extraRounds;
     int indirectSent;
+    /** Null unless the peer is overdue. */
+    Poll poll;
+    /** Whether the listener and the trace know of the suspicion. */
+    boolean reported;
     final List<Long> nonces = new ArrayList<>();
 
     private Verification(String why, boolean hinted, long nowMs, List<Step> steps) {
@@ -30,7 +34,7 @@ final class Verification {
         this.steps = steps;
     }
 
-    /** After a hint: all probes at once, and twice the link's resend timer for an answer; never longer than without a hint. */
+    /** After a crash hint: all probes at once, and twice the link's resend timer for an answer; never longer than without a hint. */
     static Verification hinted(String why, long nowMs, long resendTimerMs, HeartbeatSettings settings) {
         long verdictMs = Math.min(settings.verdictMs(), Math.max(settings.hintVerdictMinMs(), 2 * resendTimerMs));
         List<Step> steps = new ArrayList<>();
@@ -63,8 +67,17 @@ final class Verification {
         return new Verification(why, false, nowMs, steps);
     }
 
+    /** For an overdue peer: one direct probe, which usually settles it, and then rounds until the poll decides. */
+    static Verification overdue(String why, long nowMs, Poll poll, HeartbeatSettings settings) {
+        long roundMs = settings.patienceMs() / Poll.ROUNDS;
+        Verification verification = new Verification(why, false, nowMs,
+            List.of(new Step(0, Kind.DIRECT), new Step(roundMs / 2, Kind.INDIRECT), new Step(roundMs, Kind.VERDICT)));
+        verification.poll = poll;
+        return verification;
+    }
+
     Suspicion status(NodeRef peer) {
-        return new Suspicion(peer, why, hinted, beganMs, verdictDueMs());
+        return new Suspicion(peer, why, hinted, beganMs, poll == null ? verdictDueMs() : poll.aloneAtMs);
     }
 
     Step step() {
@@ -86,6 +99,10 @@ final class Verification {
 
     void beginExtraRound(long nowMs) {
         extraRounds++;
+        beginRound(nowMs);
+    }
+
+    void beginRound(long nowMs) {
         roundBeganMs = nowMs;
         nextStep = 0;
     }

@@ -25,6 +25,10 @@ final class Watched {
     boolean dead;
     boolean knownEnded;
     boolean saidGoodbye;
+    /** Whether the last verdict rested on more than silence. */
+    boolean crashed;
+    /** Until then, nothing overdue starts another verification, however many clients are waiting. */
+    long overdueQuietUntilMs = Long.MIN_VALUE / 2;
     /** Null while nobody doubts it. */
     Verification verification;
     /** Probes of the verification that a sign of life ended last: an answer to one of them is an answer still. */
@@ -54,9 +58,19 @@ final class Watched {
         return true;
     }
 
+    /** Returns true if a verification runs and has been reported. */
+    boolean isSuspected() {
+        return verification != null && verification.reported;
+    }
+
+    /** Returns true if this node, as a witness, would say that it cannot reach the peer. */
+    boolean isUnreachable() {
+        return dead || verification != null && verification.poll != null && verification.poll.isExhausted();
+    }
+
     /** Silent for too long, and nobody asks it yet. */
     boolean isDue(long nowMs, HeartbeatSettings settings) {
-        long patienceMs = saidGoodbye ? HINTS_QUIET_MS : settings.periodMs() * settings.missedMax();
+        long patienceMs = saidGoodbye ? HINTS_QUIET_MS : settings.silenceMs();
         return !dead && verification == null && nowMs - lastHeardMs >= patienceMs;
     }
 }

@@ -248,7 +248,9 @@ public final class LinkLayer implements Links, DatagramReceiver {
             link.receive.ackAtOnce = true;
             markDirty(link);
         }
+        boolean overdue = false;
         if (link.send.resendAtMs() <= now) {
+            overdue = link.send.isOverdue(now);
             link.send.onResendTimer(now);
             markDirty(link);
         } else if (link.send.announceAtMs() <= now) {
@@ -261,6 +263,8 @@ public final class LinkLayer implements Links, DatagramReceiver {
         arm(link);
         if (report) {
             listener.onUnacknowledged(link.peer);
+        } else if (overdue) {
+            listener.onOverdue(link.peer);
         }
     }
 

@@ -17,7 +17,10 @@ public interface LinkListener {
      */
     void onMessage(PeerId from, Address address, long group, Message message);
 
-    /** Nothing that was sent in the last 5 s was acknowledged: a reason to verify. */
+    /** An acknowledgement is overdue by a few round trips. It is reported again with each retransmission. */
+    default void onOverdue(PeerId peer) { }
+
+    /** Nothing was acknowledged for {@link LinkSettings#unacknowledgedMs}. */
     default void onUnacknowledged(PeerId peer) { }
 
     /** The operating system reported the peer's port unreachable: a hint, never a proof. */

@@ -353,6 +353,12 @@ final class SendHalf {
         return windowMessages == 0 ? NEVER : reportAtMs;
     }
 
+    /** Returns true if nothing was acknowledged for longer than one lost datagram explains on a fast network. */
+    boolean isOverdue(long nowMs) {
+        long waitingSinceMs = reportAtMs - settings.unacknowledgedMs();
+        return nowMs - waitingSinceMs >= 2 * settings.resendMinMs();
+    }
+
     /** Moves the next report on. */
     void reported(long nowMs) {
         reportAtMs = nowMs + settings.unacknowledgedMs();

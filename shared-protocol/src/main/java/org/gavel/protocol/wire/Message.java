@@ -85,8 +85,18 @@ public sealed interface Message {
     /** Please probe this one for me; its answer comes back as a {@link ProbeReply} with my nonce. */
     record ProbeRequest(long nonce, NodeRef target) implements Message { }
 
-    /** FIFO multicast to the view: this one is dead. Receivers probe at once. */
-    record Verdict(NodeRef dead, String reason) implements Message { }
+    /** Asks a witness to probe a peer that is overdue. The sender repeats it until the suspicion is settled. */
+    record Overdue(long nonce, NodeRef suspect, String reason) implements Message { }
+
+    /** Answers {@link Overdue} once the witness's own probes have gone unanswered for long enough. */
+    record Unreachable(long nonce) implements Message { }
+
+    /** FIFO multicast to the view: this one is dead. Receivers probe at once. {@code crashed}: the evidence is more than silence. */
+    record Verdict(NodeRef dead, String reason, boolean crashed) implements Message {
+        public Verdict(NodeRef dead, String reason) {
+            this(dead, reason, false);
+        }
+    }
 
     /** Said by a process before it exits by its own will: it is known ended, once silent. */
     record Goodbye(PeerId leaver) implements Message { }

@@ -60,7 +60,9 @@ public enum MessageType {
     RECALL(58, Message.Recall.class),
     RECALLED(59, Message.Recalled.class),
     WORD_WANTED(60, Message.WordWanted.class),
-    WORD(61, Message.Word.class);
+    WORD(61, Message.Word.class),
+    OVERDUE(62, Message.Overdue.class),
+    UNREACHABLE(63, Message.Unreachable.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];
     private static final ClassValue<MessageType> BY_RECORD = new ClassValue<>() {

@@ -88,7 +88,7 @@ class FailureDetectorTest {
             pair.member(1).party.resendTimerMs(timerAndVerdict[0]);
             pair.watch(2);
             pair.member(2).party.crash();
-            pair.hint(2, HintKind.UNACKNOWLEDGED);
+            pair.hint(2, HintKind.PORT_UNREACHABLE);
             pair.network.runFor(timerAndVerdict[1] - 1);
             assertThat(pair.member(1).told).containsExactly("suspected 2");
             pair.network.runFor(1);
@@ -136,9 +136,9 @@ class FailureDetectorTest {
         DetectorPair pair = new DetectorPair(2, HeartbeatSettings.DEFAULT.withCrashHints(false));
         pair.watch(2);
         pair.hint(2, HintKind.PORT_UNREACHABLE);
-        assertThat(pair.member(1).told).isEmpty();
+        assertThat(pair.count(MessageType.PROBE)).isZero();
         pair.hint(2, HintKind.UNACKNOWLEDGED);
-        assertThat(pair.member(1).told).containsExactly("suspected 2");
+        assertThat(pair.count(MessageType.PROBE)).isOne();
     }
 
     @Test
@@ -329,7 +329,7 @@ class FailureDetectorTest {
         pair.member(2).party.crash();
         pair.network.runFor(60);
         pair.hint(2, HintKind.UNACKNOWLEDGED);
-        pair.network.runFor(100);
+        pair.network.runFor(600);
         assertThat(pair.network.traces).extracting(event -> event.kind()).containsExactly("suspected", "cleared", "suspected", "dead");
         assertThat(pair.network.traces.get(0).sentence()).endsWith("its port is unreachable");
     }

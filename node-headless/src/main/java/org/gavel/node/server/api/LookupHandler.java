@@ -7,6 +7,7 @@ import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.auction.ReachableReplicas;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
@@ -105,6 +106,7 @@ public final class LookupHandler {
         NodeRef listed = auction.group().activeNode();
         // The directory may still list this node, which knows that it is no longer the auctioneer.
         if (listed != null && !context.isSelf(listed) && health.isReachable(listed)) {
+            context.watchlist().doubt(listed, HintKind.CLIENT_WAITING); // The lookup may not reach its followers.
             return new Location(over ? State.FINISHED : State.RUNNING, group, listed, null);
         }
         Message.CopyReport paused = replicas.pauseReport(auction);
@@ -173,7 +175,11 @@ public final class LookupHandler {
         NodeRef manager = current.leader();
         boolean repeated = unanswered.put(lookup.requestId(), client) != null;
         long nowMs = context.host().nowMs();
-        if (repeated && manager != null && !context.isSelf(manager) && nowMs >= nextForwardMs) {
+        if (!repeated || manager == null || context.isSelf(manager)) {
+            return;
+        }
+        context.watchlist().doubt(manager, HintKind.CLIENT_WAITING);
+        if (nowMs >= nextForwardMs) {
             nextForwardMs = nowMs + FORWARD_INTERVAL_MS;
             context.links()
                     .sendUnreliable(

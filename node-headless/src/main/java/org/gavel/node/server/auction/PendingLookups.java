@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
@@ -18,9 +19,6 @@ final class PendingLookups {
     private static final int CLIENTS_MAX = 1_024;
     /** A client that is still looking repeats its lookup within this time. */
     private static final long EXPIRY_MS = 1_000;
-    /** The shortest time between two probes of the auctioneer, however many clients are looking. */
-    private static final long PROBE_INTERVAL_MS = 50;
-
     private final NodeContext context;
     private final long number;
     private final String auctionId;
@@ -28,8 +26,6 @@ final class PendingLookups {
     private final Supplier<NodeRef> manager;
     /** The time of each client's latest lookup, oldest first. */
     private final Map<NodeRef, Long> askedMs = BoundedCollections.map(CLIENTS_MAX);
-
-    private long probedMs = -PROBE_INTERVAL_MS;
 
     /** Each supplier returns null while this node knows of no such node. */
     PendingLookups(
@@ -48,19 +44,9 @@ final class PendingLookups {
     void onLookup(NodeRef client) {
         askedMs.remove(client);
         askedMs.put(client, context.host().nowMs());
-        probeAuctioneer();
-    }
-
-    /**
-     * Checks whether the auctioneer has crashed. Without bids in flight, no node would notice before the next
-     * heartbeat.
-     */
-    private void probeAuctioneer() {
-        NodeRef target = auctioneer.get();
-        long nowMs = context.host().nowMs();
-        if (target != null && !context.isSelf(target) && nowMs - probedMs >= PROBE_INTERVAL_MS) {
-            probedMs = nowMs;
-            context.links().sendUnreliable(target, Links.NODE_GROUP, new Message.Probe(0, target.peer()));
+        NodeRef awaited = auctioneer.get();
+        if (awaited != null) {
+            context.watchlist().doubt(awaited, HintKind.CLIENT_WAITING);
         }
     }
 

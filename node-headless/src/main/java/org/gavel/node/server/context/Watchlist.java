@@ -48,9 +48,9 @@ public final class Watchlist {
         }
     }
 
-    /** Something speaks against it, such as a token that it did not acknowledge: worth verifying at once. */
-    public void doubt(NodeRef node) {
-        detector.hint(node.peer(), HintKind.UNACKNOWLEDGED);
+    /** Probes a watched node at once, because something that it should have sent is overdue. */
+    public void doubt(NodeRef node, HintKind why) {
+        detector.hint(node.peer(), why);
     }
 
     /** A verdict was given on this start, and stands. */

@@ -6,6 +6,7 @@ import org.gavel.protocol.election.ElectionListener;
 import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.election.LcrElection;
+import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -150,7 +151,7 @@ public abstract class LeaderElection {
 
         @Override
         public void onSkipped(NodeRef successor) {
-            context.watchlist().doubt(successor);
+            context.watchlist().doubt(successor, HintKind.TOKEN_UNACKNOWLEDGED);
         }
 
         @Override

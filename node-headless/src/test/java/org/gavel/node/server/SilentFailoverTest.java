@@ -1,0 +1,198 @@
+package org.gavel.node.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.gavel.node.server.SimulatedCluster.Bidder;
+import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.protocol.heartbeat.HintKind;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Measures how long clients wait when a machine goes silent, and checks who may replace a leader. */
+class SilentFailoverTest {
+    private static final String LAMP = "lamp-1";
+    private static final int SEEDS = 5;
+
+    private final List<TraceEvent> events = new ArrayList<>();
+    private SimulatedCluster cluster;
+    private Bidder bidder;
+    private long amount;
+
+    /** The ways to fail without closing a port. */
+    enum Silence {
+        UNPLUGGED,
+        FROZEN;
+
+        void strike(Running node) {
+            if (this == UNPLUGGED) {
+                node.host.powerOff();
+            } else {
+                node.host.pause(60_000);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldAnswerWithinASecondWhileBidsFlow(Silence silence) {
+        assertWaits(1_000, () -> {
+            Running auctioneer = cluster.active(LAMP);
+            cluster.net.in(20, () -> silence.strike(auctioneer));
+            return longestWaitOfBids(100);
+        });
+    }
+
+    @Test
+    void shouldAnswerWithinASecondWhenAFollowerSharesTheAuctioneersMachine() {
+        assertWaits(1_000, () -> {
+            cluster.followers(LAMP).get((int) (cluster.net.seed() % 3)).host.powerOff();
+            cluster.active(LAMP).host.powerOff();
+            return longestWaitOfBids(1);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldAnswerTheFirstBidInAnIdleAuctionWithinASecond(Silence silence) {
+        assertWaits(1_000, () -> {
+            cluster.run(15_000);
+            silence.strike(cluster.active(LAMP));
+            cluster.run(300);
+            return longestWaitOfBids(1);
+        });
+    }
+
+    @Test
+    void shouldAnswerANewClientWithinASecond() {
+        assertWaits(1_000, () -> {
+            cluster.active(LAMP).host.powerOff();
+            bidder = cluster.bidder("newcomer");
+            return longestWaitOfBids(1);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldReplaceASilentManagerWithinASecondOfARequest(Silence silence) {
+        assertWaits(1_000, () -> {
+            silence.strike(cluster.inm());
+            return waitFor(bidder.client::list);
+        });
+    }
+
+    @Test
+    void shouldReplaceAnAuctioneerThatSendsButReceivesNothing() {
+        assertWaits(2_000, () -> {
+            Running deaf = cluster.active(LAMP);
+            cluster.net.hosts().forEach(host -> cluster.net.cut(host, deaf.host));
+            return longestWaitOfBids(1);
+        });
+    }
+
+    @Test
+    void shouldGiveUpASilentFollowerWithinASecondOfAnAppend() {
+        startAuction(1);
+        Running auctioneer = cluster.active(LAMP);
+        Running follower = cluster.followers(LAMP).get(0);
+
+        follower.host.powerOff();
+        longestWaitOfBids(1);
+
+        cluster.await("the follower is given up", () -> !verdicts().isEmpty(), 1_000);
+        assertThat(verdicts().get(0).subject()).isEqualTo(follower.uid());
+        assertThat(verdicts().get(0).sentence()).contains(HintKind.UNACKNOWLEDGED.sentence());
+        assertThat(cluster.active(LAMP)).isSameAs(auctioneer);
+    }
+
+    @Test
+    void shouldSayWhatRaisedTheSuspicionAndHowManyAgreed() {
+        startAuction(1);
+        cluster.run(1_000);
+
+        cluster.active(LAMP).host.powerOff();
+        longestWaitOfBids(1);
+
+        assertThat(verdicts().get(0).sentence())
+                .contains(HintKind.CLIENT_WAITING.sentence())
+                .containsPattern("no answer within \\d+ ms; \\d of \\d nodes cannot reach it");
+    }
+
+    @Test
+    void shouldNotLetAFollowerThatIsBrieflyCutOffStartAnElection() {
+        startAuction(1);
+        Running auctioneer = cluster.active(LAMP);
+        Running follower = cluster.followers(LAMP).get(0);
+
+        follower.host.isolate(4_000);
+        follower.host.execute(() -> follower.node.detector().hint(auctioneer.node.self().peer(), HintKind.UNACKNOWLEDGED));
+        cluster.run(10_000);
+
+        assertThat(events).anyMatch(event -> event.kind().equals("suspected") && event.node().equals(follower.uid()));
+        assertThat(verdicts()).noneMatch(verdict -> verdict.node().equals(follower.uid()));
+        assertThat(cluster.active(LAMP)).isSameAs(auctioneer);
+    }
+
+    @Test
+    void shouldKeepAnAuctioneerThatOnlyOneFollowerAndTheClientCannotReach() {
+        startAuction(1);
+        Running auctioneer = cluster.active(LAMP);
+
+        cluster.net.partition(List.of(auctioneer.host), List.of(bidder.host, cluster.followers(LAMP).get(0).host));
+        bidder.host.execute(() -> bidder.client.bid(LAMP, amount + 1_000, null));
+        cluster.run(10_000);
+
+        assertThat(verdicts()).isEmpty();
+        assertThat(cluster.active(LAMP)).isSameAs(auctioneer);
+    }
+
+    private List<TraceEvent> verdicts() {
+        return events.stream()
+                .filter(event -> event.protocol().equals("heartbeat") && event.kind().equals("dead"))
+                .toList();
+    }
+
+    private void assertWaits(long limitMs, LongSupplier scenario) {
+        List<Long> waitsMs = new ArrayList<>();
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            startAuction(seed);
+            waitsMs.add(scenario.getAsLong());
+        }
+        System.out.println("WAITS " + waitsMs);
+        assertThat(waitsMs).as("the waits in ms, by seed").allMatch(waitMs -> waitMs < limitMs);
+    }
+
+    private void startAuction(long seed) {
+        cluster = new SimulatedCluster(seed).lasting();
+        bidder = cluster.bidder("bidder");
+        cluster.sellLamp(7, 600_000, bidder);
+        cluster.run(8_000 + 370 * seed);
+        amount = cluster.minimumCents(LAMP);
+        longestWaitOfBids(3);
+        cluster.net.traces(events::add);
+    }
+
+    private long longestWaitOfBids(int count) {
+        long longestMs = 0;
+        for (int i = 0; i < count; i++) {
+            amount += 1_000;
+            longestMs = Math.max(longestMs, waitFor(() -> bidder.client.bid(LAMP, amount, null)));
+        }
+        return longestMs;
+    }
+
+    private long waitFor(Supplier<CompletableFuture<?>> call) {
+        double beganMs = cluster.net.nowMs();
+        List<CompletableFuture<?>> answer = new ArrayList<>();
+        bidder.host.execute(() -> answer.add(call.get()));
+        cluster.await("the answer", () -> !answer.isEmpty() && answer.get(0).isDone(), 20_000);
+        assertThat(answer.get(0)).isCompleted();
+        return Math.round(cluster.net.nowMs() - beganMs);
+    }
+}

@@ -1,0 +1,75 @@
+package org.gavel.protocol.heartbeat;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
+
+/**
+ * Counts the unanswered rounds of probes to an overdue peer, and the witnesses that cannot reach it either. Counting
+ * rounds rather than time means that a stall of this node is not held against the peer.
+ */
+final class Poll {
+    /** The number of rounds in the shortest patience. */
+    static final int ROUNDS = 8;
+
+    /** Most overdue answers are merely late, so a suspicion is reported only after this many unanswered rounds. */
+    private static final int QUIET_ROUNDS = 2;
+
+    /** Identifies the witnesses' answers. */
+    final long nonce;
+
+    /** The time from which this node decides without a majority, because the witnesses may be dead or cut off. */
+    final long aloneAtMs;
+
+    private final boolean firstHand;
+    private final Set<PeerId> agreeing = new LinkedHashSet<>();
+    private int rounds;
+    private boolean exhausted;
+
+    /**
+     * Starts a poll.
+     *
+     * @param firstHand false if another node raised the suspicion
+     */
+    Poll(long nonce, boolean firstHand, long aloneAtMs) {
+        this.nonce = nonce;
+        this.firstHand = firstHand;
+        this.aloneAtMs = aloneAtMs;
+    }
+
+    /** Records a round without an answer. */
+    void endRound(long roundMs, long patienceMs) {
+        rounds++;
+        exhausted |= rounds * roundMs >= patienceMs;
+    }
+
+    boolean isQuiet() {
+        return rounds < QUIET_ROUNDS;
+    }
+
+    /** Returns true if this node has waited long enough to say that it cannot reach the peer. */
+    boolean isExhausted() {
+        return exhausted;
+    }
+
+    /** A second-hand suspicion is passed on only once it is this node's own, or two nodes would keep it alive. */
+    boolean asksWitnesses() {
+        return firstHand || exhausted;
+    }
+
+    void agree(PeerId witness) {
+        agreeing.add(witness);
+    }
+
+    /** Returns how many nodes cannot reach the peer, among the witnesses and this node. */
+    int votes(List<NodeRef> witnesses) {
+        return (exhausted ? 1 : 0)
+                + (int) witnesses.stream().filter(w -> agreeing.contains(w.peer())).count();
+    }
+
+    boolean hasMajority(List<NodeRef> witnesses) {
+        return exhausted && 2 * votes(witnesses) > witnesses.size() + 1;
+    }
+}
