@@ -70,6 +70,14 @@ class NodeFoldersTest {
     }
 
     @Test
+    void shouldLeaveTheFirstFolderToTheFirstNodeEvenWhileItIsDown() throws IOException {
+        try (NodeDataDirectory second = folders.open("hall", null, 2, start(), notices::add)) {
+            assertThat(second.path()).hasFileName("node@hall.2");
+            assertThat(notices).isEmpty();
+        }
+    }
+
+    @Test
     void shouldGiveEachNodeAFolderAndFindItAgain() throws IOException {
         Uid first;
         Uid second;
