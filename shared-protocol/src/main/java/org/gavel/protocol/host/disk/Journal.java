@@ -14,12 +14,11 @@ import java.util.Objects;
 /** Writes one file of the store. Only the writer thread uses it. */
 final class Journal implements AutoCloseable {
     /**
-     * The bounds of the zero-filled space that is preallocated, because an fsync costs half as much if the file does
-     * not grow. Within these bounds the file doubles, so that a busy file rarely waits for an allocation.
+     * This much zero-filled space is preallocated at a time, because an fsync costs half as much if the file does not
+     * grow. One write waits for the zeroes, so a larger step would show in the latency of the slowest bids.
      */
-    private static final long ALLOCATED_AHEAD_BYTES_MIN = 1 << 20;
+    static final int PREALLOCATED_BYTES = 512 << 10;
 
-    private static final long ALLOCATED_AHEAD_BYTES_MAX = 8 << 20;
     private static final int BUFFER_BYTES = 64 << 10;
     /** This many bytes are read back to detect an overwritten file. Every file and every write is at least as long. */
     private static final int TAIL_BYTES = JournalHeader.BYTES;
@@ -87,11 +86,14 @@ final class Journal implements AutoCloseable {
         put(Change.forced(end));
         changes.forEach(this::put);
         buffer.flip();
-        allocate(end + length);
         for (long at = end; buffer.hasRemaining(); ) {
             at += channel.write(buffer, at);
         }
-        disk.force(written, channel, false);
+        boolean grows = end + length > allocated;
+        if (grows) {
+            preallocateFrom(end + length);
+        }
+        disk.force(written, channel, grows);
         end += length;
         buffer.get(length - TAIL_BYTES, tail.array());
     }
@@ -104,15 +106,11 @@ final class Journal implements AutoCloseable {
         buffer.putInt(start + 4, checksum);
     }
 
-    private void allocate(long upTo) throws IOException {
-        if (upTo > allocated) {
-            long wanted = upTo + Math.min(ALLOCATED_AHEAD_BYTES_MAX, Math.max(ALLOCATED_AHEAD_BYTES_MIN, upTo));
-            ByteBuffer zeroes = ByteBuffer.allocate(BUFFER_BYTES);
-            while (allocated < wanted) {
-                zeroes.clear().limit((int) Math.min(BUFFER_BYTES, wanted - allocated));
-                allocated += channel.write(zeroes, allocated);
-            }
-            disk.force(written, channel, true);
+    /** Writes zeroes after the last record. They share that record's fsync. */
+    private void preallocateFrom(long offset) throws IOException {
+        ByteBuffer zeroes = ByteBuffer.allocate(BUFFER_BYTES);
+        for (allocated = offset; allocated < offset + PREALLOCATED_BYTES; ) {
+            allocated += channel.write(zeroes.clear(), allocated);
         }
     }
 

@@ -121,6 +121,23 @@ class FileStoreTest {
     }
 
     @Test
+    void shouldGrowAFileInSmallStepsWithOneFsyncForEachWrite() throws Exception {
+        List<Boolean> withLengths = new ArrayList<>();
+        Change entry = Change.entries(1, List.of(new byte[100 << 10]));
+        try (Journal journal = Journal.create(groupFile(), 1, (path, channel, length) -> withLengths.add(length))) {
+            for (int i = 0; i < 30; i++) {
+                long before = Files.size(groupFile());
+                withLengths.clear();
+                journal.append(List.of(entry));
+                long growth = Files.size(groupFile()) - before;
+                assertThat(growth).isLessThan(2L * Journal.PREALLOCATED_BYTES);
+                assertThat(withLengths).containsExactly(growth > 0);
+            }
+        }
+        assertThat(read(groupFile()).end()).isEqualTo(JournalReader.End.WHOLE);
+    }
+
+    @Test
     void shouldBoundTheFileSize() throws Exception {
         byte[] large = new byte[1 << 20];
         try (FileStore store = open()) {
