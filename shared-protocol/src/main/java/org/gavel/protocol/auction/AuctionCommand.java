@@ -1,6 +1,7 @@
 package org.gavel.protocol.auction;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -72,13 +73,17 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
 
     /** Reads a body; a {@link MalformedException} says what is wrong with it. */
     public static AuctionCommand parse(byte[] body) throws MalformedException {
-        AuctionCommand bid = parsePlainBid(body);
-        return bid != null ? bid : parseGeneral(JsonFields.parse(body, "the command"));
+        return parse(body, 0);
+    }
+
+    /** Reads the body that extends from {@code start} to the end of the array. An ordinary bid is not copied. */
+    static AuctionCommand parse(byte[] bytes, int start) throws MalformedException {
+        AuctionCommand bid = parsePlainBid(new FlatJsonReader(bytes, start));
+        return bid != null ? bid : parseGeneral(JsonFields.parse(Arrays.copyOfRange(bytes, start, bytes.length), "the command"));
     }
 
     /** The hot path: null unless the body is a bid without anything unusual. */
-    private static AuctionCommand parsePlainBid(byte[] body) {
-        FlatJsonReader in = new FlatJsonReader(body);
+    private static AuctionCommand parsePlainBid(FlatJsonReader in) {
         boolean bid = in.takes(USUAL_BID);
         boolean amount = bid;
         long amountCents = amount ? in.number() : 0;

@@ -36,11 +36,16 @@ public final class AuctionState {
      * @param body        JSON of the command
      */
     public Outcome apply(long entryTimeMs, CommandId id, byte[] body) {
+        return apply(entryTimeMs, id, body, 0);
+    }
+
+    /** Applies the command that extends from {@code start} to the end of the array, such as the body of a log entry. */
+    public Outcome apply(long entryTimeMs, CommandId id, byte[] bytes, int start) {
         Uid client = id.client();
         timeMs = Math.max(timeMs, Math.min(entryTimeMs, TIME_MS_MAX));
         AuctionCommand command;
         try {
-            command = AuctionCommand.parse(body);
+            command = AuctionCommand.parse(bytes, start);
         } catch (MalformedException e) {
             return outcome("unknown", Result.REJECTED, client, 0, ReasonCode.MALFORMED_COMMAND.with());
         }

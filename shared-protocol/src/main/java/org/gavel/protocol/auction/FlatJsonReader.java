@@ -14,11 +14,19 @@ final class FlatJsonReader {
     private static final int DIGITS_MAX = 18;
 
     private final byte[] bytes;
+    private final int start;
     private int at;
     private boolean plain = true;
 
     FlatJsonReader(byte[] bytes) {
+        this(bytes, 0);
+    }
+
+    /** Reads the object that extends from {@code start} to the end of the array. */
+    FlatJsonReader(byte[] bytes, int start) {
         this.bytes = bytes;
+        this.start = start;
+        at = start;
     }
 
     /** False once something was met that this reader does not read; all values are then meaningless. */
@@ -28,7 +36,7 @@ final class FlatJsonReader {
 
     /** The next field's name, or null at the end of the object. */
     String nextName() {
-        if (at == 0) {
+        if (at == start) {
             expect('{');
             if (peek() == '}') {
                 return end();

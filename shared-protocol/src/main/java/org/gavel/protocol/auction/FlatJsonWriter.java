@@ -13,8 +13,17 @@ final class FlatJsonWriter {
     /** Of a control character; no other needs more. */
     private static final int ESCAPE_BYTES = 6;
 
-    private byte[] out = new byte[320];
+    private byte[] out;
     private int at;
+
+    FlatJsonWriter() {
+        this(new byte[320]);
+    }
+
+    /** Writes into the caller's buffer for as long as the object fits. {@link #bytes} returns a copy. */
+    FlatJsonWriter(byte[] buffer) {
+        out = buffer;
+    }
 
     FlatJsonWriter field(String name, String value) {
         byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);

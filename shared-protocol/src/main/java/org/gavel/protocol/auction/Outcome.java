@@ -92,7 +92,16 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
 
     /** UTF-8 JSON, without white space. */
     public byte[] toJson() {
-        FlatJsonWriter json = new FlatJsonWriter().field("type", type);
+        return write(new FlatJsonWriter());
+    }
+
+    /** Returns the same bytes as {@link #toJson()}, and uses the caller's buffer as working space. */
+    public byte[] toJson(byte[] buffer) {
+        return write(new FlatJsonWriter(buffer));
+    }
+
+    private byte[] write(FlatJsonWriter json) {
+        json.field("type", type);
         if (type.equals("config") || type.equals("empty")) {
             return json.bytes();
         }

@@ -1,6 +1,9 @@
 package org.gavel.protocol.wire;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.gavel.protocol.identity.Uid;
 
@@ -25,30 +28,22 @@ public final class LogEntry {
     }
 
     private static final Kind[] KINDS = Kind.values();
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final int CHECKSUM_AT = 4;
+    private static final int EPOCH_AT = 12;
+    private static final int INDEX_AT = 20;
+    private static final int TIME_AT = 28;
+    private static final int KIND_AT = 36;
+    private static final int CLIENT_AT = 37;
+    private static final int SESSION_AT = 45;
+    private static final int SEQUENCE_AT = 53;
+    private static final int LOWEST_UNANSWERED_AT = 61;
 
+    /** The only field, because a replica keeps up to 20,000 entries and the garbage collector copies them during its pauses. */
     private final byte[] bytes;
-    private final long checksum;
-    private final long epoch;
-    private final long index;
-    private final long timeMs;
-    private final Kind kind;
-    private final Uid client;
-    private final long session;
-    private final long sequence;
-    private final long lowestUnanswered;
 
     private LogEntry(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        in.getInt();
-        checksum = in.getLong();
-        epoch = in.getLong();
-        index = in.getLong();
-        timeMs = in.getLong();
-        kind = KINDS[in.get()];
-        client = new Uid(in.getLong());
-        session = in.getLong();
-        sequence = in.getLong();
-        lowestUnanswered = in.getLong();
         this.bytes = bytes;
     }
 
@@ -56,10 +51,17 @@ public final class LogEntry {
     public static LogEntry create(long previousChecksum, long epoch, long index, long timeMs, Kind kind, Uid client, long session,
                                   long sequence, long lowestUnanswered, byte[] body) {
         byte[] bytes = new byte[HEADER_BYTES + body.length];
-        ByteBuffer out = ByteBuffer.wrap(bytes);
-        out.putInt(bytes.length - 4).putLong(0).putLong(epoch).putLong(index).putLong(timeMs).put((byte) kind.ordinal());
-        out.putLong(client.value()).putLong(session).putLong(sequence).putLong(lowestUnanswered).put(body);
-        out.putLong(4, Checksum64.of(previousChecksum, bytes, 12, bytes.length - 12));
+        INTS.set(bytes, 0, bytes.length - 4);
+        LONGS.set(bytes, EPOCH_AT, epoch);
+        LONGS.set(bytes, INDEX_AT, index);
+        LONGS.set(bytes, TIME_AT, timeMs);
+        bytes[KIND_AT] = (byte) kind.ordinal();
+        LONGS.set(bytes, CLIENT_AT, client.value());
+        LONGS.set(bytes, SESSION_AT, session);
+        LONGS.set(bytes, SEQUENCE_AT, sequence);
+        LONGS.set(bytes, LOWEST_UNANSWERED_AT, lowestUnanswered);
+        System.arraycopy(body, 0, bytes, HEADER_BYTES, body.length);
+        LONGS.set(bytes, CHECKSUM_AT, checksumOf(previousChecksum, bytes));
         return new LogEntry(bytes);
     }
 
@@ -72,11 +74,11 @@ public final class LogEntry {
         if (limit - offset < HEADER_BYTES) {
             throw new MalformedException("log entry truncated");
         }
-        int length = ByteBuffer.wrap(from).getInt(offset);
+        int length = (int) INTS.get(from, offset);
         if (length < HEADER_BYTES - 4 || length > limit - offset - 4) {
             throw new MalformedException("log entry of " + length + " bytes does not fit");
         }
-        int kind = from[offset + 36];
+        int kind = from[offset + KIND_AT];
         if (kind < 0 || kind >= KINDS.length) {
             throw new MalformedException("log entry of unknown kind " + kind);
         }
@@ -85,12 +87,12 @@ public final class LogEntry {
 
     /** The group time of the entry that starts at {@code offset} of these bytes, of which at least {@link #HEADER_BYTES} are there; nothing else is looked at. */
     public static long timeMsAt(ByteBuffer from, int offset) {
-        return from.getLong(offset + 28);
+        return from.getLong(offset + TIME_AT);
     }
 
     /** Returns the sequence number of the entry at {@code offset}, reading it as {@link #timeMsAt} does. */
     public static long sequenceAt(ByteBuffer from, int offset) {
-        return from.getLong(offset + 53);
+        return from.getLong(offset + SEQUENCE_AT);
     }
 
     /** The exact bytes; not to be changed. */
@@ -108,50 +110,58 @@ public final class LogEntry {
 
     /** True if the checksum fits these bytes behind an entry with that checksum. */
     public boolean follows(long previousChecksum) {
-        return checksum == Checksum64.of(previousChecksum, bytes, 12, bytes.length - 12);
+        return checksum() == checksumOf(previousChecksum, bytes);
+    }
+
+    private static long checksumOf(long previousChecksum, byte[] bytes) {
+        return Checksum64.of(previousChecksum, bytes, EPOCH_AT, bytes.length - EPOCH_AT);
+    }
+
+    private long longAt(int offset) {
+        return (long) LONGS.get(bytes, offset);
     }
 
     public long checksum() {
-        return checksum;
+        return longAt(CHECKSUM_AT);
     }
 
     /** The epoch in which it was first sequenced, for ever. */
     public long epoch() {
-        return epoch;
+        return longAt(EPOCH_AT);
     }
 
     public long index() {
-        return index;
+        return longAt(INDEX_AT);
     }
 
     /** The leader's group time when it was sequenced: auction time in an auction. */
     public long timeMs() {
-        return timeMs;
+        return longAt(TIME_AT);
     }
 
     public Kind kind() {
-        return kind;
+        return KINDS[bytes[KIND_AT]];
     }
 
     /** NOBODY for a command of the leader itself. */
     public Uid client() {
-        return client;
+        return new Uid(longAt(CLIENT_AT));
     }
 
     public long session() {
-        return session;
+        return longAt(SESSION_AT);
     }
 
     public long sequence() {
-        return sequence;
+        return longAt(SEQUENCE_AT);
     }
 
     public long lowestUnanswered() {
-        return lowestUnanswered;
+        return longAt(LOWEST_UNANSWERED_AT);
     }
 
     @Override
     public String toString() {
-        return kind + " " + epoch + "." + index;
+        return kind() + " " + epoch() + "." + index();
     }
 }

@@ -51,6 +51,9 @@ final class SessionTable {
     private final Map<Key, Session> sessions = new LinkedHashMap<>();
     private final Set<Key> retired = new LinkedHashSet<>();
     private long answerBytes;
+    /** The last of {@link #sessions} and its key, or null. The commands of a batch often come from one session, which then needs no lookup. */
+    private Session newest;
+    private Key newestKey;
 
     SessionTable(GroupSettings settings) {
         sessionsMax = settings.sessionsMax();
@@ -59,20 +62,13 @@ final class SessionTable {
 
     /** True if the command of this entry was applied before. */
     boolean isRepeat(LogEntry entry) {
-        Session session = sessions.get(key(entry));
+        Session session = isOfNewest(entry) ? newest : sessions.get(key(entry));
         return session != null && entry.sequence() <= session.lastSequence;
     }
 
     /** The entry was applied, with this outcome. */
     void record(LogEntry entry, byte[] outcome) {
-        Key key = key(entry);
-        Session session = sessions.remove(key);
-        if (session == null) {
-            session = new Session();
-            retired.remove(key); // a command of it was on its way to here when it was retired
-            retireIdlest();
-        }
-        sessions.put(key, session);
+        Session session = isOfNewest(entry) ? newest : makeNewest(key(entry));
         session.lastSequence = entry.sequence();
         keep(session, new Answer(entry.sequence(), entry.index(), outcome));
         while (session.answers.size() > repliesMax
@@ -82,6 +78,24 @@ final class SessionTable {
         for (Iterator<Session> idle = sessions.values().iterator(); answerBytes > ANSWER_BYTES_MAX;) {
             dropAll(idle.next());
         }
+    }
+
+    private boolean isOfNewest(LogEntry entry) {
+        return newest != null && newestKey.session() == entry.session() && newestKey.client().equals(entry.client());
+    }
+
+    /** Moves a session to the end of the order, and creates it if it is unknown. */
+    private Session makeNewest(Key key) {
+        Session session = sessions.remove(key);
+        if (session == null) {
+            session = new Session();
+            retired.remove(key); // a command of it was on its way to here when it was retired
+            retireIdlest();
+        }
+        sessions.put(key, session);
+        newestKey = key;
+        newest = session;
+        return session;
     }
 
     private void keep(Session session, Answer answer) {
@@ -171,6 +185,7 @@ final class SessionTable {
         Map<Key, Session> readSessions = new LinkedHashMap<>();
         Set<Key> readRetired = new LinkedHashSet<>();
         read(bytes, readSessions, readRetired);
+        newest = null;
         sessions.clear();
         sessions.putAll(readSessions);
         retired.clear();

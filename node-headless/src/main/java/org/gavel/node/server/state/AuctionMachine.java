@@ -11,12 +11,14 @@ import org.gavel.protocol.wire.MalformedException;
 /** An auction's rules behind the replicated group's interface. */
 public final class AuctionMachine implements StateMachine {
     private final AuctionState state = new AuctionState();
+    private final byte[] outcomeBuffer = new byte[512];
 
     @Override
     public byte[] apply(LogEntry entry) {
         Outcome outcome = entry.kind() == LogEntry.Kind.COMMAND
-                ? state.apply(entry.timeMs(), new CommandId(entry.client(), entry.session(), entry.sequence()), entry.body()) : Outcome.config();
-        return outcome.toJson();
+                ? state.apply(entry.timeMs(), new CommandId(entry.client(), entry.session(), entry.sequence()), entry.bytes(), LogEntry.HEADER_BYTES)
+                : Outcome.config();
+        return outcome.toJson(outcomeBuffer);
     }
 
     @Override

@@ -43,6 +43,18 @@ class SessionTableTest {
     }
 
     @Test
+    void shouldContinueFromADecodedTable() throws MalformedException {
+        SessionTable table = new SessionTable(GroupSettings.defaults());
+        apply(table, 1, 1, 1);
+        byte[] earlier = table.encode();
+        LogEntry second = apply(table, 1, 2, 1);
+        table.decode(earlier);
+        assertThat(table.isRepeat(second)).isFalse();
+        apply(table, 1, 2, 1);
+        assertThat(table.lastSequence(key(1))).isEqualTo(2);
+    }
+
+    @Test
     void shouldRetireTheIdlestSession() {
         SessionTable table = new SessionTable(GroupSettings.small(10, 2));
         apply(table, 1, 1, 1);
