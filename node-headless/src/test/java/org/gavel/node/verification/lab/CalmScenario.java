@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.verification.lab.Round.Moment;
 import org.gavel.node.verification.lab.Scenario.Nodes;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
@@ -22,7 +23,7 @@ record CalmScenario(int minutes, boolean startsLoad) {
     static final int MINUTES_MAX = 60;
 
     /** The auction outlasts the observation by this time, because its end changes the roles. */
-    private static final long MARGIN_MS = 10_000;
+    private static final long MARGIN_MS = 20_000;
 
     private static final long POLL_MS = 250;
     private static final long EVENTS_SHOWN_MS = 8_000;
@@ -48,6 +49,7 @@ record CalmScenario(int minutes, boolean startsLoad) {
     }
 
     private void run(Round round) throws IOException, InterruptedException {
+        round.await("the manager's handover", Round.HEAL_MS, () -> pendingHandover(round.cluster()));
         round.awaitFreshStatuses();
         Optional<Process> load = startsLoad ? Optional.of(startLoad()) : Optional.empty();
         try {
@@ -58,6 +60,17 @@ record CalmScenario(int minutes, boolean startsLoad) {
         } finally {
             load.ifPresent(Process::destroyForcibly);
         }
+    }
+
+    /** A manager hands over to an idle node with a higher ID. That is no failover, so it must happen first. */
+    private static String pendingHandover(LabCluster cluster) {
+        return cluster.watched().statuses().stream()
+                .filter(status -> status.role().equals("idle"))
+                .filter(status ->
+                        status.inm().isEmpty() || Uid.parseHex(status.uid()).compareTo(Uid.parseHex(status.inm())) > 0)
+                .map(status -> status.name() + " is idle and has a higher ID than the manager")
+                .findFirst()
+                .orElse(null);
     }
 
     private static Process startLoad() throws IOException {
