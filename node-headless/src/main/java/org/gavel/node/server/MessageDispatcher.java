@@ -149,9 +149,8 @@ final class MessageDispatcher {
     }
 
     private void onOverdue(Origin from, Message.Overdue question) {
-        if (participant.isKnownServer(from.peer())
-                && participant.isKnownServer(question.suspect().peer())) {
-            detector.onOverdue(from.peer(), from.address(), question);
+        if (participant.isKnownServer(from.peer())) {
+            participant.watch().onOverdue(from.node(), question);
         }
     }
 

@@ -65,7 +65,7 @@ final class RingParticipant implements CurrentRing {
         this.listener = listener;
         membership = new Membership(context, new MembershipListener(), control);
         border = new RingBorder(context, this);
-        watch = new RingWatch(context, this, auctions);
+        watch = new RingWatch(context, this, auctions, detector);
         persistentState = new PersistentState(context.host().store());
     }
 

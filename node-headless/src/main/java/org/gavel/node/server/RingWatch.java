@@ -8,6 +8,7 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
@@ -23,11 +24,13 @@ final class RingWatch {
     private final NodeContext context;
     private final RingParticipant seat;
     private final Auctions auctions;
+    private final FailureDetector detector;
 
-    RingWatch(NodeContext context, RingParticipant seat, Auctions auctions) {
+    RingWatch(NodeContext context, RingParticipant seat, Auctions auctions, FailureDetector detector) {
         this.context = context;
         this.seat = seat;
         this.auctions = auctions;
+        this.detector = detector;
     }
 
     void beat() {
@@ -74,6 +77,26 @@ final class RingWatch {
             group = seat.view() == null ? Stream.empty() : seat.view().nodes().stream().filter(n -> !seat.ring().isDead(n.uid()));
         }
         return group.filter(n -> !context.isSelf(n) && !n.sameStart(suspect)).limit(WITNESSES_MAX).toList();
+    }
+
+    /** Acts as a witness: probes the suspect, and tells the asker once this node cannot reach it either. */
+    void onOverdue(NodeRef asker, Message.Overdue question) {
+        NodeRef suspect = question.suspect();
+        if (hasDeclaredDead(suspect) || detector.isUnreachable(suspect.peer())) {
+            context.links().sendUnreliable(asker, Links.NODE_GROUP, new Message.Unreachable(question.nonce()));
+        } else if (seat.isKnownServer(suspect.peer())) {
+            detector.verifySilence(suspect, question.reason());
+        }
+    }
+
+    /** The groups remember a verdict after the detector has stopped watching the node. */
+    private boolean hasDeclaredDead(NodeRef node) {
+        AuctionGroup auction = auctions.current();
+        if (auction != null && auction.isMember(node.peer())) {
+            return !auction.roster().isLiving(node.peer());
+        }
+        RingGroup ring = seat.ring();
+        return ring != null && (ring.isMember(node.peer()) ? ring.isDead(node.uid()) : ring.deadOutside(node.peer()).isPresent());
     }
 
     /** INM and idle nodes each other, actives and their followers, actives and the INM; without an INM all. */

@@ -126,7 +126,7 @@ class AuctionEndTest {
     }
 
     @Test
-    void shouldTakeOverWithinThreeHeartbeatsAndAVerificationWithoutCrashHints() {
+    void shouldTakeOverAfterAQuarterOfAHeartbeatOfProbesWithoutCrashHints() {
         cluster.withoutCrashHints();
         cluster.net.faults(Faults.NONE.withCrashHints(false));
         startLamp(7, 600_000);
@@ -135,7 +135,7 @@ class AuctionEndTest {
         double killed = cluster.net.nowMs();
 
         assertThat(cluster.bid(mika, LAMP, 50_000).accepted()).isTrue();
-        assertThat(cluster.net.nowMs() - killed).as("ms of simulated time").isBetween(4_000.0, 3 * 2_000 + 1_500 + 1_000.0);
+        assertThat(cluster.net.nowMs() - killed).as("ms of simulated time").isBetween(500.0, 1_000.0);
     }
 
     /** Its machine lost power five seconds before the end, and it took longer to find that out. */

@@ -54,6 +54,7 @@ class GroupStrengthTest {
         other.host.powerOff();
         inm.host.execute(() -> inm.node.ring().group().propose(new RingCommand.Members(lamp, named).toBytes(), 0));
         cluster.await("its place is given away", () -> !cluster.auction(lamp).group().contains(follower.uid()), 1_000);
+        cluster.run(30); // The members learn that the entry is committed.
         inm.host.crash();
         cluster.await("it is the INM", () -> cluster.inm() == follower, 20_000);
 

@@ -29,7 +29,7 @@ class PauseTest {
 
     @Test
     void shouldNotStayPausedWhenAnotherLeadsAfterAFailedTakeOverOfAnAuction() {
-        cluster.start(6).settle();
+        cluster.start(5).settle();
         Bidder mika = cluster.bidder("mika");
         StartResult auction = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000);
         cluster.join(mika, auction.auctionId());

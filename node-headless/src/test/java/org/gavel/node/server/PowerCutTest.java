@@ -113,9 +113,11 @@ class PowerCutTest {
         begin(6);
         Running auctioneer = cluster.active(LAMP);
         long leftMs = leftMs();
-        cluster.followers(LAMP).forEach(n -> cluster.net.cut(n.host, auctioneer.host));
+        // The followers cannot reach each other either, or they would agree on a successor at once.
+        cluster.followers(LAMP).forEach(n -> cluster.nodes.forEach(to -> cluster.net.cut(n.host, to.host)));
         cluster.run(5_500);
         auctioneer.host.powerOff();
+        cluster.net.heal();
 
         awaitAuctioneer();
         assertThat(leftMs()).isGreaterThanOrEqualTo(leftMs);
@@ -334,7 +336,7 @@ class PowerCutTest {
         List<Running> followers = cluster.followers(LAMP);
         followers.forEach(n -> {
             n.host.powerOff();
-            cluster.run(3_000);
+            cluster.run(150); // This is too short for a replacement.
         });
         auctioneer.host.powerOff();
         cluster.run(HOUR_MS);

@@ -132,7 +132,7 @@ class StaleWordsTest {
         machines.await("it takes all for dead", () -> others.stream().allMatch(n -> inm.node.ring().isDead(n.uid())), 20_000);
         machines.run(200);
         machines.net.heal();
-        machines.net.runUntil(() -> inm.node.ring().view().size() == 1, 2_000); // the worst moment
+        machines.net.runUntil(() -> inm.node.ring() == null || inm.node.ring().view().size() == 1, 2_000); // the worst moment
         inm.host.crash();
 
         machines.settle();

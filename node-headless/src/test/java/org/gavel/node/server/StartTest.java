@@ -156,7 +156,7 @@ class StartTest {
         powerOffTwoAcceptorsOfTheNextAuction();
         cluster.start("sela", "lamp");
         for (int i = 0; i < 2; i++) {
-            cluster.run(StartAuctionService.LAPSE_MS * 7 / 10);
+            cluster.run(StartAuctionService.LAPSE_MS * 4 / 10);
             assertThat(cluster.auction("lamp-1").stage()).isEqualTo(AuctionStage.ASSIGNED);
             cluster.loseTheInm();
         }

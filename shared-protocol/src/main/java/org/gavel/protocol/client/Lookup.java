@@ -12,8 +12,8 @@ import org.gavel.protocol.wire.Message;
  * growing pauses (protocol.md section 4).
  */
 final class Lookup {
-    /** Pauses between the broadcasts of a first search; the last one repeats. */
-    static final long[] PAUSES_MS = {100, 200, 400, 1_000};
+    /** Pauses between the broadcasts of a first search; the last one repeats. They stay short while a silent manager would be replaced. */
+    static final long[] PAUSES_MS = {100, 200, 200, 200, 200, 200, 200, 400, 1_000};
     /** After a crash hint a successor is due within a few hundred ms: ask densely at first, so that a bid need not wait for a pause. */
     static final long[] HURRIED_PAUSES_MS = {50, 50, 50, 50, 50, 50, 100, 100, 100, 200, 400, 1_000};
 

@@ -28,6 +28,7 @@ import org.gavel.protocol.link.Links;
  *     nobody can know which those were
  * @param another true for the first leader of a ring that was bootstrapped beside or after another ring
  * @param shutDown true if the previous leader announced a graceful shutdown
+ * @param trigger what raised the suspicion against a silent leader, or null if no event shows it
  */
 public record ElectionAccount(
         long group,
@@ -46,7 +47,8 @@ public record ElectionAccount(
         long lost,
         boolean forgotten,
         boolean another,
-        boolean shutDown) {
+        boolean shutDown,
+        Trigger trigger) {
     public static final long LOST_UNKNOWN = -1;
 
     /** What happened to the previous leader. */
@@ -109,7 +111,8 @@ public record ElectionAccount(
                 lost,
                 forgotten,
                 another,
-                false);
+                false,
+                null);
     }
 
     /** Returns this account with another cause. */
@@ -131,7 +134,8 @@ public record ElectionAccount(
                 lost,
                 forgotten,
                 another,
-                shutDown);
+                shutDown,
+                trigger);
     }
 
     public boolean isOfRing() {
@@ -151,7 +155,7 @@ public record ElectionAccount(
         return switch (cause) {
             case FIRST, ITSELF, UNKNOWN -> "";
             case ENDED -> name + (shutDown ? " shut down. " : " crashed. ");
-            case SILENT -> name + " stopped responding. ";
+            case SILENT -> name + " stopped responding" + (trigger == null ? "" : " (" + trigger.clause() + ")") + ". ";
             case YIELDED -> name + " stepped down. ";
         };
     }

@@ -314,7 +314,8 @@ public final class ElectionAccounts {
                                         && (isServing(e) || isLed(e))
                                         && e.atMs() < serving.atMs()
                                         && e.facts().log() != serving.facts().log()),
-                verdicts.stream().anyMatch(TraceEvent::isShutdownNotice));
+                verdicts.stream().anyMatch(TraceEvent::isShutdownNotice),
+                Trigger.of(verdicts).orElse(null));
     }
 
     /**

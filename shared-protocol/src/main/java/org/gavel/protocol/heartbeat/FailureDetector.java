@@ -169,13 +169,10 @@ public final class FailureDetector {
         }
     }
 
-    /** Acts as a witness: probes the suspect, and tells the asker once this node cannot reach it either. */
-    public void onOverdue(PeerId from, Address address, Message.Overdue question) {
-        verifySilence(question.suspect(), question.reason());
-        Watched peer = find(question.suspect().peer());
-        if (peer != null && peer.isUnreachable()) {
-            links.sendUnreliable(address, from, Links.NODE_GROUP, new Message.Unreachable(question.nonce()));
-        }
+    /** Returns true if this start is dead, or has left this node's probes unanswered for long enough to say so as a witness. */
+    public boolean isUnreachable(PeerId start) {
+        Watched peer = find(start);
+        return peer != null && (peer.dead || peer.verification != null && peer.verification.poll != null && peer.verification.poll.isExhausted());
     }
 
     private Watched watchAccused(NodeRef accused) {
@@ -453,7 +450,10 @@ public final class FailureDetector {
             if (v.poll.asksWitnesses()) {
                 prober.ask(listener.witnesses(peer.peer), peer, v);
             }
-            v.beginRound(nowMs);
+            if (nowMs >= v.poll.aloneAtMs - settings.verdictMs()) {
+                prober.probe(peer, v, Verification.Kind.INDIRECT); // Before deciding alone, rule out a single broken link.
+            }
+            v.beginRound(nowMs + v.poll.pauseMs(v.lengthMs()));
             runSteps(peer);
         }
     }

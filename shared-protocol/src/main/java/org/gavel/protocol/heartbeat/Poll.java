@@ -26,7 +26,7 @@ final class Poll {
     private final boolean firstHand;
     private final Set<PeerId> agreeing = new LinkedHashSet<>();
     private int rounds;
-    private boolean exhausted;
+    private int exhaustedRounds;
 
     /**
      * Starts a poll.
@@ -42,7 +42,14 @@ final class Poll {
     /** Records a round without an answer. */
     void endRound(long roundMs, long patienceMs) {
         rounds++;
-        exhausted |= rounds * roundMs >= patienceMs;
+        if (isExhausted() || rounds * roundMs >= patienceMs) {
+            exhaustedRounds++;
+        }
+    }
+
+    /** Returns the pause before the next round. It grows while no majority forms, as on a node that is cut off. */
+    long pauseMs(long roundMs) {
+        return Math.min(exhaustedRounds / 2, ROUNDS - 1) * roundMs;
     }
 
     boolean isQuiet() {
@@ -51,12 +58,15 @@ final class Poll {
 
     /** Returns true if this node has waited long enough to say that it cannot reach the peer. */
     boolean isExhausted() {
-        return exhausted;
+        return exhaustedRounds > 0;
     }
 
-    /** A second-hand suspicion is passed on only once it is this node's own, or two nodes would keep it alive. */
+    /**
+     * The witnesses are asked at the start, so that they probe at the same time, and at the end for their answers. A
+     * second-hand suspicion is not passed on at the start, or two nodes would keep raising it in each other.
+     */
     boolean asksWitnesses() {
-        return firstHand || exhausted;
+        return firstHand && rounds <= QUIET_ROUNDS || isExhausted();
     }
 
     void agree(PeerId witness) {
@@ -65,11 +75,11 @@ final class Poll {
 
     /** Returns how many nodes cannot reach the peer, among the witnesses and this node. */
     int votes(List<NodeRef> witnesses) {
-        return (exhausted ? 1 : 0)
+        return (isExhausted() ? 1 : 0)
                 + (int) witnesses.stream().filter(w -> agreeing.contains(w.peer())).count();
     }
 
     boolean hasMajority(List<NodeRef> witnesses) {
-        return exhausted && 2 * votes(witnesses) > witnesses.size() + 1;
+        return isExhausted() && 2 * votes(witnesses) > witnesses.size() + 1;
     }
 }

@@ -67,11 +67,11 @@ final class Verification {
         return new Verification(why, false, nowMs, steps);
     }
 
-    /** For an overdue peer: one direct probe, which usually settles it, and then rounds until the poll decides. */
+    /** For an overdue peer: rounds of one direct probe, until it answers or the poll decides. */
     static Verification overdue(String why, long nowMs, Poll poll, HeartbeatSettings settings) {
         long roundMs = settings.patienceMs() / Poll.ROUNDS;
         Verification verification = new Verification(why, false, nowMs,
-            List.of(new Step(0, Kind.DIRECT), new Step(roundMs / 2, Kind.INDIRECT), new Step(roundMs, Kind.VERDICT)));
+            List.of(new Step(0, Kind.DIRECT), new Step(roundMs, Kind.VERDICT)));
         verification.poll = poll;
         return verification;
     }

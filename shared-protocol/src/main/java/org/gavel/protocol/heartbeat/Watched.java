@@ -63,11 +63,6 @@ final class Watched {
         return verification != null && verification.reported;
     }
 
-    /** Returns true if this node, as a witness, would say that it cannot reach the peer. */
-    boolean isUnreachable() {
-        return dead || verification != null && verification.poll != null && verification.poll.isExhausted();
-    }
-
     /** Silent for too long, and nobody asks it yet. */
     boolean isDue(long nowMs, HeartbeatSettings settings) {
         long patienceMs = saidGoodbye ? HINTS_QUIET_MS : settings.silenceMs();

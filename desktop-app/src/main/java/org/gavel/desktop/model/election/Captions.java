@@ -4,6 +4,7 @@ import java.util.List;
 import org.gavel.desktop.model.election.Step.Caption;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccount.Names;
+import org.gavel.protocol.explain.Trigger;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.text.PlainText;
@@ -58,7 +59,13 @@ final class Captions {
                 subject(witnesses, "suspects", "suspect") + " " + former,
                 evidence.cause() == Cause.ENDED
                         ? "Its machine reports that the process, or its port, is gone."
-                        : "It answers no probe. It may have crashed, or it may be frozen or cut off.");
+                        : silence() + " It may have crashed, or it may be frozen or cut off.");
+    }
+
+    private String silence() {
+        return Trigger.of(evidence.verdicts())
+                .map(trigger -> "It was probed because " + trigger.clause() + ", and it does not answer.")
+                .orElse("It answers no probe.");
     }
 
     /**

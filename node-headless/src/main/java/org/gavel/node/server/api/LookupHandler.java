@@ -99,7 +99,7 @@ public final class LookupHandler {
         DirectoryEntry auction = current.ring().state().auction(auctionId).orElse(null);
         if (auction == null) {
             // Without a quorum, this side of a partition cannot know what the other side has started.
-            return new Location(current.ring().isLed() ? State.UNKNOWN : State.ELECTING, 0, null, null);
+            return new Location(current.ring().isLed() && !seemsCutOff() ? State.UNKNOWN : State.ELECTING, 0, null, null);
         }
         long group = auction.assignment().group();
         boolean over = auction.stage().isOver();
@@ -114,6 +114,17 @@ public final class LookupHandler {
             return new Location(State.STANDSTILL, group, null, ReachableReplicas.describe(paused));
         }
         return new Location(over ? State.FINISHED : State.ELECTING, group, null, null);
+    }
+
+    /**
+     * Probes the nodes that this one monitors, and returns true if most have not answered the probes of earlier lookups.
+     * The others replace a manager that is cut off sooner than it misses their heartbeats. A client believes only the
+     * third denial in a row, and by then the probes have had their time.
+     */
+    private boolean seemsCutOff() {
+        List<NodeRef> monitored = context.watchlist().nodes();
+        monitored.forEach(node -> context.watchlist().doubt(node, HintKind.CLIENT_WAITING));
+        return 2 * monitored.stream().filter(context.watchlist()::isDoubted).count() > monitored.size();
     }
 
     /** Replies along the path that the lookup took, because a client's firewall admits only nodes that it contacted. */
