@@ -179,7 +179,7 @@ final class RingParticipant implements CurrentRing {
         if (notice.crashed()) {
             detector.verifyNow(notice.dead(), notice.reason());
         } else {
-            detector.verifySilence(notice.dead(), notice.reason());
+            detector.verifyVerdict(notice.dead(), notice.reason());
         }
     }
 

@@ -14,6 +14,7 @@ import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Measures how long clients wait when a machine goes silent, and checks who may replace a leader. */
 class SilentFailoverTest {
@@ -150,6 +151,41 @@ class SilentFailoverTest {
 
         assertThat(verdicts()).isEmpty();
         assertThat(cluster.active(LAMP)).isSameAs(auctioneer);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {700, 1_000, 2_500, 9_000})
+    void shouldFailOverOnlyOnceWhenAFrozenLeaderResumes(long frozenMs) {
+        startAuction(1);
+
+        cluster.active(LAMP).host.pause(frozenMs);
+        longestWaitOfBids(1);
+        cluster.run(frozenMs + 5_000);
+        cluster.inm().host.pause(frozenMs);
+        waitFor(bidder.client::list);
+        cluster.run(frozenMs + 4_000); // Later, a manager with a lower ID would step down.
+
+        assertThat(takeOvers()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_000, 4_000, 7_000, 12_000})
+    void shouldKeepTheLeadersWhenAFollowerReturnsFromIsolation(long isolatedMs) {
+        for (boolean bidding : List.of(true, false)) {
+            startAuction(1);
+            cluster.followers(LAMP).get(0).host.isolate(isolatedMs);
+            longestWaitOfBids(bidding ? 1 : 0);
+            cluster.run(isolatedMs + 5_000);
+
+            assertThat(takeOvers()).as("bidding: " + bidding).isEmpty();
+        }
+    }
+
+    private List<String> takeOvers() {
+        return events.stream()
+                .filter(event -> event.protocol().equals("replication") && event.kind().equals("serving"))
+                .map(event -> event.node().shortForm() + " " + event.sentence())
+                .toList();
     }
 
     private List<TraceEvent> verdicts() {

@@ -164,8 +164,17 @@ public final class FailureDetector {
     public void verifySilence(NodeRef accused, String why) {
         Watched peer = watchAccused(accused);
         if (peer != null) {
-            int findings = why.indexOf(NO_ANSWER); // What follows is the other node's finding, and this node makes its own.
-            suspectOverdue(peer, findings < 0 ? why : why.substring(0, findings), false);
+            suspectOverdue(peer, why, false);
+        }
+    }
+
+    /** Another member has declared this start dead for its silence. The witnesses are asked at once, because a majority is likely to exist. */
+    public void verifyVerdict(NodeRef accused, String why) {
+        int findings = why.indexOf(NO_ANSWER); // What follows is the other node's finding, and this node makes its own.
+        verifySilence(accused, findings < 0 ? why : why.substring(0, findings));
+        Watched peer = find(accused.peer());
+        if (peer != null && peer.verification != null && peer.verification.poll != null) {
+            prober.ask(listener.witnesses(peer.peer), peer, peer.verification);
         }
     }
 

@@ -79,7 +79,8 @@ final class Poll {
                 + (int) witnesses.stream().filter(w -> agreeing.contains(w.peer())).count();
     }
 
+    /** A majority of witnesses suffices, so a slow node does not hold up an election that the others have begun. */
     boolean hasMajority(List<NodeRef> witnesses) {
-        return isExhausted() && 2 * votes(witnesses) > witnesses.size() + 1;
+        return !isQuiet() && 2 * votes(witnesses) > witnesses.size() + 1;
     }
 }
