@@ -86,7 +86,7 @@ final class InspectorModel {
 
     private void heartbeat() {
         row("period", status.details() == null ? NONE : NodeWords.time(status.details().heartbeatMs()), "The interval between heartbeats to each monitored peer.");
-        row("suspects", names(status.suspicions()), "Peers that missed three heartbeats or appear to have crashed.");
+        row("suspects", names(status.suspicions()), "Peers that are overdue or appear to have crashed.");
         if (status.details() != null && status.details().suspicionWhys() != null) {
             status.details().suspicionWhys().forEach(doubt -> row("reason", doubt.why(), "Why the node suspects " + name(doubt.uid()) + "."));
         }

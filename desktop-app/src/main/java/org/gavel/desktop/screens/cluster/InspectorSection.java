@@ -14,7 +14,7 @@ enum InspectorSection {
                     + " leader's own epoch. Only committed entries are applied."),
     HEARTBEAT(
             "Heartbeats",
-            "A peer is suspected after three missed heartbeats or a sign of a crash. Probes then check it."),
+            "An overdue answer, missed heartbeats or a sign of a crash raise a suspicion. Probes check it."),
     MULTICAST(
             "Multicast",
             "The leader numbers all commands, so every member and participant delivers the same sequence."),

@@ -104,7 +104,7 @@ public final class NodeCommand extends BoundedCommand {
     @Option(names = "--allow-faults", negatable = true, description = "accept the commands kill, pause and isolate (default: only with --bind loopback)")
     Boolean allowFaults;
 
-    @Option(names = "--no-crash-hints", description = "detect crashes by missed heartbeats only, and ignore reports that a peer's port is unreachable")
+    @Option(names = "--no-crash-hints", description = "detect crashes by silence only, and ignore reports that a peer's port is unreachable")
     boolean noCrashHints;
 
     @Option(names = "--metrics", paramLabel = "[ADDRESS:]PORT", converter = MetricsConverter.class,

@@ -44,7 +44,7 @@ public final class BenchCommand extends BoundedCommand {
     @Option(names = "--kills", paramLabel = "N", defaultValue = "5", description = "how many times to kill the auctioneer under load (default: ${DEFAULT-VALUE})")
     int kills;
 
-    @Option(names = "--no-crash-hints", description = "detect failures by missed heartbeats only, as when a whole machine fails rather than a process")
+    @Option(names = "--no-crash-hints", description = "detect failures by silence only, as when a whole machine fails rather than a process")
     boolean noCrashHints;
 
     @Option(names = "--node-flags", paramLabel = "FLAGS", description = "JVM flags for the nodes, as one argument; they replace the default flags")
