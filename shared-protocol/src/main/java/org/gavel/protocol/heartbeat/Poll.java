@@ -73,10 +73,14 @@ final class Poll {
         agreeing.add(witness);
     }
 
+    boolean hasAgreed(NodeRef witness) {
+        return agreeing.contains(witness.peer());
+    }
+
     /** Returns how many nodes cannot reach the peer, among the witnesses and this node. */
     int votes(List<NodeRef> witnesses) {
         return (isExhausted() ? 1 : 0)
-                + (int) witnesses.stream().filter(w -> agreeing.contains(w.peer())).count();
+                + (int) witnesses.stream().filter(this::hasAgreed).count();
     }
 
     /** A majority of witnesses suffices, so a slow node does not hold up an election that the others have begun. */

@@ -58,7 +58,7 @@ final class Prober {
             v.nonces.add(v.poll.nonce);
         }
         Message question = new Message.Overdue(v.poll.nonce, peer.peer, v.why);
-        witnesses.forEach(witness -> links.sendUnreliable(witness, Links.NODE_GROUP, question));
+        witnesses.stream().filter(witness -> !v.poll.hasAgreed(witness)).forEach(witness -> links.sendUnreliable(witness, Links.NODE_GROUP, question));
     }
 
     /** A probe outside of any verification: its answer counts as a message heard. */
