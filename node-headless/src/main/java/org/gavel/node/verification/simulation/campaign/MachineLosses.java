@@ -13,6 +13,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.SpreadCheck;
 import org.gavel.node.verification.simulation.check.Violation;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 
 /**
@@ -127,16 +128,17 @@ final class MachineLosses {
         };
     }
 
-    /** A bid that is too low, like a sale's join, is answered only after its commit and leaves the price alone. */
+    /** A bid that will be rejected is answered only after its commit too, and leaves the price alone. */
     private CompletableFuture<?> command(String auctionId, boolean sale) {
-        return sale ? bidder.join(auctionId) : bidder.bid(auctionId, 1);
+        return sale ? bidder.say(auctionId, SaleWord.bid("1", 1, 0)) : bidder.bid(auctionId, 1);
     }
 
+    /** The first eviction proves that the ring has a quorum. The other nodes may be detected later. */
     private boolean hasRingEvicted(List<SimulatedNode> lost) {
         return world.livingNodes().stream()
                 .filter(node -> node.inside().isManager() && !lost.contains(node))
                 .anyMatch(manager ->
-                        lost.stream().noneMatch(node -> manager.inside().view().contains(node.uid())));
+                        lost.stream().anyMatch(node -> !manager.inside().view().contains(node.uid())));
     }
 
     private void awaitSpread(String machine) {
