@@ -19,6 +19,11 @@ public interface Store {
      */
     void storeEntries(long group, long firstIndex, List<byte[]> entries, Runnable onStored);
 
+    /** Like {@link #storeEntries}, for entries that no commit waits for. The store may delay them briefly to save fsyncs, but never delays a later write. */
+    default void storeEntriesLazily(long group, long firstIndex, List<byte[]> entries, Runnable onStored) {
+        storeEntries(group, firstIndex, entries, onStored);
+    }
+
     /** Puts a snapshot up to {@code index} in place of all entries up to it. */
     void storeSnapshot(long group, long index, byte[] snapshot, Runnable onStored);
 

@@ -31,7 +31,7 @@ final class AppendBatching {
         long before = sentToAllIndex;
         sentToAllIndex = replica.lastIndex();
         cursors.values().forEach(cursor -> cursor.spare = false);
-        replica.flush();
+        replica.flushAsLeader();
         leadership.sendAppends();
         return sentToAllIndex != before;
     }

@@ -184,6 +184,15 @@ final class Replica implements EntrySource {
         }
     }
 
+    /** Flushes a leader's log. Unless the leader is an acceptor, no commit waits for that, and the store may take its time. */
+    void flushAsLeader() {
+        if (configurations.all().stream().flatMap(c -> c.acceptors().stream()).anyMatch(a -> a.logId() == logId)) {
+            flush();
+        } else if (!closed) {
+            stored.flushLazily();
+        }
+    }
+
     private void written() {
         if (!closed) {
             stored.markCommitted(commitIndex);

@@ -54,6 +54,14 @@ final class StoredLog {
         }
     }
 
+    /** Like {@link #flush}, but the store may delay the write. */
+    void flushLazily() {
+        if (writtenIndex != log.last()) {
+            long first = writtenIndex + 1;
+            store.storeEntriesLazily(group, first, beginWrite(first), this::written);
+        }
+    }
+
     /**
      * Replaces the stored entries after a newly installed snapshot with the log's remaining entries, if there are any.
      */
@@ -63,13 +71,18 @@ final class StoredLog {
     }
 
     private void writeFrom(long first) {
+        store.storeEntries(group, first, beginWrite(first), this::written);
+    }
+
+    /** Records a write of the entries from {@code first} onwards, and returns their bytes. */
+    private List<byte[]> beginWrite(long first) {
         List<byte[]> entries = new ArrayList<>((int) (log.last() + 1 - first));
         for (long i = first; i <= log.last(); i++) {
             entries.add(log.entry(i).bytes());
         }
         writes.add(new long[] {log.last()});
         writtenIndex = log.last();
-        store.storeEntries(group, first, entries, this::written);
+        return entries;
     }
 
     private void written() {

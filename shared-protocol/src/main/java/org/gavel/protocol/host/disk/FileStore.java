@@ -30,8 +30,10 @@ import org.gavel.protocol.host.Store;
 public final class FileStore implements Store, AutoCloseable {
     /** Once this many bytes have been appended to a file, the next snapshot rewrites the file. */
     static final long REWRITE_BYTES = 16 << 20;
-    /** A write without a callback waits this long to share the fsync of a write that has one. */
-    private static final long LAZY_WRITE_DELAY_MS = 100;
+    /** A commit index waits at most this long to share the fsync of another write. */
+    private static final long COMMIT_INDEX_DELAY_MS = 100;
+    /** Lazily stored entries wait at most this long. A longer delay would occupy the disk with one large write. */
+    private static final long LAZY_ENTRIES_DELAY_MS = 25;
     /** A store that is being written verifies its files, and takes a checkpoint, once in this period. */
     private static final long BUSY_CHECK_MS = 250;
     /** An idle store verifies its files once in this period. */
@@ -44,8 +46,12 @@ public final class FileStore implements Store, AutoCloseable {
     public static final String FACTS_FILE = "node.log";
     private static final Pattern NAME = Pattern.compile("(?:group-([0-9a-f]{1,16})|node)\\.log");
 
-    /** A queued write. If {@code changes} is null, the file is deleted. */
-    private record Write(long group, boolean whole, List<Change> changes, Runnable onStored) {}
+    /** A queued write, which may wait {@code delayMs} for others. If {@code changes} is null, the file is deleted. */
+    private record Write(long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs) {
+        Write(long group, boolean whole, List<Change> changes, Runnable onStored) {
+            this(group, whole, changes, onStored, 0);
+        }
+    }
 
     private final Path directory;
     private final Fsync disk;
@@ -274,9 +280,18 @@ public final class FileStore implements Store, AutoCloseable {
 
     @Override
     public void storeEntries(long group, long firstIndex, List<byte[]> entries, Runnable onStored) {
+        add(group, cacheEntries(group, firstIndex, entries), onStored);
+    }
+
+    @Override
+    public void storeEntriesLazily(long group, long firstIndex, List<byte[]> entries, Runnable onStored) {
+        add(group, cacheEntries(group, firstIndex, entries), onStored, LAZY_ENTRIES_DELAY_MS);
+    }
+
+    private Change cacheEntries(long group, long firstIndex, List<byte[]> entries) {
         List<byte[]> kept = List.copyOf(entries);
         memory.storeEntries(group, firstIndex, kept, () -> {});
-        add(group, Change.entries(firstIndex, kept), onStored);
+        return Change.entries(firstIndex, kept);
     }
 
     @Override
@@ -338,7 +353,7 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void storeCommitted(long group, long index) {
         memory.storeCommitted(group, index);
-        writes.add(new Write(group, false, List.of(Change.committed(index)), null));
+        writes.add(new Write(group, false, List.of(Change.committed(index)), null, COMMIT_INDEX_DELAY_MS));
     }
 
     @Override
@@ -354,32 +369,42 @@ public final class FileStore implements Store, AutoCloseable {
     }
 
     private void add(long group, Change change, Runnable onStored) {
+        add(group, change, onStored, 0);
+    }
+
+    private void add(long group, Change change, Runnable onStored, long delayMs) {
         addedBytes.merge(group, (long) change.length(), Long::sum);
-        writes.add(new Write(group, false, List.of(change), onStored));
+        writes.add(new Write(group, false, List.of(change), onStored, delayMs));
     }
 
     // ---------------------------------------------------------------- writer thread
 
     private void write() {
-        List<Write> batch = new ArrayList<>();
         try {
             while (!closed || !writes.isEmpty()) {
-                long checkMs = writtenSinceCheckpoint ? BUSY_CHECK_MS : IDLE_CHECK_MS;
-                Write next = writes.poll(batch.isEmpty() ? checkMs : LAZY_WRITE_DELAY_MS, TimeUnit.MILLISECONDS);
-                if (next != null) {
-                    batch.add(next);
-                    writes.drainTo(batch);
-                }
-                if (next == null || closed || batch.stream().anyMatch(write -> write.onStored != null)) {
-                    complete(batch);
-                    batch.clear();
-                }
+                complete(nextBatch());
             }
         } catch (IOException e) {
             onFailure.accept(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The store is closed and has nothing left to write.
         }
+    }
+
+    /** Collects writes until one of them is due. Returns none if it is time to verify the files of an idle store. */
+    private List<Write> nextBatch() throws InterruptedException {
+        List<Write> batch = new ArrayList<>();
+        Write next = writes.poll(writtenSinceCheckpoint ? BUSY_CHECK_MS : IDLE_CHECK_MS, TimeUnit.MILLISECONDS);
+        long startNanos = System.nanoTime();
+        long delayMs = Long.MAX_VALUE;
+        while (next != null) {
+            batch.add(next);
+            delayMs = Math.min(delayMs, next.delayMs);
+            long leftNanos = TimeUnit.MILLISECONDS.toNanos(delayMs) - (System.nanoTime() - startNanos);
+            next = leftNanos > 0 ? writes.poll(leftNanos, TimeUnit.NANOSECONDS) : null;
+        }
+        writes.drainTo(batch);
+        return batch;
     }
 
     /**

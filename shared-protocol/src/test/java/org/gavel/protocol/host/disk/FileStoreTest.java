@@ -138,6 +138,25 @@ class FileStoreTest {
     }
 
     @Test
+    void shouldCompleteLazyEntriesInOrderAndWithoutAnotherWrite() throws Exception {
+        List<String> stored = new ArrayList<>();
+        boolean[] done = new boolean[1];
+        try (FileStore store = open()) {
+            store.storeEntriesLazily(GROUP, 1, List.of(bytes("one")), () -> stored.add("one"));
+            store.storePromise(GROUP, 3, 99, () -> stored.add("promise"));
+            while (stored.size() < 2) {
+                completions.take().run();
+            }
+            store.storeEntriesLazily(GROUP, 2, List.of(bytes("two")), () -> done[0] = true);
+            await(done);
+        }
+        assertThat(stored).containsExactly("one", "promise");
+        try (FileStore again = open()) {
+            assertThat(texts(again.recover(GROUP).orElseThrow())).containsExactly("one", "two");
+        }
+    }
+
+    @Test
     void shouldBoundTheFileSize() throws Exception {
         byte[] large = new byte[1 << 20];
         try (FileStore store = open()) {
