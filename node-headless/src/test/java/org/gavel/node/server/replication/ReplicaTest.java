@@ -3,8 +3,14 @@ package org.gavel.node.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -47,6 +53,34 @@ class ReplicaTest {
         assertThat(replica.committedIndex()).isEqualTo(5);
         assertThat(replica.storedIndex()).isEqualTo(10);
         assertThat(node.host.store().recover(20).orElseThrow().entries()).hasSize(5);
+    }
+
+    @Test
+    void shouldLetOnlyALeaderThatIsNoAcceptorStoreLazily() {
+        long acceptorsLogId = cluster.base.acceptors().get(0).logId();
+        assertThat(storeCallsOfLeader(30, acceptorsLogId)).containsExactly("storeEntries");
+        assertThat(storeCallsOfLeader(31, acceptorsLogId + 1)).containsExactly("storeEntriesLazily");
+    }
+
+    private List<String> storeCallsOfLeader(long group, long logId) {
+        List<String> calls = new ArrayList<>();
+        Store store = proxy(Store.class, (self, method, arguments) -> {
+            calls.add(method.getName());
+            return method.invoke(node.host.store(), arguments);
+        });
+        Host host = proxy(Host.class, (self, method, arguments) -> method.getName().equals("store") ? store : method.invoke(node.host, arguments));
+        Replica replica = new Replica(group, logId, host, node, node, GroupSettings.defaults(), () -> { }, (entry, outcome) -> { });
+        replica.start(cluster.base, true);
+        calls.clear();
+        sequence(replica, 3);
+        replica.flushAsLeader();
+        cluster.network.run(1);
+        assertThat(replica.storedIndex()).isEqualTo(3);
+        return calls;
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     @Test
