@@ -3,9 +3,13 @@ package org.gavel.node.verification.lab;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.gavel.node.verification.lab.LabNetwork.Machine;
 import org.gavel.node.verification.lab.Round.Moment;
 import org.gavel.node.verification.lab.Scenario.Nodes;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.TraceEvent;
 
 /**
  * The scenarios that measure how long bidders wait when the auctioneer goes silent. Neither fault produces a crash
@@ -118,13 +122,26 @@ final class SilentFailures {
 
     private static void duringBidding(Round round, Fault fault) throws InterruptedException {
         round.pass(round.random().nextInt(FAULT_DELAY_MAX_MS));
-        Machine machine = round.cluster().machineOf(round.holder("active"));
+        NodeStatus victim = round.holder("active");
+        Machine machine = round.cluster().machineOf(victim);
         round.note(fault.describe(machine));
         Moment start = Moment.now();
         fault.begin(round, machine);
         measureWait(round, start);
         fault.lift(round, machine);
         round.healed(Moment.now());
+        Uid uid = Uid.parseHex(victim.uid());
+        noteStep(round, start, "suspected", event -> event.kind().equals("suspected") && event.subject().equals(uid));
+        noteStep(round, start, "verdict", event -> event.kind().equals("dead") && event.subject().equals(uid));
+        noteStep(round, start, "successor", event -> event.kind().equals("serving") && event.protocol().equals("auction"));
+    }
+
+    /** Notes when a step of the failover first happened, which shows where the time went. */
+    private static void noteStep(Round round, Moment fault, String name, Predicate<TraceEvent> step) {
+        round.cluster().watched().eventsSince(fault.wallMs()).stream()
+                .filter(step)
+                .findFirst()
+                .ifPresent(event -> round.note(name + " at " + (event.atMs() - fault.wallMs()) + " ms"));
     }
 
     /** The faults alternate. In two rounds of four the bid follows at once, so that no heartbeat is overdue yet. */
