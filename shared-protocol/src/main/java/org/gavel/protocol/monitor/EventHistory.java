@@ -29,6 +29,8 @@ public final class EventHistory {
     static final int LEADERSHIP_MAX = 3_000;
     /** The quota for all other events, at most 2.3 MB. */
     static final int OTHERS_MAX = 1_000;
+    /** The most events that a node keeps. */
+    public static final int EVENTS_MAX = LEADERSHIP_MAX + OTHERS_MAX;
     /** Sentences are truncated, because they may quote data from an untrusted sender. */
     static final int SENTENCE_CHARS_MAX = 1_000;
     /** The number of failed elections that are kept for each group. */

@@ -6,6 +6,7 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.monitor.EventHistory;
 
 /**
  * Every queue, window, log and table stays within its limit (invariant 9), looked at now and then: what has a limit of its own by that, and every other collection inside
@@ -25,8 +26,9 @@ final class LimitCheck {
     private static final int LINKS_MAX = 1_024;
     /** Elements of any collection inside a node or client: the largest named limit of such a table, and the one element by which it is exceeded before the oldest goes. */
     private static final int TABLE_MAX = 1_024 + 1;
-    /** May have more: a group's log (its limit stands below), the numbers of sessions that are over, and what a node remembers to have happened. */
-    private static final Set<String> LARGER = Set.of("ReplicaLog.entries", "ReplicaLog.outcomes", "SessionTable.retired", "EventMemory.kept");
+    /** May have more: a group's log (its limit stands below) and the numbers of sessions that are over. */
+    private static final Set<String> LARGER = Set.of("ReplicaLog.entries", "ReplicaLog.outcomes", "SessionTable.retired");
+    private static final String EVENT_HISTORY = EventHistory.class.getSimpleName() + ".kept";
     private static final long TABLES_EVERY_NS = 50_000_000_000L;
 
     private final World world;
@@ -73,7 +75,9 @@ final class LimitCheck {
 
     private void lookAtTables(Object owner, Object inside) {
         tables.of(inside, (name, size) -> {
-            if (size > TABLE_MAX && !LARGER.contains(name)) {
+            if (name.equals(EVENT_HISTORY)) {
+                limit(name + " of " + owner, size, EventHistory.EVENTS_MAX);
+            } else if (size > TABLE_MAX && !LARGER.contains(name)) {
                 limit(name + " of " + owner, size, TABLE_MAX);
             }
         });
