@@ -1,0 +1,54 @@
+package org.gavel.protocol.heartbeat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks how long a detector without witnesses probes an overdue peer. */
+class OverduePeerTest {
+    @ParameterizedTest
+    @CsvSource({"100, 160", "2000, 500", "8000, 2000"})
+    void shouldWaitAQuarterOfAHeartbeat(long periodMs, long patienceMs) {
+        DetectorPair pair = new DetectorPair(2, HeartbeatSettings.DEFAULT.withPeriodMs(periodMs));
+        pair.watch(2);
+
+        assertThat(timeToVerdictMs(pair)).isBetween(patienceMs, patienceMs * 5 / 4);
+    }
+
+    @Test
+    void shouldWaitLongerAfterItsOwnStall() {
+        DetectorPair pair = new DetectorPair(2);
+        pair.watch(2);
+        pair.member(1).party.pause();
+        pair.network.runFor(600);
+        pair.member(1).party.resume();
+        pair.network.runFor(10);
+
+        assertThat(timeToVerdictMs(pair)).isBetween(1_000L, 2_000L);
+    }
+
+    @Test
+    void shouldNotReportAPeerThatAnswersTheFirstProbe() {
+        DetectorPair pair = new DetectorPair(2);
+        pair.watch(2);
+
+        pair.hint(2, HintKind.CLIENT_WAITING);
+        pair.network.runFor(5_000);
+
+        assertThat(pair.member(1).told).isEmpty();
+        assertThat(pair.network.traces).isEmpty();
+    }
+
+    private static long timeToVerdictMs(DetectorPair pair) {
+        pair.member(2).party.pause();
+        pair.hint(2, HintKind.UNACKNOWLEDGED);
+        long waitedMs = 0;
+        while (!pair.member(1).told.contains("dead 2") && waitedMs < 10_000) {
+            pair.network.runFor(1);
+            waitedMs++;
+        }
+        return waitedMs;
+    }
+}
