@@ -14,6 +14,7 @@ import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
@@ -209,9 +210,14 @@ public final class StartAuctionService {
                         .anyMatch(a -> !a.freed() && (a.stage().isOver() || endsSoon(a)));
     }
 
+    /** An auctioneer reports the close before the ring's log has the result, and a client may be quicker than that. */
     private boolean endsSoon(DirectoryEntry auction) {
         Message.ActiveReport report = reports.apply(auction.auctionId());
-        return report != null && report.state().equals("running") && report.endsInMs() < FREE_SOON_MS;
+        if (report == null) {
+            return false;
+        }
+        return report.state().equals(AuctionPhase.CLOSED.word())
+                || report.state().equals(AuctionPhase.RUNNING.word()) && report.endsInMs() < FREE_SOON_MS;
     }
 
     private String refusal(RingCommand.Start start) {
