@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.ServerNode;
 import org.gavel.node.server.context.NodeSettings;
@@ -15,11 +16,11 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 
-/** Simulates an auction whose auctioneer crashes twice during the bidding. */
+/** Simulates an auction whose auctioneer fails twice during the bidding: by a crash, and then silently. */
 public final class WarmUp {
     private static final String CLUSTER = "rehearsal";
     private static final int NODES = 5;
-    private static final int FAILOVERS = 2;
+    private static final List<Consumer<SimulatedHost>> FAILURES = List.of(SimulatedHost::crash, SimulatedHost::powerOff);
     private static final int BIDS = 3;
     private static final long TIMEOUT_MS = 60_000;
     private static final long AUCTION_MS = 600_000;
@@ -62,12 +63,12 @@ public final class WarmUp {
         String auctionId =
                 await(seller.start(StartRequest.of("lamp", AUCTION_MS))).auctionId();
         AuctionClient bidder = client(2);
-        for (int i = 0; i < FAILOVERS; i++) {
+        for (Consumer<SimulatedHost> failure : FAILURES) {
             bid(bidder, auctionId);
             String auctioneer = await(seller.status()).auctions().get(0).active();
             for (int n = 0; n < NODES; n++) {
                 if (nodes.get(n).self().uid().toString().equals(auctioneer)) {
-                    hosts.get(n).crash();
+                    failure.accept(hosts.get(n));
                 }
             }
             bid(bidder, auctionId);
