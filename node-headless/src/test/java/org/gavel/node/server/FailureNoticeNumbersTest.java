@@ -45,16 +45,18 @@ class FailureNoticeNumbersTest {
         first.node.participant().watchVerdicts(watcher(own, numbers));
         first.host.storeDelay(SLOW_DISK_MS);
         cluster.await("it is a member", () -> isMember(first), 20_000);
-        first.host.execute(() ->
-                first.node.participant().announceFailure(new Message.Verdict(members.get(0).node.self(), "so it seems")));
+        first.host.execute(() -> first.node
+                .participant()
+                .announceFailure(new Message.Verdict(members.get(0).node.self(), "so it seems")));
         cluster.run(1);
         first.host.powerOff();
 
         Running second = cluster.restartWithDisk(first);
         second.node.participant().watchVerdicts(watcher(own, numbers));
         cluster.await("it is a member again", () -> isMember(second), 20_000);
-        second.host.execute(() ->
-                second.node.participant().announceFailure(new Message.Verdict(members.get(1).node.self(), "so it seems")));
+        second.host.execute(() -> second.node
+                .participant()
+                .announceFailure(new Message.Verdict(members.get(1).node.self(), "so it seems")));
         cluster.start(1).settle();
         cluster.run(1_000);
 
@@ -82,8 +84,9 @@ class FailureNoticeNumbersTest {
                                 .toList(),
                         manager.uid())
                 .next(manager.node.ring().group().epoch(), manager.uid());
-        manager.host.execute(() ->
-                manager.node.participant().announceFailure(new Message.Verdict(idle.get(0).node.self(), "so it seems")));
+        manager.host.execute(() -> manager.node
+                .participant()
+                .announceFailure(new Message.Verdict(idle.get(0).node.self(), "so it seems")));
         cluster.run(1_000);
         manager.host.execute(
                 () -> manager.node.ring().group().reconfigure(without.acceptors(), RingState.payload(without)));
@@ -95,8 +98,9 @@ class FailureNoticeNumbersTest {
                 manager.node.ring().group().takeOver(manager.node.ring().group().epoch() + 1));
         cluster.settle();
         long back = manager.node.ring().view().id().number();
-        manager.host.execute(() ->
-                manager.node.participant().announceFailure(new Message.Verdict(idle.get(1).node.self(), "so it seems")));
+        manager.host.execute(() -> manager.node
+                .participant()
+                .announceFailure(new Message.Verdict(idle.get(1).node.self(), "so it seems")));
         cluster.run(1_000);
 
         assertThat(delivered.values())

@@ -140,8 +140,7 @@ class MachineSpreadTest {
         startAuction("aabbc");
         assertThat(status().machineRisks())
                 .extracting(MachineRisk::machine, MachineRisk::stopsRing, MachineRisk::remedy)
-                .containsExactly(tuple(
-                        "10.0.0.1", false, "Start another node on the machine at 10.0.0.3."));
+                .containsExactly(tuple("10.0.0.1", false, "Start another node on the machine at 10.0.0.3."));
 
         world.startNode(new Uid(1), "c");
         world.run(3_000);

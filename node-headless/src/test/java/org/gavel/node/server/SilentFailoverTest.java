@@ -132,10 +132,13 @@ class SilentFailoverTest {
         Running follower = cluster.followers(LAMP).get(0);
 
         follower.host.isolate(4_000);
-        follower.host.execute(() -> follower.node.detector().hint(auctioneer.node.self().peer(), HintKind.UNACKNOWLEDGED));
+        follower.host.execute(
+                () -> follower.node.detector().hint(auctioneer.node.self().peer(), HintKind.UNACKNOWLEDGED));
         cluster.run(10_000);
 
-        assertThat(events).anyMatch(event -> event.kind().equals("suspected") && event.node().equals(follower.uid()));
+        assertThat(events)
+                .anyMatch(event ->
+                        event.kind().equals("suspected") && event.node().equals(follower.uid()));
         assertThat(verdicts()).noneMatch(verdict -> verdict.node().equals(follower.uid()));
         assertThat(cluster.active(LAMP)).isSameAs(auctioneer);
     }
@@ -145,7 +148,9 @@ class SilentFailoverTest {
         startAuction(1);
         Running auctioneer = cluster.active(LAMP);
 
-        cluster.net.partition(List.of(auctioneer.host), List.of(bidder.host, cluster.followers(LAMP).get(0).host));
+        cluster.net.partition(
+                List.of(auctioneer.host),
+                List.of(bidder.host, cluster.followers(LAMP).get(0).host));
         bidder.host.execute(() -> bidder.client.bid(LAMP, amount + 1_000, null));
         cluster.run(10_000);
 
@@ -183,14 +188,16 @@ class SilentFailoverTest {
 
     private List<String> takeOvers() {
         return events.stream()
-                .filter(event -> event.protocol().equals("replication") && event.kind().equals("serving"))
+                .filter(event ->
+                        event.protocol().equals("replication") && event.kind().equals("serving"))
                 .map(event -> event.node().shortForm() + " " + event.sentence())
                 .toList();
     }
 
     private List<TraceEvent> verdicts() {
         return events.stream()
-                .filter(event -> event.protocol().equals("heartbeat") && event.kind().equals("dead"))
+                .filter(event ->
+                        event.protocol().equals("heartbeat") && event.kind().equals("dead"))
                 .toList();
     }
 

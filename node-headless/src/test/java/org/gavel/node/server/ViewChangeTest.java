@@ -19,7 +19,8 @@ class ViewChangeTest {
     void shouldKeepARestartingMemberWhileTheOthersAreTooFew() {
         cluster.start(7).settle();
         cluster.run(5_000);
-        List<Running> others = cluster.nodes.stream().filter(n -> n != cluster.inm()).toList();
+        List<Running> others =
+                cluster.nodes.stream().filter(n -> n != cluster.inm()).toList();
         Running restarting = others.get(3);
         others.subList(0, 3).forEach(n -> n.host.powerOff());
         restarting.host.crash();

@@ -148,7 +148,10 @@ class ElectionAccountsTest {
         fjordIsElected();
         leads(FJORD, 12, CEDAR);
 
-        assertThat(sentences()).singleElement().asString().startsWith("amber stopped responding (three heartbeats were missed). fjord");
+        assertThat(sentences())
+                .singleElement()
+                .asString()
+                .startsWith("amber stopped responding (three heartbeats were missed). fjord");
     }
 
     @Test
@@ -233,7 +236,8 @@ class ElectionAccountsTest {
         assertThat(sentences())
                 .singleElement()
                 .asString()
-                .startsWith("amber stopped responding (three heartbeats were missed). fjord (b04f) took over lamp-1 in 10 ms");
+                .startsWith(
+                        "amber stopped responding (three heartbeats were missed). fjord (b04f) took over lamp-1 in 10 ms");
     }
 
     /** The node was nominated and had followers, but a new election started before it served. */

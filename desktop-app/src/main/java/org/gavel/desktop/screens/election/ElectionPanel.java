@@ -15,7 +15,6 @@ import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 
 /** Presents the elections of one ring: the step bar, the Tokens card and the result card. */

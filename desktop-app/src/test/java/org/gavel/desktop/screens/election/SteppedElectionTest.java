@@ -45,14 +45,14 @@ class SteppedElectionTest {
         try (TestWindow window = TestWindow.open(feed)) {
             feed.speed(SimulatedFeed.SPEED_MAX);
             TestWindow.await(
-                    "there is a manager", () -> presented(window).elections().latest().isPresent());
+                    "there is a manager",
+                    () -> presented(window).elections().latest().isPresent());
             Uid highest = new Uid(-2);
             feed.stage(world -> world.startNode(highest));
-            TestWindow.await(
-                    "the highest ID has taken over",
-                    () -> presented(window).elections().latest().stream()
-                            .anyMatch(election -> election.account().leader().equals(highest)));
-            assertThat(TestWindow.call(() -> isShown(window, "election-steps") || isShown(window, "election-result-headline")))
+            TestWindow.await("the highest ID has taken over", () -> presented(window).elections().latest().stream()
+                    .anyMatch(election -> election.account().leader().equals(highest)));
+            assertThat(TestWindow.call(
+                            () -> isShown(window, "election-steps") || isShown(window, "election-result-headline")))
                     .isFalse();
         }
     }

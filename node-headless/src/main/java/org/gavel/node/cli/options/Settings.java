@@ -38,7 +38,8 @@ public final class Settings implements IDefaultValueProvider {
             Set.of("config", "help", "version", "moved", "yes", "exit-with-parent");
     /**
      * Options that share a setting's name but mean something else, and so never take its value: a sale's name, a
-     * scratch folder, histories that are overwritten instead of appended to, and the sizes of clusters made for one run.
+     * scratch folder, histories that are overwritten instead of appended to, and the sizes of clusters made for one
+     * run.
      */
     private static final Set<String> OTHER_MEANING = Set.of(
             "sell --name",

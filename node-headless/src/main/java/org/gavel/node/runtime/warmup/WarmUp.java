@@ -20,7 +20,8 @@ import org.gavel.protocol.link.LinkLayer;
 public final class WarmUp {
     private static final String CLUSTER = "rehearsal";
     private static final int NODES = 5;
-    private static final List<Consumer<SimulatedHost>> FAILURES = List.of(SimulatedHost::crash, SimulatedHost::powerOff);
+    private static final List<Consumer<SimulatedHost>> FAILURES =
+            List.of(SimulatedHost::crash, SimulatedHost::powerOff);
     private static final int BIDS = 3;
     private static final long TIMEOUT_MS = 60_000;
     private static final long AUCTION_MS = 600_000;

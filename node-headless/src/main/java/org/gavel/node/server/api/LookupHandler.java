@@ -99,7 +99,8 @@ public final class LookupHandler {
         DirectoryEntry auction = current.ring().state().auction(auctionId).orElse(null);
         if (auction == null) {
             // Without a quorum, this side of a partition cannot know what the other side has started.
-            return new Location(current.ring().isLed() && !seemsCutOff() ? State.UNKNOWN : State.ELECTING, 0, null, null);
+            return new Location(
+                    current.ring().isLed() && !seemsCutOff() ? State.UNKNOWN : State.ELECTING, 0, null, null);
         }
         long group = auction.assignment().group();
         boolean over = auction.stage().isOver();
@@ -117,9 +118,9 @@ public final class LookupHandler {
     }
 
     /**
-     * Probes the nodes that this one monitors, and returns true if most have not answered the probes of earlier lookups.
-     * The others replace a manager that is cut off sooner than it misses their heartbeats. A client believes only the
-     * third denial in a row, and by then the probes have had their time.
+     * Probes the nodes that this one monitors, and returns true if most have not answered the probes of earlier
+     * lookups. The others replace a manager that is cut off sooner than it misses their heartbeats. A client believes
+     * only the third denial in a row, and by then the probes have had their time.
      */
     private boolean seemsCutOff() {
         List<NodeRef> monitored = context.watchlist().nodes();

@@ -112,7 +112,9 @@ final class MachineRisks {
         return "No action is needed: a node on another machine is about to take over a replica.";
     }
 
-    /** Returns a machine without any of these nodes. They are on fewer than three, and the ring is on at least three. */
+    /**
+     * Returns a machine without any of these nodes. They are on fewer than three, and the ring is on at least three.
+     */
     private MachineId unusedMachine(List<NodeRef> nodes) {
         return byMachine.keySet().stream()
                 .filter(machine -> elsewhere(nodes, machine) == nodes.size())

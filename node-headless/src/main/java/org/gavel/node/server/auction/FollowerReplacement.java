@@ -230,7 +230,8 @@ final class FollowerReplacement {
         List<Acceptor> candidates = new ArrayList<>(wanted);
         ready.stream()
                 .filter(n -> directory.isAssigned(n.node()))
-                .filter(n -> wanted.stream().noneMatch(a -> a.node().uid().equals(n.node().uid())))
+                .filter(n -> wanted.stream()
+                        .noneMatch(a -> a.node().uid().equals(n.node().uid())))
                 .forEach(candidates::add);
         candidates.add(own);
         return placement.onSeparateMachines(candidates, Acceptor::node).orElse(wanted);

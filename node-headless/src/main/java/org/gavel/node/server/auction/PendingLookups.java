@@ -19,6 +19,7 @@ final class PendingLookups {
     private static final int CLIENTS_MAX = 1_024;
     /** A client that is still looking repeats its lookup within this time. */
     private static final long EXPIRY_MS = 1_000;
+
     private final NodeContext context;
     private final long number;
     private final String auctionId;

@@ -78,9 +78,8 @@ final class Rebalancer {
                 && members.size() == AuctionGroup.MEMBERS
                 && report.members().size() == AuctionGroup.MEMBERS
                 && members.stream()
-                        .allMatch(m -> report.members().contains(m.uid())
-                                && ring.isMember(m.peer())
-                                && !ring.isDead(m.uid()));
+                        .allMatch(m ->
+                                report.members().contains(m.uid()) && ring.isMember(m.peer()) && !ring.isDead(m.uid()));
     }
 
     private void propose(DirectoryEntry auction, Placement.Move move) {

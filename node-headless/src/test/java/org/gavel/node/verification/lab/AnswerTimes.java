@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Records when one client sent each bid and received its answer. The client takes the times itself, with {@link
- * System#nanoTime}, which all processes on Linux share. All methods may be called from any thread.
+ * Records when one client sent each bid and received its answer. The client takes the times itself, with
+ * {@link System#nanoTime}, which all processes on Linux share. All methods may be called from any thread.
  */
 final class AnswerTimes {
     private record Answer(long sentNs, long answeredNs, boolean accepted) {}

@@ -80,8 +80,8 @@ record CalmScenario(int minutes, boolean startsLoad) {
     }
 
     private void observe(Round round) throws InterruptedException {
-        Map<String, Position> before = round.cluster().watched().statuses().stream()
-                .collect(Collectors.toMap(NodeStatus::name, Position::of));
+        Map<String, Position> before =
+                round.cluster().watched().statuses().stream().collect(Collectors.toMap(NodeStatus::name, Position::of));
         Moment start = Moment.now();
         while (round.isSound() && start.sinceMs() < TimeUnit.MINUTES.toMillis(minutes)) {
             round.pass(POLL_MS);
@@ -100,8 +100,8 @@ record CalmScenario(int minutes, boolean startsLoad) {
         if (!round.isSound()) {
             round.cluster().watched().eventsSince(System.currentTimeMillis() - EVENTS_SHOWN_MS).stream()
                     .filter(event -> event.protocol().equals("heartbeat") || event.isOfLeadership())
-                    .forEach(event -> round.complain(
-                            event.atMs() - start.wallMs() + " ms: " + event.node().shortForm() + " " + event.sentence()));
+                    .forEach(event -> round.complain(event.atMs() - start.wallMs() + " ms: "
+                            + event.node().shortForm() + " " + event.sentence()));
             round.abandon();
         }
     }

@@ -11,9 +11,9 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
- * The scenario in which three machines run two nodes each, and each machine in turn is unplugged during one auction.
- * In odd rounds a machine stays away until the ring has evicted its nodes. In even rounds it returns as soon as bids
- * are accepted again.
+ * The scenario in which three machines run two nodes each, and each machine in turn is unplugged during one auction. In
+ * odd rounds a machine stays away until the ring has evicted its nodes. In even rounds it returns as soon as bids are
+ * accepted again.
  */
 final class MachineLoss {
     static final List<Machine> MACHINES = LabNetwork.SERVERS.subList(0, 3);

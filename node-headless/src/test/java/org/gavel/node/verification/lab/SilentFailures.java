@@ -96,7 +96,8 @@ final class SilentFailures {
 
     private static boolean awaitAnswers(Round round, List<AnswerTimes> clients, long sinceNs)
             throws InterruptedException {
-        round.await("answers during the fault", ANSWER_MS, () -> round.isOver() ? null : missingAnswer(clients, sinceNs));
+        round.await(
+                "answers during the fault", ANSWER_MS, () -> round.isOver() ? null : missingAnswer(clients, sinceNs));
         if (round.isOver() && missingAnswer(clients, sinceNs) != null) {
             round.complain("the auction closed before the wait was measured; the machine may be overloaded");
         }
@@ -104,7 +105,8 @@ final class SilentFailures {
     }
 
     private static String missingAnswer(List<AnswerTimes> clients, long sinceNs) {
-        if (clients.stream().anyMatch(client -> client.firstAnswerNs(sinceNs, false).isEmpty())) {
+        if (clients.stream()
+                .anyMatch(client -> client.firstAnswerNs(sinceNs, false).isEmpty())) {
             return "a client has had no answer";
         }
         return firstAcceptedNs(clients, sinceNs).isEmpty() ? "no bid was accepted" : null;
@@ -131,9 +133,21 @@ final class SilentFailures {
         fault.lift(round, machine);
         round.healed(Moment.now());
         Uid uid = Uid.parseHex(victim.uid());
-        noteStep(round, start, "suspected", event -> event.kind().equals("suspected") && event.subject().equals(uid));
-        noteStep(round, start, "verdict", event -> event.kind().equals("dead") && event.subject().equals(uid));
-        noteStep(round, start, "successor", event -> event.kind().equals("serving") && event.protocol().equals("auction"));
+        noteStep(
+                round,
+                start,
+                "suspected",
+                event -> event.kind().equals("suspected") && event.subject().equals(uid));
+        noteStep(
+                round,
+                start,
+                "verdict",
+                event -> event.kind().equals("dead") && event.subject().equals(uid));
+        noteStep(
+                round,
+                start,
+                "successor",
+                event -> event.kind().equals("serving") && event.protocol().equals("auction"));
     }
 
     /** Notes when a step of the failover first happened, which shows where the time went. */

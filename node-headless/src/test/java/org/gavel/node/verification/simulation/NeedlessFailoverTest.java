@@ -28,7 +28,8 @@ class NeedlessFailoverTest {
     @Timeout(3_600)
     void shouldKeepEveryRoleDespiteLossJitterAndStalls() {
         List<String> failures = new ArrayList<>();
-        LongStream.range(FIRST_SEED, FIRST_SEED + MINUTES).forEach(seed -> run(seed).ifPresent(failures::add));
+        LongStream.range(FIRST_SEED, FIRST_SEED + MINUTES)
+                .forEach(seed -> run(seed).ifPresent(failures::add));
 
         assertThat(failures.stream().limit(3))
                 .as("%d of %d simulated minutes had a needless failover", failures.size(), MINUTES)
@@ -53,6 +54,7 @@ class NeedlessFailoverTest {
                     .as("accepted bids of seed %d", seed)
                     .isGreaterThanOrEqualTo(bidding.bidsWithin(MINUTE_MS) / 4);
         }
-        return change.map(what -> "\n-Dgavel.seed=" + seed + " -Dgavel.calm.minutes=1, bidding " + bidding + ": " + what);
+        return change.map(
+                what -> "\n-Dgavel.seed=" + seed + " -Dgavel.calm.minutes=1, bidding " + bidding + ": " + what);
     }
 }

@@ -60,13 +60,16 @@ final class UnsteadyCluster {
             List<Uid> acceptors) {
         static Roles of(NodeInspection node) {
             RingView view = node.view();
-            boolean inAuction = node.auctionGroup() != null && node.auctionGroup().latestConfiguration() != null;
+            boolean inAuction =
+                    node.auctionGroup() != null && node.auctionGroup().latestConfiguration() != null;
             return new Roles(
                     node.isManager(),
                     node.isActive(),
                     node.ringGroup() == null ? 0 : node.ringGroup().promisedEpoch(),
                     inAuction ? node.auctionGroup().promisedEpoch() : 0,
-                    view == null ? List.of() : view.nodes().stream().map(NodeRef::uid).toList(),
+                    view == null
+                            ? List.of()
+                            : view.nodes().stream().map(NodeRef::uid).toList(),
                     inAuction ? acceptorsOf(node) : List.of());
         }
 

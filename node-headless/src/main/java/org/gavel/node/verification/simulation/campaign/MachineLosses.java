@@ -73,10 +73,15 @@ final class MachineLosses {
         underWay = true;
         Supplier<List<String>> standstills = bidder == null ? List::of : watchProgress(lost);
         Runnable bringBack = takeAway(lost, backAtMs, random);
-        await(standstills, CONTINUE_MS, quietFromMs, "without " + machine, () -> world.at(backAtMs, () -> {
-            bringBack.run();
-            awaitSpread(machine);
-        }));
+        await(
+                standstills,
+                CONTINUE_MS,
+                quietFromMs,
+                "without " + machine,
+                () -> world.at(backAtMs, () -> {
+                    bringBack.run();
+                    awaitSpread(machine);
+                }));
         return true;
     }
 
@@ -102,7 +107,9 @@ final class MachineLosses {
                 world.network().mend(one, other);
                 world.network().mend(other, one);
             }));
-            off.stream().filter(world.nodes()::contains).forEach(node -> world.restart(node, random.nextBoolean(), true));
+            off.stream()
+                    .filter(world.nodes()::contains)
+                    .forEach(node -> world.restart(node, random.nextBoolean(), true));
         };
     }
 
