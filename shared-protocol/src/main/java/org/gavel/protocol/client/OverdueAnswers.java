@@ -24,7 +24,7 @@ final class OverdueAnswers {
     /**
      * Creates the watch.
      *
-     * @param onChange receives true when an answer becomes overdue, and false when the auctioneer is heard again
+     * @param onChange receives true when an answer becomes overdue, and false when the auctioneer responds again
      */
     OverdueAnswers(Host host, BooleanSupplier isWaiting, LongSupplier roundTripMicros, Consumer<Boolean> onChange) {
         this.host = host;

@@ -29,7 +29,7 @@ final class AuctionBook {
     static final int PARTICIPANTS_MAX = 500;
 
     private final String me;
-    /** By their numbers: the answer to one of the user's bids may come before the events that are told to all. */
+    /** By their numbers: the answer to one of the user's bids may come before the events that all clients receive. */
     private final NavigableMap<Long, BidLine> lines = new TreeMap<>();
     /** By their numbers too, so that the event of the user's bid corrects the time that was estimated for its answer. */
     private final NavigableMap<Long, PriceStep> steps = new TreeMap<>();

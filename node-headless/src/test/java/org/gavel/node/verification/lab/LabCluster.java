@@ -64,7 +64,7 @@ final class LabCluster {
     private final Map<Machine, LocalNode> nodes = new LinkedHashMap<>();
     private final Map<Machine, SmallDisk> smallDisks = new LinkedHashMap<>();
     private final List<LabClient> clients = new ArrayList<>();
-    /** The nodes that were heard at the start. On three machines they draw their own IDs, and none is ever killed. */
+    /** The nodes that responded at the start. On three machines they draw their own IDs, and none is ever killed. */
     private final Set<String> firstUids = new HashSet<>();
     private final WatchedCluster watched;
     private final GavelClient house;

@@ -20,7 +20,7 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
  * Takes a whole machine away without any sign to the others, and brings it back. It is unplugged, sleeps or loses
  * power. Only one machine is away at a time.
  *
- * <p>If a plan has no other faults, nothing else can excuse a standstill. The machine then stays away until the ring
+ * <p>If a plan has no other faults, nothing else can excuse a pause. The machine then stays away until the ring
  * and every spread auction have committed without it, and the next loss waits until the auctions are spread again.
  */
 final class MachineLosses {
@@ -71,10 +71,10 @@ final class MachineLosses {
                 living.stream().filter(node -> node.machine().equals(machine)).toList();
         long backAtMs = Math.min(quietFromMs, world.nowMs() + 1 + random.nextLong(AWAY_MS_MAX));
         underWay = true;
-        Supplier<List<String>> standstills = bidder == null ? List::of : watchProgress(lost);
+        Supplier<List<String>> stalls = bidder == null ? List::of : watchProgress(lost);
         Runnable bringBack = takeAway(lost, backAtMs, random);
         await(
-                standstills,
+                stalls,
                 CONTINUE_MS,
                 quietFromMs,
                 "without " + machine,
@@ -127,11 +127,11 @@ final class MachineLosses {
         }
         boolean ringHasQuorum = 2 * lost.size() < world.livingNodes().size();
         return () -> {
-            List<String> standstills = new ArrayList<>(ringHasQuorum ? unanswered.values() : List.of());
+            List<String> stalls = new ArrayList<>(ringHasQuorum ? unanswered.values() : List.of());
             if (ringHasQuorum && !hasRingEvicted(lost)) {
-                standstills.add("the ring has not committed a view");
+                stalls.add("the ring has not committed a view");
             }
-            return standstills;
+            return stalls;
         };
     }
 

@@ -32,7 +32,7 @@ public final class InvariantNames {
     public static final String LCR_COST = "lcr-message-counts";
     /** Eventually: one view with one INM, the highest-uid idle node; auctions whole; operations answered; no stale duty. */
     public static final String HEALS = "heals-in-time";
-    /** Bids go on while one of three or more machines is away, and acceptors are spread over machines afterwards. */
+    /** Bidding continues while one of three or more machines is away, and acceptors are spread over machines afterwards. */
     public static final String SURVIVES_A_MACHINE = "survives-one-machine";
     /** Each view of a foundation is built on the one installed before it (protocol.md section 8). */
     public static final String VIEWS_FOLLOW = "views-follow-each-other";
