@@ -1,8 +1,10 @@
 package org.gavel.desktop.screens.timeline;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,8 @@ final class BidEpisodes {
     private static final Pattern BID = Pattern.compile("^committed entry \\d+ \\(bid of (\\S+) (\\w+)\\)");
 
     private record Key(long group, long index) {}
+
+    private record Session(long group, Uid client) {}
 
     private static final class Command {
         private final List<TimelineEntry> entries = new ArrayList<>();
@@ -57,6 +61,19 @@ final class BidEpisodes {
         private boolean isReplica(Uid node, Uid auctioneer) {
             return replicas.contains(node)
                     && auctioneer.equals(submitted.event().node());
+        }
+
+        boolean isBid() {
+            return committed != null
+                    && BID.matcher(committed.event().sentence()).find();
+        }
+
+        Episode episode(String title, String detail, String answer) {
+            Map<Long, String> notes = new HashMap<>();
+            entries.stream()
+                    .filter(TimelineEntry::isClient)
+                    .forEach(entry -> notes.put(entry.number(), entry.event().isSending() ? title : answer));
+            return new Episode(title, detail, notes, entries, List.of(), null);
         }
 
         void add(TimelineEntry entry) {
@@ -105,7 +122,29 @@ final class BidEpisodes {
                 }
             }
         }
-        return commands.stream().map(command -> episode(command, wording)).toList();
+        return episodes(commands, entries, wording);
+    }
+
+    /** A client sends its first bid right after its join, and both travel together. They form one episode. */
+    private static List<Episode> episodes(List<Command> commands, List<TimelineEntry> entries, Wording wording) {
+        Map<Long, Integer> positions = new HashMap<>();
+        entries.forEach(entry -> positions.put(entry.number(), positions.size()));
+        Comparator<TimelineEntry> order = Comparator.comparing(entry -> positions.get(entry.number()));
+        Map<Command, Episode> episodes = new LinkedHashMap<>();
+        Map<Session, Command> latest = new HashMap<>();
+        for (Command command : commands) {
+            TraceEvent submitted = command.submitted.event();
+            Command before = latest.put(new Session(submitted.group(), submitted.peer()), command);
+            Episode episode = episode(command, wording);
+            boolean followsRequest = before != null && before.committed != null && !before.isBid();
+            if (command.isBid()
+                    && followsRequest
+                    && order.compare(episode.first(), episodes.get(before).last()) < 0) {
+                episode = episode.including(episodes.remove(before), order);
+            }
+            episodes.put(command, episode);
+        }
+        return List.copyOf(episodes.values());
     }
 
     /** Events name the log entry only in their sentence. */
@@ -117,17 +156,17 @@ final class BidEpisodes {
     /** A command that is not known to be a bid, such as a join, is called a request. */
     private static Episode episode(Command command, Wording wording) {
         if (command.committed == null) {
-            return new Episode("Request", "no commit seen", "Answer", command.entries, List.of(), null);
+            return command.episode("Request", "no commit seen", "Answer");
         }
         TraceEvent committed = command.committed.event();
         String took = " in "
                 + Episode.duration(committed.atMs() - command.submitted.event().atMs());
         Matcher bid = BID.matcher(committed.sentence());
         if (!bid.find()) {
-            return new Episode("Request", "committed" + took, "Answer", command.entries, List.of(), null);
+            return command.episode("Request", "committed" + took, "Answer");
         }
         String amount = wording.money(committed.group()).reformat(bid.group(1));
         String answer = bid.group(2).equals("accepted") ? "Accepted" : "Rejected";
-        return new Episode("Bid " + amount, bid.group(2) + took, answer, command.entries, List.of(), null);
+        return command.episode("Bid " + amount, bid.group(2) + took, answer);
     }
 }

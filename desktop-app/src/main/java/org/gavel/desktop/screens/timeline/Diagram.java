@@ -84,6 +84,15 @@ record Diagram(
                 .findFirst();
     }
 
+    /** Returns the label of a message whose receipt was not traced. */
+    String missingReceipt(Arrow arrow) {
+        double x = arrow.from().x();
+        boolean isDown = spans.stream()
+                .filter(span -> span.lane() == arrow.toLane() && span.state() == State.DOWN)
+                .anyMatch(span -> span.fromX() < x && x < span.toX());
+        return isDown ? lanes.get(arrow.toLane()).name() + " is down" : "No receipt";
+    }
+
     /** Describes the diagram for a screen reader. */
     String summary() {
         List<String> clients =

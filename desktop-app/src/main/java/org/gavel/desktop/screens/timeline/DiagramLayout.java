@@ -248,7 +248,7 @@ final class DiagramLayout {
             case DISCARD -> "Discarded";
             case NOMINATION -> "Own ID is back";
             case AUCTIONEER, MANAGER -> wording.place(entry) + " leads";
-            case CLIENT -> episode == null ? "" : event.isSending() ? episode.title() : episode.answer();
+            case CLIENT -> episode == null ? "" : episode.notes().get(entry.number());
             case ROUTINE -> event.kind().equals("dead") ? "Gives up on " + wording.name(event.subject()) : event.kind();
             case DOT ->
                 switch (event.kind()) {

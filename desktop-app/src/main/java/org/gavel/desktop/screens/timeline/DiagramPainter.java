@@ -69,7 +69,10 @@ final class DiagramPainter {
         boxes.forEach(this::frame);
         lifelines();
         skips();
-        boxes.forEach(this::headings);
+        // Later boxes come first, so that a heading that stays in view cannot displace their titles.
+        for (int i = boxes.size() - 1; i >= 0; i--) {
+            headings(boxes.get(i));
+        }
         axis();
         g.save();
         g.beginPath();
@@ -360,7 +363,15 @@ final class DiagramPainter {
         dim(arrow.from());
         double y = plot.y(arrow.from().lane());
         double side = Math.signum(plot.y(arrow.toLane()) - y);
-        label("No receipt", plot.x(endX(arrow)) - 30, y + side * 28, Palette.Ink.MUTED, false);
+        String text = diagram.missingReceipt(arrow);
+        double width = palette.width(text, false);
+        double x = plot.x(endX(arrow));
+        // The sender's next message often leaves to the right, so the label prefers the left.
+        for (double left : new double[] {x - width, x - 30, x}) {
+            if (label(text, left, y + side * 28, Palette.Ink.MUTED, false)) {
+                return;
+            }
+        }
     }
 
     private boolean label(String text, double x, double y, Palette.Ink ink, boolean isBold) {

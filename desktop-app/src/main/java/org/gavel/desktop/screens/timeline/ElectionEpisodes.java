@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.timeline;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.gavel.desktop.model.Election;
 import org.gavel.protocol.explain.ElectionAccount;
@@ -39,7 +40,8 @@ final class ElectionEpisodes {
             }
             if (!own.isEmpty()) {
                 String title = account.isOfRing() ? "Manager election" : "Election";
-                episodes.add(new Episode(title, detail(account, wording), "", own, phases(own, account), election));
+                episodes.add(
+                        new Episode(title, detail(account, wording), Map.of(), own, phases(own, account), election));
             }
         }
         return episodes;

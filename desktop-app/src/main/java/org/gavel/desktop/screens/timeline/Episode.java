@@ -1,7 +1,11 @@
 package org.gavel.desktop.screens.timeline;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.gavel.desktop.model.Election;
 
 /**
@@ -9,7 +13,7 @@ import org.gavel.desktop.model.Election;
  *
  * @param title such as "Bid €55" or "Election"
  * @param detail such as "accepted in 2 ms"
- * @param answer the answer that the client receives, such as "Accepted"; empty for an election
+ * @param notes the notes at a client's events by entry number, such as "Accepted"; empty for an election
  * @param entries the entries that belong to it, oldest first; never empty
  * @param phases the phases of an election, in order; empty for a bid
  * @param election the election, or null for a bid
@@ -17,7 +21,7 @@ import org.gavel.desktop.model.Election;
 record Episode(
         String title,
         String detail,
-        String answer,
+        Map<Long, String> notes,
         List<TimelineEntry> entries,
         List<Phase> phases,
         Election election) {
@@ -30,6 +34,16 @@ record Episode(
 
     TimelineEntry last() {
         return entries.get(entries.size() - 1);
+    }
+
+    /** Returns this episode with the entries and notes of another one, under this one's title. */
+    Episode including(Episode other, Comparator<TimelineEntry> order) {
+        Map<Long, String> allNotes = new HashMap<>(notes);
+        allNotes.putAll(other.notes);
+        List<TimelineEntry> all = new ArrayList<>(entries);
+        all.addAll(other.entries);
+        all.sort(order);
+        return new Episode(title, detail, allNotes, all, phases, election);
     }
 
     /** Formats a duration as an election's summary does. Clocks count whole milliseconds. */

@@ -1,0 +1,76 @@
+package org.gavel.desktop.screens.timeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.junit.jupiter.api.Test;
+
+/** Checks the labels of commands that overlap, and of messages without a receipt. */
+class DiagramLabelsTest {
+    private static final Uid EMBER = new Uid(0xE000_0000_0000_0000L);
+    private static final Uid CEDAR = new Uid(0x8000_0000_0000_0000L);
+    private static final Uid SAM = new Uid(0x1000_0000_0000_0000L);
+    private static final Uid ADA = new Uid(0x2000_0000_0000_0000L);
+    private static final long AT_MS = 5_000;
+
+    private final List<TimelineEntry> entries = new ArrayList<>();
+
+    @Test
+    void shouldDrawAFirstBidAndItsJoinAsOneGroupWithTheAmount() {
+        joinAndBid(SAM);
+        Diagram diagram = diagram();
+        assertThat(diagram.boxes()).singleElement().satisfies(box -> {
+            assertThat(box.episode().title()).isEqualTo("Bid 55.00");
+            assertThat(box.episode().entries()).isEqualTo(entries);
+        });
+        assertThat(diagram.marks())
+                .as("the client's arrows are those of the join")
+                .filteredOn(mark -> mark.entry().isClient())
+                .extracting(Diagram.Mark::note)
+                .containsExactly("Request", "Answer");
+    }
+
+    @Test
+    void shouldKeepTheRequestOfAnotherClientApart() {
+        joinAndBid(ADA);
+        assertThat(diagram().boxes()).extracting(box -> box.episode().title()).containsExactly("Request", "Bid 55.00");
+    }
+
+    @Test
+    void shouldSayThatTheReceiverIsDownOnlyWhileItIs() {
+        add(EMBER, "election", "token-sent", "sent a token", CEDAR, 1, "");
+        add(CEDAR, "election", "token-sent", "sent a token", EMBER, 2, "");
+        entries.add(TimelineEntry.concluded(AT_MS + 1, EMBER, Outages.POWER_OFF, "lost power"));
+        TraceEvent late = new TraceEvent(AT_MS + 2, CEDAR, "election", "token-sent", 2, CEDAR, "sent", EMBER, 3);
+        entries.add(new TimelineEntry(entries.size(), late, ""));
+        Diagram diagram = diagram();
+        assertThat(diagram.arrows())
+                .extracting(diagram::missingReceipt)
+                .containsExactly("No receipt", "No receipt", "ember is down");
+    }
+
+    /** The bid arrives before the join is answered, so it has no message number and no ends at the client. */
+    private void joinAndBid(Uid bidder) {
+        add(EMBER, "replication", "submit-received", "appends command 1 as entry 8", SAM, 25, "Sam");
+        add(EMBER, "replication", "submit-received", "appends command 2 as entry 9", bidder, 0, "");
+        add(EMBER, "replication", "committed", "committed entry 8", Uid.NOBODY, 0, "");
+        add(EMBER, "multicast", "delivered-sent", "delivers entry 8 to Sam", SAM, 138, "Sam");
+        add(EMBER, "replication", "committed", "committed entry 9 (bid of 55.00 accepted)", Uid.NOBODY, 0, "");
+    }
+
+    private void add(Uid node, String protocol, String kind, String text, Uid peer, long message, String client) {
+        TraceEvent event = new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, text, peer, message, client);
+        for (TraceEvent end : ClientEnds.with(event)) {
+            entries.add(new TimelineEntry(entries.size(), end, end.node().equals(node) ? "" : client));
+        }
+    }
+
+    private Diagram diagram() {
+        Wording wording = new Wording();
+        wording.name(EMBER, "ember");
+        return DiagramLayout.of(entries, List.of(), List.of(EMBER, CEDAR), Topic.ALL, false, wording);
+    }
+}
