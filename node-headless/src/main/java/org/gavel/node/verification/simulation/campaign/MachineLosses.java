@@ -20,8 +20,8 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
  * Takes a whole machine away without any sign to the others, and brings it back. It is unplugged, sleeps or loses
  * power. Only one machine is away at a time.
  *
- * <p>If a plan has no other faults, nothing else can excuse a pause. The machine then stays away until the ring
- * and every spread auction have committed without it, and the next loss waits until the auctions are spread again.
+ * <p>If a plan has no other faults, nothing else can excuse a pause. The machine then stays away until the ring and
+ * every spread auction have committed without it, and the next loss waits until the auctions are spread again.
  */
 final class MachineLosses {
     /** The coverage counter of bids that were committed while a machine was away. */
