@@ -139,18 +139,21 @@ class ReadmeTourIT {
                 .findFirst();
     }
 
-    /** Goes to the guide, waits until this step is offered, and presses it. */
+    /**
+     * Goes to the guide and presses this step. On an overloaded machine, a change of manager can withdraw the step or
+     * cover the guide at any moment, so the key is pressed again after each change until the step has the focus.
+     */
     private void doStep(String id) throws Exception {
         BooleanSupplier offered = () -> observed("guide").equals(id);
-        await(
-                "the guide or a result is shown",
-                () -> offered.getAsBoolean() || !observed("result").isEmpty());
-        if (!offered.getAsBoolean()) {
-            display.press("g"); // An overloaded machine can have a failover, whose result covers the guide.
-        }
-        await("the guide offers " + id, offered);
-        display.press("g");
-        awaitFocus(id);
+        BooleanSupplier covered = () -> !observed("result").isEmpty();
+        BooleanSupplier ready =
+                () -> offered.getAsBoolean() && observed("focus").equals(id);
+        do {
+            await("the guide offers " + id, () -> offered.getAsBoolean() || covered.getAsBoolean());
+            int seen = app.output().length();
+            display.press("g");
+            await("the app reacts", () -> ready.getAsBoolean() || app.output().length() > seen);
+        } while (!ready.getAsBoolean());
         display.press("Return");
     }
 
