@@ -59,8 +59,7 @@ public final class ServerNode {
         NodeRef self = new NodeRef(
                 settings.uid(), settings.incarnation(), host.address(), settings.name(), settings.process());
         this.control = control;
-        HeartbeatSettings timeouts =
-                HeartbeatSettings.DEFAULT.withPeriodMs(settings.heartbeatMs()).withCrashHints(settings.crashHints());
+        HeartbeatSettings timeouts = settings.timeouts();
         LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
         links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
         detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);

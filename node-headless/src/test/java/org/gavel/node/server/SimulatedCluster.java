@@ -124,6 +124,7 @@ final class SimulatedCluster {
     final SimulatedNetwork net;
     private String machine;
     private int minFollowers = NodeSettings.MIN_FOLLOWERS;
+    private long heartbeatMs = NodeSettings.HEARTBEAT_MS;
     private boolean crashHints = true;
     private boolean lasting;
     private List<Item> items = ItemCatalogue.samples().items();
@@ -149,6 +150,12 @@ final class SimulatedCluster {
     /** The nodes keep what they know on a disk, and everybody knows that they do. */
     SimulatedCluster lasting() {
         lasting = true;
+        return this;
+    }
+
+    /** Sets {@code --heartbeat} for the nodes that start afterwards. */
+    SimulatedCluster heartbeatMs(long ms) {
+        heartbeatMs = ms;
         return this;
     }
 
@@ -214,7 +221,7 @@ final class SimulatedCluster {
     }
 
     private NodeSettings settings(SimulatedHost host, long uid, String name) {
-        return new NodeSettings(NAME, new Uid(uid), PersistentState.incarnation(host.store(), host.wallClockMs()), name, lasting ? host.process() : host.process().at(0), NodeSettings.HEARTBEAT_MS, minFollowers,
+        return new NodeSettings(NAME, new Uid(uid), PersistentState.incarnation(host.store(), host.wallClockMs()), name, lasting ? host.process() : host.process().at(0), heartbeatMs, minFollowers,
             NodeSettings.FOUNDERS, 0, true, crashHints);
     }
 

@@ -1,5 +1,7 @@
 package org.gavel.protocol.election;
 
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
+
 /**
  * Times of an election, in ms (protocol.md section 6).
  *
@@ -10,5 +12,10 @@ package org.gavel.protocol.election;
  * @param jitterMs      random wait of 0 to this before such a restart, so that members do not restart in step
  */
 public record ElectionSettings(long hopResendMs, int hopResendsMax, long noResultMs, long takeOverMs, long jitterMs) {
-    public static final ElectionSettings DEFAULT = new ElectionSettings(50, 3, 1_000, 2_000, 100);
+    public static final ElectionSettings DEFAULT = of(HeartbeatSettings.DEFAULT);
+
+    /** Returns the times that go with a heartbeat. Resends and jitter depend on round trips, so they are fixed. */
+    public static ElectionSettings of(HeartbeatSettings heartbeat) {
+        return new ElectionSettings(50, 3, heartbeat.noResultMs(), heartbeat.takeOverMs(), 100);
+    }
 }

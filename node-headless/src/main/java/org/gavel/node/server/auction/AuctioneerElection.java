@@ -19,8 +19,6 @@ import org.gavel.protocol.wire.Message;
  * ones, the living acceptors are.
  */
 public final class AuctioneerElection extends LeaderElection {
-    private static final long RETRY_MS = 1_500;
-    private static final long JITTER_MS = 500;
     /** After this many failed elections in a row, even a node that was replaced in the ring is a candidate. */
     private static final int FAILED_ELECTIONS_MAX = 3;
 
@@ -41,7 +39,7 @@ public final class AuctioneerElection extends LeaderElection {
 
     AuctioneerElection(
             NodeContext context, long number, ReplicatedGroup log, Roster roster, BooleanSupplier isReplacedInRing) {
-        super(context, log, number, context.links(), RETRY_MS, JITTER_MS);
+        super(context, log, number, context.links(), context.settings().timeouts().auctioneerRetry());
         this.number = number;
         this.log = log;
         this.roster = roster;
@@ -158,7 +156,8 @@ public final class AuctioneerElection extends LeaderElection {
 
     @Override
     public void retry() {
-        boolean due = everElected || context().host().nowMs() - createdMs > RETRY_MS;
+        long delayMs = context().settings().timeouts().auctioneerRetry().delayMs();
+        boolean due = everElected || context().host().nowMs() - createdMs > delayMs;
         if (auctioneer == null && !log.isServing() && due) {
             failedElections++;
             installRing();

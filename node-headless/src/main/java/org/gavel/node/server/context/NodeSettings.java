@@ -1,5 +1,6 @@
 package org.gavel.node.server.context;
 
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 
@@ -23,4 +24,9 @@ public record NodeSettings(String cluster, Uid uid, long incarnation, String nam
     public static final long HEARTBEAT_MS = 2_000;
     public static final int MIN_FOLLOWERS = 2;
     public static final int FOUNDERS = 3;
+
+    /** Returns the failure timeouts that follow from the heartbeat period. */
+    public HeartbeatSettings timeouts() {
+        return HeartbeatSettings.DEFAULT.withPeriodMs(heartbeatMs).withCrashHints(crashHints);
+    }
 }

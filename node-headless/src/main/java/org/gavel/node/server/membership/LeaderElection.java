@@ -6,6 +6,7 @@ import org.gavel.protocol.election.ElectionListener;
 import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.election.LcrElection;
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
@@ -30,26 +31,24 @@ public abstract class LeaderElection {
     private final ReplicatedGroup group;
     private final LcrElection lcr;
     private final Timers<Timer> timers;
-    private final long retryMs;
-    private final long jitterMs;
+    private final HeartbeatSettings.Retry retry;
     private long lastLedMs;
 
     /**
      * Creates the election.
      *
      * @param number the group's number on the wire
-     * @param retryMs the time after which an election that produced no leader is repeated
+     * @param retry the wait after which an election that produced no leader is repeated
      */
     @SuppressWarnings("this-escape") // Timers and messages arrive on the same thread, after construction.
     protected LeaderElection(
-            NodeContext context, ReplicatedGroup group, long number, Links links, long retryMs, long jitterMs) {
+            NodeContext context, ReplicatedGroup group, long number, Links links, HeartbeatSettings.Retry retry) {
         this.context = context;
         this.group = group;
-        this.retryMs = retryMs;
-        this.jitterMs = jitterMs;
+        this.retry = retry;
         timers = new Timers<>(context.host(), timer -> retry());
-        lcr = new LcrElection(
-                number, context.self(), context.host(), links, new Nominations(), ElectionSettings.DEFAULT);
+        ElectionSettings settings = ElectionSettings.of(context.settings().timeouts());
+        lcr = new LcrElection(number, context.self(), context.host(), links, new Nominations(), settings);
     }
 
     /** Called when no leader has emerged in time. */
@@ -89,7 +88,7 @@ public abstract class LeaderElection {
     }
 
     private long waitMs() {
-        return retryMs + Math.floorMod(context.host().random(), jitterMs);
+        return retry.delayMs() + Math.floorMod(context.host().random(), retry.jitterMs());
     }
 
     /** Ends the election because a leader serves, which may be another node. */

@@ -10,8 +10,6 @@ import org.gavel.protocol.ring.RingView;
 
 /** Elects the ring's manager among the members of the view. */
 public final class ManagerElection extends LeaderElection {
-    private static final long RETRY_MS = 2_000;
-    private static final long JITTER_MS = 1_000;
     /** After this many timeouts without a manager, every member becomes a candidate. */
     private static final int MAX_TIMEOUTS = 2;
 
@@ -20,7 +18,7 @@ public final class ManagerElection extends LeaderElection {
     private int timeouts;
 
     ManagerElection(NodeContext context, RingGroup ring) {
-        super(context, ring.group(), Links.RING_GROUP, ring.links(), RETRY_MS, JITTER_MS);
+        super(context, ring.group(), Links.RING_GROUP, ring.links(), context.settings().timeouts().managerRetry());
         this.ring = ring;
     }
 

@@ -24,8 +24,6 @@ public final class Membership {
     static final long JOIN_PERIOD_MS = 1_000;
     /** A node that has heard no member for this long founds. */
     static final long FOUNDING_AFTER_MS = 1_000;
-    /** An INM that does not take us in within this time is asked no longer; we listen for another. */
-    static final long JOIN_PATIENCE_MS = 5_000;
 
     /**
      * A ring of which no member is heard for this long is looked for no longer: its founder may have died before it took anybody in. Members answer every
@@ -157,7 +155,7 @@ public final class Membership {
             logId = context.randomId();
             listener.onJoining(logId, foundation);
         }
-        timers.set(Timer.JOIN_PATIENCE, JOIN_PATIENCE_MS);
+        timers.set(Timer.JOIN_PATIENCE, context.settings().timeouts().joinPatienceMs());
         timers.set(Timer.SILENCE, SILENCE_MS);
         onTimer(Timer.JOIN);
     }
