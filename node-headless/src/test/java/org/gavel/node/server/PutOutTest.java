@@ -40,7 +40,7 @@ class PutOutTest {
         cluster.settle();
     }
 
-    /** Alone it has promised itself one epoch after the other. That must not end the INM, which had brought it up to date once. */
+    /** A higher epoch that an evicted node has promised to itself must not depose the manager. */
     @Test
     void shouldNotEndTheInmThatHadPutItOutWhenItComesBack() {
         cluster.start(6);
@@ -51,6 +51,9 @@ class PutOutTest {
         cluster.net.partition(List.of(lost.host), cluster.nodes.stream().filter(n -> n != lost).map(n -> n.host).toList());
         cluster.run(30_000);
         assertThat(inm.node.ring().view().size()).isEqualTo(5);
+        assertThat(lost.node.ring().group().promisedEpoch()).as("it starts no election alone").isEqualTo(epoch);
+        lost.host.execute(() -> lost.node.ring().group().takeOver(epoch + 5));
+        cluster.run(2_000);
         assertThat(lost.node.ring().group().promisedEpoch()).isGreaterThan(epoch);
         cluster.net.heal();
 

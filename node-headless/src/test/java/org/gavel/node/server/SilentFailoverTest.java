@@ -186,6 +186,37 @@ class SilentFailoverTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {7_000, 12_000, 30_000})
+    void shouldKeepTheLeadersWhenAFollowerThatNoSpareReplacedReturns(long isolatedMs) {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            startAuction(seed, 5);
+            List<Running> followers = cluster.followers(LAMP);
+            followers.get((int) (seed % followers.size())).host.isolate(isolatedMs);
+            cluster.run(isolatedMs + 8_000);
+
+            assertThat(takeOvers()).as("seed " + seed).isEmpty();
+            assertThat(cluster.isWhole(LAMP)).as("seed " + seed).isTrue();
+            assertThat(longestWaitOfBids(1)).isLessThan(100);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {7_000, 12_000, 30_000})
+    void shouldKeepTheManagerWhenAnIdleNodeReturnsFromIsolation(long isolatedMs) {
+        for (int nodes = 2; nodes <= 5; nodes++) {
+            cluster = new SimulatedCluster(nodes).lasting();
+            cluster.start(nodes).settle();
+            cluster.run(15_000 + 370 * nodes);
+            cluster.net.traces(events::add);
+            cluster.idle().get(0).host.isolate(isolatedMs);
+            cluster.run(isolatedMs + 8_000);
+
+            assertThat(takeOvers()).as(nodes + " nodes").isEmpty();
+            assertThat(cluster.isSettled()).as(nodes + " nodes").isTrue();
+        }
+    }
+
     private List<String> takeOvers() {
         return events.stream()
                 .filter(event ->
@@ -211,9 +242,13 @@ class SilentFailoverTest {
     }
 
     private void startAuction(long seed) {
+        startAuction(seed, 7);
+    }
+
+    private void startAuction(long seed, int nodes) {
         cluster = new SimulatedCluster(seed).lasting();
         bidder = cluster.bidder("bidder");
-        cluster.sellLamp(7, 600_000, bidder);
+        cluster.sellLamp(nodes, 600_000, bidder);
         cluster.run(8_000 + 370 * seed);
         amount = cluster.minimumCents(LAMP);
         longestWaitOfBids(3);

@@ -3,6 +3,7 @@ package org.gavel.protocol.heartbeat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.Address;
@@ -219,6 +220,16 @@ public final class FailureDetector {
         return isDead(start) && find(start).crashed;
     }
 
+    /** Returns the watched start of that node if it is presumed dead for its silence, without a majority of witnesses. */
+    public Optional<NodeRef> presumedDeadAlone(Uid uid) {
+        return Optional.ofNullable(watched.get(uid)).filter(peer -> peer.dead && !peer.crashed && !peer.witnessed).map(peer -> peer.peer);
+    }
+
+    /** Probes this start once, whether it is watched or not, and runs {@code onAnswer} if it answers. */
+    public void probe(NodeRef node, Runnable onAnswer) {
+        prober.call(node, onAnswer);
+    }
+
     public List<Suspicion> suspicions() {
         return watched.values().stream().filter(Watched::isSuspected)
             .map(peer -> peer.verification.status(peer.peer)).toList();
@@ -239,7 +250,7 @@ public final class FailureDetector {
     }
 
     private void onReply(Message.ProbeReply reply) {
-        if (responder.onReply(reply)) {
+        if (responder.onReply(reply) || prober.onReply(reply)) {
             return;
         }
         Watched peer = prober.asked(reply.nonce());
@@ -332,6 +343,7 @@ public final class FailureDetector {
         peer.clearedNonces = peer.verification == null ? List.of() : List.copyOf(peer.verification.nonces);
         endVerification(peer);
         peer.dead = false;
+        peer.witnessed = false;
         peer.unconfirmed = afterHint && !byProbe;
         if (peer.unconfirmed) {
             host.atEndOfPass(() -> checkOnceMore(peer));
@@ -476,6 +488,7 @@ public final class FailureDetector {
         List<NodeRef> witnesses = listener.witnesses(peer.peer);
         if (v.poll.hasMajority(witnesses)) {
             String votes = "; " + v.poll.votes(witnesses) + " of " + (witnesses.size() + 1) + " nodes cannot reach it";
+            peer.witnessed = !witnesses.isEmpty();
             becomeDead(peer, false, unanswered(v) + (witnesses.isEmpty() ? "" : votes));
         }
     }

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -12,12 +13,18 @@ import org.gavel.protocol.wire.Message;
 
 /** Sends the probes of verifications and knows which are under way. */
 final class Prober {
+    /** Several rounds of probes to every member of the largest ring. The oldest is forgotten first. */
+    private static final int CALLS_MAX = 1_024;
+
+    private record Call(PeerId target, Runnable onAnswer) { }
+
     private final Host host;
     private final Links links;
     /** True for one who is itself in doubt and so is no help. */
     private final Predicate<NodeRef> doubtful;
     /** At most four per verification and round, gone with it. */
     private final Map<Long, Watched> underWay = new LinkedHashMap<>();
+    private final Map<Long, Call> calls = BoundedCollections.map(CALLS_MAX);
     private List<NodeRef> helpers = List.of();
 
     Prober(Host host, Links links, Predicate<NodeRef> doubtful) {
@@ -45,7 +52,7 @@ final class Prober {
         v.nonces.add(nonce);
         underWay.put(nonce, peer);
         if (direct) {
-            send(peer, nonce);
+            send(peer.peer, nonce);
         } else {
             v.indirectSent++;
             links.sendUnreliable(helper, Links.NODE_GROUP, new Message.ProbeRequest(nonce, peer.peer));
@@ -63,15 +70,31 @@ final class Prober {
 
     /** A probe outside of any verification: its answer counts as a message heard. */
     void probeOnce(Watched peer) {
-        send(peer, host.random());
+        send(peer.peer, host.random());
+    }
+
+    /** Sends one probe whose answer a role waits for. */
+    void call(NodeRef node, Runnable onAnswer) {
+        long nonce = host.random();
+        calls.put(nonce, new Call(node.peer(), onAnswer));
+        send(node, nonce);
+    }
+
+    /** Returns true if the reply belongs to a {@link #call}. */
+    boolean onReply(Message.ProbeReply reply) {
+        Call call = calls.remove(reply.nonce());
+        if (call != null && call.target().equals(reply.target())) {
+            call.onAnswer().run();
+        }
+        return call != null;
     }
 
     void forget(Verification v) {
         v.nonces.forEach(underWay::remove);
     }
 
-    private void send(Watched peer, long nonce) {
-        links.sendUnreliable(links.current(peer.peer).address(), PeerId.UNKNOWN, Links.NODE_GROUP, new Message.Probe(nonce, peer.peer.peer()));
+    private void send(NodeRef node, long nonce) {
+        links.sendUnreliable(links.current(node).address(), PeerId.UNKNOWN, Links.NODE_GROUP, new Message.Probe(nonce, node.peer()));
     }
 
     /** Another helper for each probe, from one on that depends on the case; null if there is none. */

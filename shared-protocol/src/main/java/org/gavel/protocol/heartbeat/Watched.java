@@ -27,6 +27,8 @@ final class Watched {
     boolean saidGoodbye;
     /** Whether the last verdict rested on more than silence. */
     boolean crashed;
+    /** Whether a majority that included witnesses reached the last verdict. */
+    boolean witnessed;
     /** Until then, nothing overdue starts another verification, however many clients are waiting. */
     long overdueQuietUntilMs = Long.MIN_VALUE / 2;
     /** Null while nobody doubts it. */

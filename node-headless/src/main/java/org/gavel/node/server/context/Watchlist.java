@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.Host;
@@ -56,6 +57,16 @@ public final class Watchlist {
     /** A verdict was given on this start, and stands. */
     public boolean isDead(NodeRef node) {
         return detector.isDead(node.peer());
+    }
+
+    /** See {@link FailureDetector#presumedDeadAlone}. */
+    public Optional<NodeRef> presumedDeadAlone(Uid uid) {
+        return detector.presumedDeadAlone(uid);
+    }
+
+    /** See {@link FailureDetector#probe}. */
+    public void probe(NodeRef node, Runnable onAnswer) {
+        detector.probe(node, onAnswer);
     }
 
     /** Verified just now: nobody to give a new duty to. */

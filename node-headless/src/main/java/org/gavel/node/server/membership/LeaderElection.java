@@ -33,6 +33,8 @@ public abstract class LeaderElection {
     private final Timers<Timer> timers;
     private final HeartbeatSettings.Retry retry;
     private long lastLedMs;
+    /** Null unless this node alone has presumed the current leader dead. */
+    private PreVote preVote;
 
     /**
      * Creates the election.
@@ -71,7 +73,9 @@ public abstract class LeaderElection {
      * it was not an acceptor, and would otherwise depose every leader at its first append.
      */
     public final void begin(String reason) {
-        lcr.start(group.highestEpoch() + 1, reason);
+        if (preVote == null || !preVote.holdsBack(reason)) {
+            lcr.start(group.highestEpoch() + 1, reason);
+        }
         scheduleRetry();
     }
 
@@ -94,6 +98,7 @@ public abstract class LeaderElection {
     /** Ends the election because a leader serves, which may be another node. */
     public void concluded(long epoch) {
         timers.cancelAll();
+        dropPreVote();
         lcr.concluded(epoch);
         lastLedMs = context.host().nowMs();
     }
@@ -116,6 +121,11 @@ public abstract class LeaderElection {
     }
 
     public final void dead(Uid uid) {
+        if (preVote == null && uid.equals(group.leader())) {
+            context.watchlist()
+                    .presumedDeadAlone(uid)
+                    .ifPresent(leader -> preVote = new PreVote(context, group, leader, new PreVoteOutcomes()));
+        }
         lcr.dead(uid);
     }
 
@@ -125,11 +135,36 @@ public abstract class LeaderElection {
 
     public final void stop() {
         timers.cancelAll();
+        dropPreVote();
         lcr.stop();
+    }
+
+    private void dropPreVote() {
+        if (preVote != null) {
+            preVote.stop();
+            preVote = null;
+        }
     }
 
     public void onMessage(PeerId from, Message message) {
         lcr.onMessage(from, message);
+    }
+
+    /** An election that another member has started in the meantime takes precedence over either outcome. */
+    private final class PreVoteOutcomes implements PreVote.Listener {
+        @Override
+        public void onPassed(String reason) {
+            if (!lcr.isRunning()) {
+                begin(reason);
+            }
+        }
+
+        @Override
+        public void onLeaderAnswered() {
+            if (!lcr.isRunning()) {
+                group.followAgain();
+            }
+        }
     }
 
     private final class Nominations implements ElectionListener {

@@ -143,6 +143,15 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         becomeCandidate(epoch);
     }
 
+    void declineTakeOver(String reason) {
+        listener.onTakeOverFailed(epoch(), reason);
+    }
+
+    void followAgain() {
+        trace("follows", leader(), "follows the leader of epoch " + followedEpoch + " again");
+        listener.onLeader(followedEpoch, leader());
+    }
+
     private void becomeCandidate(long wanted) {
         leaveRole();
         role = GroupStatus.Role.CANDIDATE;

@@ -2,6 +2,8 @@ package org.gavel.node.server.replication;
 
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Acceptor;
 
 /** Works out whether the reachable replicas form a quorum. */
@@ -35,5 +37,19 @@ final class Reachability {
         Quorum quorum = new Quorum(links.ended(), without);
         return replica.configurations().all().stream()
                 .allMatch(c -> quorum.reached(c.acceptors(), a -> a.logId() == replica.logId() || links.isUp(a)));
+    }
+
+    /**
+     * Returns true if this node and these peers form a quorum in any configuration, with or without the replicas that
+     * an operator has removed. The test is lenient, because only the promises decide who leads.
+     */
+    boolean isQuorumWith(Set<PeerId> peers) {
+        return Stream.of(Set.<Long>of(), links.forgottenLogs())
+                .map(without -> new Quorum(links.ended(), without))
+                .anyMatch(quorum -> replica.configurations().all().stream()
+                        .anyMatch(c -> quorum.reached(
+                                c.acceptors(),
+                                a -> a.logId() == replica.logId()
+                                        || peers.contains(a.node().peer()))));
     }
 }

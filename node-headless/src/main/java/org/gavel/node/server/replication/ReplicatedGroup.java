@@ -1,6 +1,7 @@
 package org.gavel.node.server.replication;
 
 import java.util.List;
+import java.util.Set;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -79,6 +80,21 @@ public final class ReplicatedGroup implements EntrySource {
      */
     public void takeOver(long epoch) {
         roles.takeOver(epoch);
+    }
+
+    /** Tells the listener that this follower cannot take over, without promising a new epoch. */
+    public void declineTakeOver(String reason) {
+        roles.declineTakeOver(reason);
+    }
+
+    /** Tells the listener again whom this follower follows, after that leader was wrongly presumed dead. */
+    public void followAgain() {
+        roles.followAgain();
+    }
+
+    /** Returns true if this node and these peers may be enough to elect a leader. */
+    public boolean isQuorumWith(Set<PeerId> peers) {
+        return !replica.knowsConfiguration() || roles.reach().isQuorumWith(peers);
     }
 
     // ---------------------------------------------------------------- commands
