@@ -25,7 +25,10 @@ final class ElectionRing {
         this.self = self;
     }
 
-    /** True if this is another view than before (which is then in force); the same view only refreshes the candidates. */
+    /**
+     * Installs a ring, and returns true if its view is a new one. The same view only refreshes the candidates. The
+     * bootstrap election has no view that fixes its members, so they are always replaced.
+     */
     boolean install(ViewId newView, List<NodeRef> ringInOrder, Set<Uid> newCandidates) {
         boolean first = members.isEmpty();
         if (!first && view.isNewerThan(newView)) {
@@ -33,7 +36,8 @@ final class ElectionRing {
         }
         candidates = Set.copyOf(newCandidates);
         boolean joined = selfAt < 0 && ringInOrder.stream().anyMatch(m -> m.uid().equals(self));
-        if (!first && newView.equals(view) && !joined) {
+        boolean isNew = first || joined || !newView.equals(view);
+        if (!isNew && !newView.equals(ViewId.NONE)) {
             return false;
         }
         // A member that restarted went out of the ring and came in again by this one view: its older start's death is not its own.
@@ -48,7 +52,7 @@ final class ElectionRing {
             }
         }
         skipped.clear();
-        return true;
+        return isNew;
     }
 
     ViewId view() {
