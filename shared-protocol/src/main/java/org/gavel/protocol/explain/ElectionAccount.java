@@ -29,6 +29,7 @@ import org.gavel.protocol.link.Links;
  * @param another true for the first leader of a ring that was bootstrapped beside or after another ring
  * @param shutDown true if the previous leader announced a graceful shutdown
  * @param trigger what raised the suspicion against a silent leader, or null if no event shows it
+ * @param reelection why the previous leader was elected again, or null if it was not or no event shows why
  */
 public record ElectionAccount(
         long group,
@@ -48,7 +49,8 @@ public record ElectionAccount(
         boolean forgotten,
         boolean another,
         boolean shutDown,
-        Trigger trigger) {
+        Trigger trigger,
+        Reelection reelection) {
     public static final long LOST_UNKNOWN = -1;
 
     /** What happened to the previous leader. */
@@ -61,7 +63,7 @@ public record ElectionAccount(
         SILENT,
         /** It stepped down in favour of another node. */
         YIELDED,
-        /** It is still the leader, in a new epoch whose quorum excludes removed machines. */
+        /** It is still the leader, in a new epoch. */
         ITSELF,
         /** The events do not show what happened. */
         UNKNOWN
@@ -112,6 +114,7 @@ public record ElectionAccount(
                 forgotten,
                 another,
                 false,
+                null,
                 null);
     }
 
@@ -135,7 +138,8 @@ public record ElectionAccount(
                 forgotten,
                 another,
                 shutDown,
-                trigger);
+                trigger,
+                reelection);
     }
 
     public boolean isOfRing() {
@@ -153,11 +157,18 @@ public record ElectionAccount(
     private String formerLeader(Names names) {
         String name = names.node(leader).equals(names.node(former)) ? withId(former, names) : names.node(former);
         return switch (cause) {
-            case FIRST, ITSELF, UNKNOWN -> "";
+            case FIRST, UNKNOWN -> "";
+            case ITSELF -> reelection == null ? "" : reelection.sentence(leader, names) + " " + delay();
             case ENDED -> name + (shutDown ? " shut down. " : " crashed. ");
             case SILENT -> name + " stopped responding" + (trigger == null ? "" : " (" + trigger.clause() + ")") + ". ";
             case YIELDED -> name + " stepped down. ";
         };
+    }
+
+    /** The time since a node lost contact is not the election's duration, because the leader may have kept serving. */
+    private String delay() {
+        boolean suspected = reelection != null && reelection.reason() == Reelection.Reason.LOST_CONTACT;
+        return suspected ? "After " + duration(atMs - sinceMs) + ", " : "";
     }
 
     private String change(Names names) {
@@ -165,7 +176,7 @@ public record ElectionAccount(
         String tookOver = isOfRing() ? "took over as manager" : "took over " + names.auction(group);
         return switch (cause) {
             case FIRST -> "is the first " + role + (isOfRing() && another ? " of another ring" : "");
-            case ITSELF -> "was re-elected " + role + " in " + duration(atMs - sinceMs);
+            case ITSELF -> "was re-elected " + role + (delay().isEmpty() ? " in " + duration(atMs - sinceMs) : "");
             case UNKNOWN -> tookOver; // No event shows when the previous leader was first suspected.
             case ENDED, SILENT, YIELDED -> tookOver + " in " + duration(atMs - sinceMs);
         };

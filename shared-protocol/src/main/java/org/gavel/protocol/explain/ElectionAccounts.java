@@ -315,7 +315,16 @@ public final class ElectionAccounts {
                                         && e.atMs() < serving.atMs()
                                         && e.facts().log() != serving.facts().log()),
                 verdicts.stream().anyMatch(TraceEvent::isShutdownNotice),
-                Trigger.of(verdicts).orElse(null));
+                Trigger.of(verdicts).orElse(null),
+                cause == Cause.ITSELF ? reelection(verdicts, group, before) : null);
+    }
+
+    /** A leader reports its request for a new epoch under the old one, so that event is selected by its time. */
+    private static Reelection reelection(List<TraceEvent> verdicts, List<TraceEvent> group, TraceEvent before) {
+        List<TraceEvent> since = group.stream()
+                .filter(e -> e.epoch() > before.epoch() || e.kind().equals("fresh-epoch") && e.atMs() > before.atMs())
+                .toList();
+        return Reelection.of(verdicts, since).orElse(null);
     }
 
     /**

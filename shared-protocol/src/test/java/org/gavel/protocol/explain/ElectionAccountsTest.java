@@ -92,6 +92,42 @@ class ElectionAccountsTest {
     }
 
     @Test
+    void shouldCountAReelectionFromTheLossOfContactAndSaySo() {
+        amberLeadsFirst();
+        epoch = 2;
+        verdict(CEDAR, AMBER, "amber is dead: silent for 6 s");
+        nowMs += 3_100;
+        leads(AMBER, 12, FJORD, CEDAR);
+
+        assertThat(sentences())
+                .containsExactly("cedar lost contact with amber. After 3.1 s, amber (c000) was re-elected auctioneer"
+                        + " of lamp-1. No bids lost.");
+    }
+
+    @Test
+    void shouldNameTheDeadNodeThatANewEpochLeavesOut() {
+        amberLeadsFirst();
+        happens(AMBER, "replication", "fresh-epoch", CEDAR, Uid.NOBODY, 0, 0);
+        epoch = 2;
+        leads(AMBER, 12, FJORD);
+
+        assertThat(sentences())
+                .singleElement()
+                .asString()
+                .startsWith("cedar was confirmed dead and had to be left out of the quorum. amber (c000) was");
+    }
+
+    @Test
+    void shouldNameTheNodeThatCalledAReelection() {
+        amberLeadsFirst();
+        epoch = 2;
+        happens(CEDAR, "election", "started", CEDAR, Uid.NOBODY, 0, 0);
+        leads(AMBER, 12, FJORD, CEDAR);
+
+        assertThat(sentences()).singleElement().asString().startsWith("cedar called an election. amber (c000) was");
+    }
+
+    @Test
     void shouldNotCallAGracefulShutdownACrash() {
         amberLeadsFirst();
         epoch = 2;
