@@ -293,6 +293,7 @@ public final class ServerNode {
             api.audit().beat();
             auctions.beat();
             api.replicas().beat();
+            api.lostMachines().beat();
             api.status().publish();
         }
     }

@@ -121,8 +121,9 @@ class MachineSpreadTest {
         assertThat(Tables.status(status()))
                 .containsSequence(
                         "Losing the machine at 10.0.0.1 (amber, birch, cedar) would pause " + auctionId
-                                + " and stop the ring, so that no auction could start.",
-                        "Run nodes on a third machine, and the same number on each.");
+                                + " and stop new auctions, new sales and the recording of results.",
+                        "Switch on any machine that has failed, or run nodes on a third machine, "
+                                + "the same number on each.");
     }
 
     @Test

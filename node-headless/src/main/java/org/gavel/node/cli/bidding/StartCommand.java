@@ -3,6 +3,7 @@ package org.gavel.node.cli.bidding;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.BidderCommand;
+import org.gavel.node.cli.command.MachineWarning;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.options.DurationConverter;
 import org.gavel.node.cli.output.ExitCode;
@@ -51,6 +52,9 @@ public final class StartCommand extends BidderCommand {
             context.shell().learnAuction(started.auctionId());
         }
         out(started, "auction " + started.auctionId() + " runs for " + Durations.clock(durationMs) + "; its auctioneer is at " + started.active());
+        if (!json()) {
+            MachineWarning.print(house, context.lines());
+        }
         return ExitCode.DONE;
     }
 

@@ -41,6 +41,10 @@ public final class Tables {
         if (status.notice() != null && status.nodes().stream().anyMatch(NodeInfo::isMissing)) {
             lines.add("If they never come back, 'forget NODE' lets the others continue. It shows what may be lost and asks first.");
         }
+        if (status.notice() != null && status.notice().startsWith("read-only")) {
+            lines.add("Running auctions continue if they have their own quorum. "
+                    + "No auction or sale can start, and no result is recorded, until the ring has a quorum again.");
+        }
         lines.addAll(MachineRisk.sentences(status.machineRisks()));
         lines.add("");
         List<List<String>> rows = new ArrayList<>();

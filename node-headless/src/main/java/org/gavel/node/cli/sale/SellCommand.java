@@ -8,6 +8,7 @@ import java.util.Locale;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.cli.command.BidderCommand;
+import org.gavel.node.cli.command.MachineWarning;
 import org.gavel.node.cli.options.DurationConverter;
 import org.gavel.node.cli.options.PremiumConverter;
 import org.gavel.node.cli.output.CliException;
@@ -161,6 +162,9 @@ public final class SellCommand extends BidderCommand {
             requireAccepted(await(house.say(started.auctionId(), SaleWord.begin())));
         }
         print(started, list, openMs);
+        if (!json()) {
+            MachineWarning.print(house, context.lines());
+        }
         return ExitCode.DONE;
     }
 

@@ -17,6 +17,7 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.RingView;
@@ -33,12 +34,19 @@ final class ClusterReporter {
     private final CurrentRing current;
     private final RingHealth health;
     private final ReplicaReports replicas;
+    private final LostMachines lostMachines;
 
-    ClusterReporter(NodeContext context, CurrentRing current, RingHealth health, ReplicaReports replicas) {
+    ClusterReporter(
+            NodeContext context,
+            CurrentRing current,
+            RingHealth health,
+            ReplicaReports replicas,
+            LostMachines lostMachines) {
         this.context = context;
         this.current = current;
         this.health = health;
         this.replicas = replicas;
+        this.lostMachines = lostMachines;
     }
 
     String list() {
@@ -109,7 +117,8 @@ final class ClusterReporter {
         }
         List<NodeRef> idle =
                 state.idleNodes().stream().filter(health::isReachable).toList();
-        return new MachineRisks(context::machineOf, current.view().size(), reachable, idle).find(auctions);
+        List<MachineId> lost = lostMachines.find(reachable);
+        return new MachineRisks(context::machineOf, current.view().size(), reachable, idle, lost).find(auctions);
     }
 
     private List<ClusterStatus.Word> operatorCommands() {

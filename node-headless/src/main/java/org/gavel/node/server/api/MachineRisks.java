@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
@@ -30,6 +31,7 @@ final class MachineRisks {
     private final int ringSize;
     private final List<NodeRef> reachable;
     private final List<NodeRef> idle;
+    private final List<MachineId> lost;
     private final Map<MachineId, List<NodeRef>> byMachine = new LinkedHashMap<>();
 
     /**
@@ -37,12 +39,19 @@ final class MachineRisks {
      *
      * @param ringSize the number of members in the view, reachable or not
      * @param idle the reachable members that the manager could assign
+     * @param lost the machines that are known to have run members, and run none at present
      */
-    MachineRisks(Function<NodeRef, MachineId> machineOf, int ringSize, List<NodeRef> reachable, List<NodeRef> idle) {
+    MachineRisks(
+            Function<NodeRef, MachineId> machineOf,
+            int ringSize,
+            List<NodeRef> reachable,
+            List<NodeRef> idle,
+            List<MachineId> lost) {
         this.machineOf = machineOf;
         this.ringSize = ringSize;
         this.reachable = reachable;
         this.idle = idle;
+        this.lost = lost;
         reachable.forEach(node -> byMachine
                 .computeIfAbsent(machineOf.apply(node), machine -> new ArrayList<>())
                 .add(node));
@@ -84,22 +93,65 @@ final class MachineRisks {
             effects.add("pause " + NodeSummary.joinNames(ids));
         }
         if (stopsRing) {
-            effects.add("stop the ring, so that no auction could start");
+            effects.add("stop new auctions, new sales and the recording of results");
         }
         String warning = "Losing the machine at " + machine + " (" + NodeSummary.joinNames(names) + ") would "
-                + String.join(" and ", effects) + ".";
+                + String.join(" and ", effects) + "." + (stopsRing ? imbalance(machine) : "");
         return new MachineRisk(machine.toString(), names, stopsRing, ids, warning, remedy(machine, stopsRing, stopped));
+    }
+
+    /** Returns a sentence with the counts if there are enough machines, but this one runs more nodes than any other. */
+    private String imbalance(MachineId machine) {
+        if (byMachine.size() < AuctionGroup.ACCEPTORS || extraNodes(machine) <= 0) {
+            return "";
+        }
+        List<String> counts = otherCounts(machine).mapToObj(Integer::toString).toList();
+        String others = counts.stream().distinct().count() == 1
+                ? "each other machine runs " + counts.get(0)
+                : "the other machines run " + NodeSummary.joinNames(counts);
+        return " It runs " + byMachine.get(machine).size() + " nodes, and " + others + ".";
+    }
+
+    private IntStream otherCounts(MachineId machine) {
+        return byMachine.entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(machine))
+                .mapToInt(entry -> entry.getValue().size())
+                .sorted();
+    }
+
+    private int extraNodes(MachineId machine) {
+        return byMachine.get(machine).size() - otherCounts(machine).max().orElseThrow();
+    }
+
+    private String thirdMachineRemedy() {
+        if (lost.isEmpty()) {
+            return "Switch on any machine that has failed, or run nodes on a third machine, the same number on each.";
+        }
+        return "The nodes at "
+                + NodeSummary.joinNames(lost.stream().map(MachineId::toString).toList()) + " are gone. Switch "
+                + (lost.size() == 1 ? "that machine on again and start its" : "those machines on again and start their")
+                + " nodes, or run nodes on another machine.";
+    }
+
+    /** Offers to stop the machine's extra nodes only if a manager and an auction's acceptors would remain. */
+    private String ringRemedy(MachineId machine) {
+        long more = ringSize + 1 - 2 * elsewhere(reachable, machine);
+        String nodes = more == 1 ? "one more node on another machine." : more + " more nodes on other machines.";
+        int extra = extraNodes(machine);
+        int remaining = reachable.size() - extra;
+        if (extra <= 0 || remaining <= AuctionGroup.ACCEPTORS) {
+            return "Start " + nodes;
+        }
+        String pace = remaining > ringSize / 2 ? "" : ", one at a time";
+        return "Stop " + extra + " of the nodes at " + machine + pace + ", or start " + nodes;
     }
 
     private String remedy(MachineId machine, boolean stopsRing, List<Auction> stopped) {
         if (byMachine.size() < AuctionGroup.ACCEPTORS) {
-            return "Run nodes on a third machine, and the same number on each.";
+            return thirdMachineRemedy();
         }
         if (stopsRing) {
-            long more = ringSize + 1 - 2 * elsewhere(reachable, machine);
-            return more == 1
-                    ? "Start one more node on another machine."
-                    : "Start " + more + " more nodes on other machines.";
+            return ringRemedy(machine);
         }
         Placement placement = new Placement(machineOf);
         for (Auction auction : stopped) {

@@ -17,7 +17,8 @@ public record NodeApi(
         Watchers watchers,
         RingHealth health,
         ReplicaReports replicas,
-        LeftoverNodes leftovers) {
+        LeftoverNodes leftovers,
+        LostMachines lostMachines) {
 
     /** Constructs the services and gives each the collaborators that it needs. */
     public static NodeApi create(
@@ -31,15 +32,18 @@ public record NodeApi(
         RingHealth health = new RingHealth(context, current);
         ReplicaReports replicas = new ReplicaReports(context, current, auctions, health);
         LeftoverNodes leftovers = new LeftoverNodes(context);
+        LostMachines lostMachines = new LostMachines(context, current);
+        ClusterReporter reporter = new ClusterReporter(context, current, health, replicas, lostMachines);
         return new NodeApi(
                 new LookupHandler(context, current, auctions, health, replicas, leftovers),
-                new RequestHandler(context, current, health, new ClusterReporter(context, current, health, replicas)),
+                new RequestHandler(context, current, health, reporter),
                 new FaultHandler(context, control),
                 new OperatorAudit(context, current),
                 new StatusPublisher(context, current, auctions, health, watchers, detector, links),
                 watchers,
                 health,
                 replicas,
-                leftovers);
+                leftovers,
+                lostMachines);
     }
 }
