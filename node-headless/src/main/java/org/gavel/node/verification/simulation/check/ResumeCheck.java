@@ -3,6 +3,7 @@ package org.gavel.node.verification.simulation.check;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.gavel.node.server.NodeInspection;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.AuctionPhase;
@@ -22,9 +23,10 @@ public final class ResumeCheck {
     private static final long SLACK_MS = 100;
 
     /**
+     * @param mostLeftMs the remaining time by the latest auction time that the followers are sure to know
      * @param certain false if the auctioneer could not commit, so a successor that has since crashed may have continued
      */
-    private record Remaining(long epoch, long atMs, long leftMs, boolean certain) {}
+    private record Remaining(long epoch, long atMs, long leftMs, long mostLeftMs, boolean certain) {}
 
     private final World world;
     private final Map<String, Remaining> expected = new LinkedHashMap<>();
@@ -45,6 +47,7 @@ public final class ResumeCheck {
                         node.inside().auctionGroup().epoch(),
                         world.nowMs(),
                         leftMs(node),
+                        mostLeftMs(node),
                         !node.inside().isAuctionPaused());
                 expected.merge(
                         node.inside().auctionId(),
@@ -65,6 +68,20 @@ public final class ResumeCheck {
                         auctioneer.inside().auctionGroup().lastTimeMs());
     }
 
+    /**
+     * An auctioneer that receives but cannot send keeps its clock running, although nothing commits. While it has
+     * uncommitted entries, its followers may therefore know only the time of the last committed one.
+     */
+    private static long mostLeftMs(SimulatedNode auctioneer) {
+        NodeInspection inside = auctioneer.inside();
+        boolean hasUncommitted =
+                inside.auctionGroup().lastIndex() > inside.auctionGroup().committedIndex();
+        return hasUncommitted
+                ? inside.auctionState().standing().endsAtMs()
+                        - inside.auctionState().timeMs()
+                : leftMs(auctioneer);
+    }
+
     private void afterStep(SimulatedNode node) {
         Remaining before =
                 expected.isEmpty() || !node.isAlive() || !node.inside().isActive()
@@ -80,7 +97,7 @@ public final class ResumeCheck {
         }
         long leftMs = leftMs(node);
         boolean tooLate = before.certain && leftMs < before.leftMs - (world.nowMs() - node.startedAtMs()) - SLACK_MS;
-        if (tooLate || leftMs > before.leftMs + TIME_GAINED_MAX_MS) {
+        if (tooLate || leftMs > before.mostLeftMs + TIME_GAINED_MAX_MS) {
             throw new Violation(
                     InvariantNames.ALL_GOES_ON,
                     node.inside().auctionId() + " had " + before.leftMs
