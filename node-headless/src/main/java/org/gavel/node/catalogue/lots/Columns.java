@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.gavel.node.catalogue.lots.table.Row;
 
 /** Maps columns to their meanings by the header row. {@code columns.txt} lists the recognised headers. */
 final class Columns {

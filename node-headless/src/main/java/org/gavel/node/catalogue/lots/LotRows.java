@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.Columns.Meaning;
+import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.text.Amounts;
 import org.gavel.protocol.text.PlainText;
 

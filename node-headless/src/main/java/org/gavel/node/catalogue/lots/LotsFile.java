@@ -8,6 +8,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.node.catalogue.lots.table.Sheet;
+import org.gavel.node.catalogue.lots.workbook.Workbook;
+import org.gavel.node.catalogue.lots.workbook.WorkbookException;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 
@@ -17,8 +21,6 @@ public final class LotsFile {
     static final long FILE_BYTES_MAX = 64L << 20;
     /** The limit is far above the number of lots, to allow for headings, empty rows and totals. */
     static final int ROWS_MAX = 10 * LotList.LOTS_MAX;
-
-    private static final int HEAD_BYTES = 4;
 
     /**
      * Settings that the user supplies when they cannot be detected from the file.
@@ -62,11 +64,12 @@ public final class LotsFile {
     private static LotList read(Path file, String name, Hints hints) throws IOException, LotsFileException {
         List<String> notes = new ArrayList<>();
         List<List<Row>> tables;
-        byte[] head = head(file);
-        if (head.length == HEAD_BYTES && head[0] == 'P' && head[1] == 'K') {
-            tables = Workbook.sheets(file, hints.sheet());
-        } else if (head.length == HEAD_BYTES && (head[0] & 255) == 0xd0 && (head[1] & 255) == 0xcf) {
-            throw new LotsFileException(name + " is in the old Excel format (.xls); save it as .xlsx or CSV");
+        if (Workbook.isWorkbook(file)) {
+            try {
+                tables = Workbook.read(file, hints.sheet()).sheets().stream().map(Sheet::rows).toList();
+            } catch (WorkbookException e) {
+                throw new LotsFileException(name + " " + e.getMessage(), e);
+            }
         } else {
             TextTable text = new TextTable(file, hints.encoding());
             tables = text.readings();
@@ -76,12 +79,6 @@ public final class LotsFile {
                 .orElseThrow(() -> new LotsFileException(name
                         + " has no header row; add one above the lots, such as: lot, title, start price, reserve"));
         return new LotRows(found.columns(), found.rows(), hints.decimalMark()).list(name, notes);
-    }
-
-    private static byte[] head(Path file) throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            return in.readNBytes(HEAD_BYTES);
-        }
     }
 
     /** Picks the separator or sheet that yields the most recognised columns. */

@@ -5,6 +5,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.text.Amounts;
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.node.text.SavedText;
 
 /** Reads a list that was saved as text: CSV with any common separator, or TSV, in Unicode or a legacy code page. */

@@ -1,4 +1,4 @@
-package org.gavel.node.catalogue.lots;
+package org.gavel.node.catalogue.lots.workbook;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -9,33 +9,45 @@ import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ExcelReaderException;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.dhatim.fastexcel.reader.Sheet;
+import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.node.catalogue.lots.table.Sheet;
 
 /** Reads the sheets of an xlsx workbook. */
-final class Workbook {
-    private Workbook() {}
+public record Workbook(List<Sheet> sheets, List<String> names, List<String> notes) {
+    /** Returns whether the file is a workbook of any format, as opposed to text. */
+    public static boolean isWorkbook(Path file) throws IOException {
+        try (var in = java.nio.file.Files.newInputStream(file)) {
+            byte[] head = in.readNBytes(4);
+            return head.length == 4 && (head[0] == 'P' && head[1] == 'K' || head[0] == (byte) 0xd0 && head[1] == (byte) 0xcf);
+        }
+    }
 
-    /** Returns the rows of the named sheet, or of all sheets if {@code sheetName} is null. */
-    static List<List<Row>> sheets(Path file, String sheetName) throws IOException, LotsFileException {
-        List<List<Row>> sheets = new ArrayList<>();
+    /** Reads the named sheet, or all sheets if {@code sheetName} is null. */
+    public static Workbook read(Path file, String sheetName) throws IOException, WorkbookException {
+        List<Sheet> sheets = new ArrayList<>();
         List<String> names = new ArrayList<>();
+        try (var in = java.nio.file.Files.newInputStream(file)) {
+            if (in.read() != 'P') {
+                throw new WorkbookException("is in the old Excel format (.xls); save it as .xlsx or CSV");
+            }
+        }
         try (ReadableWorkbook workbook = new ReadableWorkbook(file.toFile())) {
-            for (Sheet sheet : workbook.getSheets().toList()) {
+            for (var sheet : workbook.getSheets().toList()) {
                 names.add(sheet.getName());
                 if (sheetName == null || sheetName.equalsIgnoreCase(sheet.getName())) {
-                    sheets.add(rows(sheet));
+                    sheets.add(new Sheet(sheet.getName(), rows(sheet), List.of()));
                 }
             }
         } catch (ExcelReaderException e) {
             throw new IOException("it is not a readable workbook: " + e.getMessage(), e);
         }
         if (sheets.isEmpty()) {
-            throw new LotsFileException("has no sheet '" + sheetName + "'; its sheets are " + String.join(", ", names));
+            throw new WorkbookException("has no sheet '" + sheetName + "'; its sheets are " + String.join(", ", names));
         }
-        return sheets;
+        return new Workbook(sheets, names, List.of());
     }
 
-    private static List<Row> rows(Sheet sheet) throws IOException {
+    private static List<Row> rows(org.dhatim.fastexcel.reader.Sheet sheet) throws IOException {
         List<Row> rows = new ArrayList<>();
         try (Stream<org.dhatim.fastexcel.reader.Row> all = sheet.openStream()) {
             for (org.dhatim.fastexcel.reader.Row row : (Iterable<org.dhatim.fastexcel.reader.Row>) all::iterator) {
@@ -44,7 +56,7 @@ final class Workbook {
                     cells.add(row.getOptionalCell(column).map(Workbook::cell).orElse(Row.EMPTY));
                 }
                 rows.add(new Row(row.getRowNum(), cells));
-                if (rows.size() > LotsFile.ROWS_MAX) {
+                if (rows.size() > 10_000) {
                     return rows;
                 }
             }
