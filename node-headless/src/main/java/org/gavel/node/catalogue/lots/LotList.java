@@ -1,19 +1,36 @@
 package org.gavel.node.catalogue.lots;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A parsed list of lots.
  *
  * @param lots the lots in the list's order, with unique numbers
  * @param notes messages about what was skipped or assumed, for the user to review before the sale
+ * @param reading which sheet was read and which column became what
  */
-public record LotList(List<Lot> lots, List<String> notes) {
+public record LotList(List<Lot> lots, List<String> notes, Reading reading) {
     /** A long evening sale has about 800 lots. */
     public static final int LOTS_MAX = 1_000;
 
     public LotList {
         lots = List.copyOf(lots);
         notes = List.copyOf(notes);
+    }
+
+    /** Creates a list that did not come from a file. */
+    public LotList(List<Lot> lots, List<String> notes) {
+        this(lots, notes, Reading.NONE);
+    }
+
+    /** Returns whether the lot numbers come from the list. Otherwise they are only the positions of the rows. */
+    public boolean hasLotNumbers() {
+        return reading.columns().isEmpty() || reading.has(Meaning.LOT);
+    }
+
+    /** Returns the lines that say how the list was read, followed by the notes. */
+    public List<String> report() {
+        return Stream.concat(reading.report().stream(), notes.stream()).toList();
     }
 }

@@ -5,8 +5,11 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.node.catalogue.lots.table.Sheet;
@@ -28,9 +31,19 @@ public final class LotsFile {
      * @param sheet the name of a workbook's sheet, or null
      * @param encoding the encoding of a text file, or null
      * @param decimalMark ',' or '.', or 0 to detect it
+     * @param columns the meanings that the user chose, by header, by letter or by {@link Reading.Column#key()}
      */
-    public record Hints(String sheet, Charset encoding, char decimalMark) {
+    public record Hints(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns) {
         public static final Hints NONE = new Hints(null, null, (char) 0);
+
+        public Hints {
+            columns = Collections.unmodifiableMap(new LinkedHashMap<>(columns));
+        }
+
+        /** Creates hints that leave the meanings of the columns to the reader. */
+        public Hints(String sheet, Charset encoding, char decimalMark) {
+            this(sheet, encoding, decimalMark, Map.of());
+        }
     }
 
     private record Found(Columns columns, List<Row> rows) {}

@@ -1,0 +1,39 @@
+package org.gavel.node.catalogue.lots;
+
+import java.util.List;
+import java.util.Locale;
+
+/** What a column of a list holds. {@code --column} and {@code columns.txt} use the {@link #words()} of each meaning. */
+public enum Meaning {
+    LOT,
+    TITLE,
+    DESCRIPTION,
+    START_PRICE,
+    STEP,
+    RESERVE,
+    SELLER,
+    PHOTO,
+    QUANTITY,
+    PADDLE,
+    NAME,
+    FIRST_NAME,
+    LAST_NAME,
+    /** The column is left out. */
+    IGNORE;
+
+    /** The meanings that a column can have in a list of lots. */
+    public static final List<Meaning> OF_LOTS =
+            List.of(LOT, TITLE, DESCRIPTION, START_PRICE, STEP, RESERVE, SELLER, PHOTO, QUANTITY, IGNORE);
+
+    /** The meanings that a column can have in a guest list. */
+    public static final List<Meaning> OF_GUESTS = List.of(PADDLE, NAME, FIRST_NAME, LAST_NAME, IGNORE);
+
+    /** Returns the name for use in messages and options, such as {@code start price}. */
+    public String words() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    boolean isAmount() {
+        return this == START_PRICE || this == STEP || this == RESERVE;
+    }
+}

@@ -1,0 +1,76 @@
+package org.gavel.node.catalogue.lots;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Describes how a list was read: which sheet, and which column became what.
+ *
+ * @param sheets the names of a workbook's visible sheets, or none for a text file
+ * @param sheet the name of the sheet that was read, or null for a text file
+ * @param headerRow the number of the header row, or 0 if the list has none
+ * @param columns the columns that have a header or any content, from left to right
+ */
+public record Reading(List<String> sheets, String sheet, int headerRow, List<Column> columns) {
+    /** Stands for a list that did not come from a file, or a file that has no table. */
+    public static final Reading NONE = new Reading(List.of(), null, 0, List.of());
+
+    /**
+     * One column of the list.
+     *
+     * @param letter the column's letter in a spreadsheet
+     * @param header the header on one line, which is empty if the column has none
+     * @param meaning what the column became, or {@link Meaning#IGNORE}
+     * @param samples the cells of the first rows; all columns have the same rows
+     */
+    public record Column(String letter, String header, Meaning meaning, List<String> samples) {
+        public Column {
+            samples = List.copyOf(samples);
+        }
+
+        /** Returns the key that identifies this column in {@link LotsFile.Hints#columns()}, whatever its header. */
+        public String key() {
+            return "column " + letter;
+        }
+
+        /** Returns the header, or the letter if there is no header. */
+        public String label() {
+            return header.isEmpty() ? key() : header;
+        }
+    }
+
+    public Reading {
+        sheets = List.copyOf(sheets);
+        columns = List.copyOf(columns);
+    }
+
+    /** Returns whether a column has this meaning. */
+    public boolean has(Meaning meaning) {
+        return columns.stream().anyMatch(column -> column.meaning() == meaning);
+    }
+
+    /** Returns lines that name the sheet, the meaning of each column, and the sheets and columns that were left out. */
+    public List<String> report() {
+        List<String> lines = new ArrayList<>();
+        if (sheet != null) {
+            List<String> others = sheets.stream().filter(name -> !name.equals(sheet)).toList();
+            lines.add("sheet: " + sheet + (others.isEmpty() ? "" : " (not read: " + String.join(", ", others) + ")"));
+        }
+        String used = columns.stream()
+                .filter(column -> column.meaning() != Meaning.IGNORE)
+                .map(column -> column.label() + " = " + column.meaning().words())
+                .collect(Collectors.joining(", "));
+        if (!used.isEmpty()) {
+            lines.add("columns: " + used);
+        }
+        String ignored = columns.stream()
+                .filter(column -> column.meaning() == Meaning.IGNORE)
+                .map(Column::label)
+                .collect(Collectors.joining(", "));
+        if (!ignored.isEmpty()) {
+            lines.add("ignored columns: " + ignored);
+        }
+        return lines;
+    }
+}
