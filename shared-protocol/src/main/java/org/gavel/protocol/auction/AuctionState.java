@@ -216,6 +216,11 @@ public final class AuctionState {
         return sale != null;
     }
 
+    /** Returns true if this is a sale of many lots and the client is one of its clerks. */
+    public boolean isClerk(Uid client) {
+        return sale != null && sale.isClerk(client);
+    }
+
     /** Null while pending. */
     public AuctionTerms terms() {
         return terms;

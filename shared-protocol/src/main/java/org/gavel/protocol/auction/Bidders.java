@@ -28,6 +28,10 @@ final class Bidders {
                 .orElse(null);
     }
 
+    static boolean isInTheRoom(Uid uid) {
+        return (uid.value() & ~0xffffL) == IN_THE_ROOM;
+    }
+
     Participant inTheRoom(int paddle, String name) {
         return new Participant(new Uid(IN_THE_ROOM | paddle), name, 0, paddle);
     }

@@ -16,35 +16,45 @@ import org.gavel.protocol.wire.MalformedException;
  * @param leadingBid the command that made the highest bid, or NONE
  * @param calls 0, 1 (going once) or 2 (going twice)
  * @param earlier up to {@link #EARLIER_MAX} previous high bids, newest first, which allow a bid to be undone
+ * @param runnerUp the best bid of another bidder, which is kept when the lot has ended
  */
 public record LotState(
-        SaleLot lot, LotPhase phase, Standing standing, CommandId leadingBid, int calls, List<Lead> earlier) {
+        SaleLot lot,
+        LotPhase phase,
+        Standing standing,
+        CommandId leadingBid,
+        int calls,
+        List<Lead> earlier,
+        RunnerUp runnerUp) {
     /** The number of bids in a row that can be undone. A longer run of bids is unlikely to be a mistake. */
     static final int EARLIER_MAX = 3;
 
     static final int CALLS_MAX = 2;
 
-    /** A previous high bid and the command that made it. */
-    public record Lead(Standing standing, CommandId bid) {}
+    /** A previous high bid, the command that made it, and the runner-up at that time. */
+    public record Lead(Standing standing, CommandId bid, RunnerUp runnerUp) {}
 
     static LotState waiting(SaleLot lot) {
-        return new LotState(lot, LotPhase.WAITING, Standing.NONE, CommandId.NONE, 0, List.of());
+        return new LotState(lot, LotPhase.WAITING, Standing.NONE, CommandId.NONE, 0, List.of(), RunnerUp.NONE);
     }
 
     LotState opened(long endsAtMs) {
-        return new LotState(
-                lot, LotPhase.OPEN, Standing.opening(lot.startPriceCents(), endsAtMs), CommandId.NONE, 0, List.of());
+        Standing opening = Standing.opening(lot.startPriceCents(), endsAtMs);
+        return new LotState(lot, LotPhase.OPEN, opening, CommandId.NONE, 0, List.of(), RunnerUp.NONE);
     }
 
     LotState withBid(Standing now, CommandId bid) {
-        List<Lead> leads = new ArrayList<>(List.of(new Lead(standing, leadingBid)));
+        List<Lead> leads = new ArrayList<>(List.of(new Lead(standing, leadingBid, runnerUp)));
         leads.addAll(earlier.subList(0, Math.min(earlier.size(), EARLIER_MAX - 1)));
-        return new LotState(lot, phase, now, bid, 0, List.copyOf(leads));
+        boolean outbids = standing.bids() > 0 && !standing.leader().equals(now.leader());
+        RunnerUp second = outbids ? new RunnerUp(standing.leader(), standing.priceCents()) : runnerUp;
+        return new LotState(lot, phase, now, bid, 0, List.copyOf(leads), second);
     }
 
     /** Undoes the highest bid. The previous high bidder is winning again, and the end time does not change. */
     LotState withoutLastBid() {
-        Standing before = earlier.get(0).standing();
+        Lead lead = earlier.get(0);
+        Standing before = lead.standing();
         Standing now = new Standing(
                 before.priceCents(),
                 before.leader(),
@@ -52,23 +62,23 @@ public record LotState(
                 before.minimumCents(),
                 before.bids(),
                 standing.endsAtMs());
-        return new LotState(lot, phase, now, earlier.get(0).bid(), 0, earlier.subList(1, earlier.size()));
+        return new LotState(lot, phase, now, lead.bid(), 0, earlier.subList(1, earlier.size()), lead.runnerUp());
     }
 
     LotState withPhase(LotPhase other) {
-        return new LotState(lot, other, standing, leadingBid, other.isOver() ? calls : 0, earlier);
+        return new LotState(lot, other, standing, leadingBid, other.isOver() ? calls : 0, earlier, runnerUp);
     }
 
     LotState withCalls(int number) {
-        return new LotState(lot, phase, standing, leadingBid, number, earlier);
+        return new LotState(lot, phase, standing, leadingBid, number, earlier, runnerUp);
     }
 
     LotState withLot(SaleLot other) {
-        return new LotState(other, phase, standing, leadingBid, calls, earlier);
+        return new LotState(other, phase, standing, leadingBid, calls, earlier, runnerUp);
     }
 
     LotState withEnd(long endsAtMs) {
-        return new LotState(lot, phase, standing.withEnd(endsAtMs), leadingBid, calls, earlier);
+        return new LotState(lot, phase, standing.withEnd(endsAtMs), leadingBid, calls, earlier, runnerUp);
     }
 
     LotState withLeaderName(Uid leader, String name) {
@@ -83,8 +93,9 @@ public record LotState(
                         leadingBid,
                         calls,
                         earlier.stream()
-                                .map(one -> new Lead(named(one.standing(), leader, name), one.bid()))
-                                .toList());
+                                .map(one -> new Lead(named(one.standing(), leader, name), one.bid(), one.runnerUp()))
+                                .toList(),
+                        runnerUp);
     }
 
     private static Standing named(Standing standing, Uid leader, String name) {
@@ -93,7 +104,7 @@ public record LotState(
 
     /** Returns this lot with its undo history discarded. */
     LotState settled() {
-        return earlier.isEmpty() ? this : new LotState(lot, phase, standing, leadingBid, calls, List.of());
+        return earlier.isEmpty() ? this : new LotState(lot, phase, standing, leadingBid, calls, List.of(), runnerUp);
     }
 
     /** Returns true if the highest bid reaches the reserve. */
@@ -104,7 +115,7 @@ public record LotState(
     JsonObject toJson() {
         JsonObject json = Json.add(lot.toJson(), "state", phase.word());
         if (phase != LotPhase.WAITING) {
-            Json.add(lead(json, standing, leadingBid), "endsAtMs", standing.endsAtMs());
+            Json.add(lead(runnerUp.addTo(json), standing, leadingBid), "endsAtMs", standing.endsAtMs());
         }
         return Json.add(
                 json,
@@ -113,7 +124,9 @@ public record LotState(
                 "earlier",
                 earlier.isEmpty()
                         ? null
-                        : Json.array(earlier, one -> lead(new JsonObject(), one.standing(), one.bid())));
+                        : Json.array(
+                                earlier,
+                                one -> lead(one.runnerUp().addTo(new JsonObject()), one.standing(), one.bid())));
     }
 
     private static JsonObject lead(JsonObject json, Standing standing, CommandId bid) {
@@ -150,7 +163,8 @@ public record LotState(
                 now.standing(),
                 now.bid(),
                 json.numberOr("calls", 0L).intValue(),
-                json.list("earlier", EARLIER_MAX, one -> readLead(one, endsAtMs)));
+                json.list("earlier", EARLIER_MAX, one -> readLead(one, endsAtMs)),
+                now.runnerUp());
     }
 
     private static Lead readLead(JsonFields json, long endsAtMs) throws MalformedException {
@@ -162,6 +176,7 @@ public record LotState(
                 : new CommandId(json.uid("by"), json.hex(Outcome.LEADER_SESSION), json.number(Outcome.LEADER_SEQUENCE));
         return new Lead(
                 new Standing(json.number("priceCents"), leader, name, json.number("minimumCents"), bids, endsAtMs),
-                bid);
+                bid,
+                RunnerUp.fromJson(json));
     }
 }

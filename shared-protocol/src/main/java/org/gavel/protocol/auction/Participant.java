@@ -25,6 +25,11 @@ public record Participant(Uid uid, String name, long bids, int paddle) {
         return checkName(name).map(Reason::sentence);
     }
 
+    /** Returns true if this ID belongs to a bidder who has a paddle but no client. */
+    public static boolean isInTheRoom(Uid uid) {
+        return Bidders.isInTheRoom(uid);
+    }
+
     static Optional<Reason> checkName(String name) {
         if (name.length() > NAME_CHARS_MAX) {
             return Optional.of(ReasonCode.NAME_TOO_LONG.with(NAME_CHARS_MAX, name.length()));

@@ -74,6 +74,13 @@ public enum ReasonCode {
     CLERKS_ONLY("clerks-only", "only a clerk can use '{0}'; enter 'clerk' to become one, which everyone will see"),
     UNKNOWN_SALE_COMMAND("unknown-sale-command", "unknown command; 'help' lists the commands of a sale"),
     TOO_MANY_CLERKS("too-many-clerks", "this sale already has the maximum of {0} clerks"),
+    DESK_CLOSED("desk-closed", "the organiser has closed the desk; join the sale, and ask a clerk to admit you"),
+    ORGANISER_ONLY("organiser-only", "only the organiser, who started the sale, can close or open its desk"),
+    CANNOT_ADMIT("cannot-admit", "a new clerk must first join the sale from their own terminal or app"),
+    NO_BID_TO_ACCEPT("no-bid-to-accept", "lot {0} has no bid that could be accepted"),
+    CANNOT_REOFFER("cannot-reoffer", "lot {0} is {1}; only a sold or passed lot can be put up again"),
+    NOT_WITHDRAWN("not-withdrawn", "lot {0} is {1}; only a withdrawn lot can be restored"),
+    INVALID_MOVE("invalid-move", "an end must move by more than nothing and by at most 30 days"),
     EMPTY_LIST("empty-list", "the list has no lots"),
     TOO_MANY_LOTS(
             "too-many-lots", "a sale has at most {0} lots, and this one would have {1}; split it into several sales"),
@@ -98,7 +105,8 @@ public enum ReasonCode {
     LOT_HAS_NO_BIDS("lot-has-no-bids", "nobody has bid for lot {0}; enter 'passed'"),
     LOT_BELOW_RESERVE(
             "lot-below-reserve",
-            "the reserve of lot {0} has not been reached; wait for a higher bid, or enter 'passed'"),
+            "the reserve of lot {0} has not been reached; wait for a higher bid, or enter 'passed'; "
+                    + "'accept' sells it below the reserve"),
     NOTHING_TO_UNDO("nothing-to-undo", "there is nothing to undo yet"),
     NO_BID_TO_UNDO("no-bid-to-undo", "lot {0} has no bid that can be undone"),
     TOO_LATE_TO_UNDO(

@@ -1,9 +1,7 @@
 package org.gavel.protocol.auction;
 
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -18,9 +16,8 @@ final class Sale {
 
     private final SaleTerms terms;
     private final String saleId;
-    private final Uid organiser;
     private final Bidders bidders;
-    private final Set<Uid> clerks = new LinkedHashSet<>();
+    private final SaleDesk desk;
     private final SaleList lots = new SaleList();
     private boolean begun;
     /** The auction time at which the sale was paused, or -1. */
@@ -36,12 +33,12 @@ final class Sale {
     Sale(AuctionTerms auction, Bidders bidders) {
         terms = auction.item().sale();
         saleId = auction.auctionId();
-        organiser = auction.seller();
+        desk = new SaleDesk(auction.seller(), bidders);
         this.bidders = bidders;
     }
 
     boolean isClerk(Uid client) {
-        return client.equals(organiser) || clerks.contains(client);
+        return desk.isClerk(client);
     }
 
     /** Applies a command at the given auction time. */
@@ -50,7 +47,7 @@ final class Sale {
             return bid(id, word, timeMs);
         }
         if (word.type().equals("clerk")) {
-            return clerk(id.client());
+            return desk.volunteer(id.client());
         }
         if (!isClerk(id.client())) {
             return CommandResult.rejected(word.type(), ReasonCode.CLERKS_ONLY, word.type());
@@ -64,6 +61,13 @@ final class Sale {
             case "undo" -> undo(word.lot()).withRemark(Reason.ofText(word.text()));
             case "withdraw" -> withdraw(word.lot()).withRemark(Reason.ofText(word.text()));
             case "close-lots" -> closeLots(word.lot(), timeMs);
+            case "accept" -> accept(word.lot(), timeMs);
+            case "reoffer" -> reoffer(word.lot(), timeMs).withRemark(Reason.ofText(word.text()));
+            case "restore" -> restoreLot(word.lot(), timeMs);
+            case "move-end" -> moveEnd(word.lot(), word.byMs(), timeMs);
+            case "admit" -> desk.admit(word.text());
+            case "close-desk" -> desk.setClosed(word.type(), id.client(), true);
+            case "open-desk" -> desk.setClosed(word.type(), id.client(), false);
             case "pause" -> pause(timeMs);
             case "resume" -> resume(timeMs);
             case "paddle" -> paddle(word);
@@ -79,14 +83,6 @@ final class Sale {
     private CommandResult stillOpen(String type, LotState lot) {
         ReasonCode code = terms.way() == SaleWay.LIVE ? ReasonCode.LOT_STILL_OPEN : ReasonCode.LOT_STILL_RUNNING;
         return CommandResult.rejected(type, code, lot.lot().number());
-    }
-
-    private CommandResult clerk(Uid client) {
-        if (clerks.size() >= SaleSnapshot.CLERKS_MAX && !isClerk(client)) {
-            return CommandResult.rejected("clerk", ReasonCode.TOO_MANY_CLERKS, SaleSnapshot.CLERKS_MAX);
-        }
-        clerks.add(client);
-        return CommandResult.done("clerk", null);
     }
 
     // ---------------------------------------------------------------- Commands of a clerk
@@ -120,7 +116,17 @@ final class Sale {
      * because resuming moves the end of every lot by the length of the pause.
      */
     private long fullTimeFrom(long timeMs) {
-        return (pausedAtMs < 0 ? timeMs : pausedAtMs) + terms.eachMs();
+        return lotTime(timeMs) + terms.eachMs();
+    }
+
+    /** Returns the time on the lots' clock, which stands still during a pause. */
+    private long lotTime(long timeMs) {
+        return pausedAtMs < 0 ? timeMs : pausedAtMs;
+    }
+
+    /** Returns the earliest end that still gives bidders time to react. */
+    private long earliestEnd(long timeMs) {
+        return lotTime(timeMs) + Math.min(LEFT_MS_MIN, terms.eachMs());
     }
 
     /** Opens all waiting lots. Lots that are added late get as much time as the first ones had. */
@@ -140,7 +146,20 @@ final class Sale {
         }
         front = lot.lot().key();
         nextEndMs = -1;
-        return lots.put(lot.opened(terms.way() == SaleWay.LIVE ? AuctionTerms.DURATION_MS_MAX : fullTimeFrom(timeMs)));
+        return lots.put(lot.opened(endOfSingleLot(timeMs)));
+    }
+
+    /**
+     * Returns the end of a lot that opens on its own. In a silent sale it ends with the last open lot, so that a lot
+     * that comes back does not prolong the evening.
+     */
+    private long endOfSingleLot(long timeMs) {
+        return switch (terms.way()) {
+            case LIVE -> AuctionTerms.DURATION_MS_MAX;
+            case TIMED -> fullTimeFrom(timeMs);
+            case SILENT ->
+                lots.in(LotPhase.OPEN).mapToLong(one -> one.standing().endsAtMs()).reduce(earliestEnd(timeMs), Math::max);
+        };
     }
 
     private CommandResult next(String number, long timeMs) {
@@ -254,6 +273,85 @@ final class Sale {
                 "withdraw", lots.put(lot.withPhase(LotPhase.WITHDRAWN).settled()));
     }
 
+    /** Sells a lot at its highest bid, whatever its reserve. */
+    private CommandResult accept(String number, long timeMs) {
+        LotState lot = lots.lot(number.isEmpty() ? front : number);
+        if (lot == null) {
+            return number.isEmpty() ? noneOpen("accept", "") : CommandResult.rejected("accept", unknown(number));
+        }
+        if (lot.phase() == LotPhase.SOLD || lot.phase() == LotPhase.WITHDRAWN) {
+            return CommandResult.rejected("accept", alreadyOver(lot));
+        }
+        if (lot.standing().bids() == 0) {
+            return CommandResult.rejected("accept", ReasonCode.NO_BID_TO_ACCEPT, lot.lot().number());
+        }
+        return end(lot.withEnd(timeMs), true);
+    }
+
+    private CommandResult reoffer(String number, long timeMs) {
+        LotState lot = lots.lot(number);
+        if (lot == null) {
+            return CommandResult.rejected("reoffer", unknown(number));
+        }
+        if (lot.phase() != LotPhase.SOLD && lot.phase() != LotPhase.PASSED) {
+            return CommandResult.rejected(
+                    "reoffer", ReasonCode.CANNOT_REOFFER, lot.lot().number(), lot.phase().word());
+        }
+        soldCents -= lot.phase() == LotPhase.SOLD ? lot.standing().priceCents() : 0;
+        return CommandResult.done("reoffer", offerAfresh(lot, timeMs));
+    }
+
+    private CommandResult restoreLot(String number, long timeMs) {
+        LotState lot = lots.lot(number);
+        if (lot == null) {
+            return CommandResult.rejected("restore", unknown(number));
+        }
+        if (lot.phase() != LotPhase.WITHDRAWN) {
+            return CommandResult.rejected(
+                    "restore", ReasonCode.NOT_WITHDRAWN, lot.lot().number(), lot.phase().word());
+        }
+        boolean mayOpen = terms.way() == SaleWay.SILENT || lot.lot().isKey(front);
+        if (!mayOpen || lot.standing().bids() == 0) {
+            return CommandResult.done("restore", offerAfresh(lot, timeMs));
+        }
+        nextEndMs = -1;
+        return CommandResult.done("restore", lots.put(lot.withPhase(LotPhase.OPEN).withEnd(endOfSingleLot(timeMs))));
+    }
+
+    /** Discards a lot's bids. It opens at once in a silent sale that has begun, and otherwise waits for its turn. */
+    private LotState offerAfresh(LotState lot, long timeMs) {
+        nextEndMs = -1;
+        boolean opens = begun && terms.way() == SaleWay.SILENT;
+        return lots.put(opens ? lot.opened(endOfSingleLot(timeMs)) : LotState.waiting(lot.lot()));
+    }
+
+    private CommandResult moveEnd(String number, long byMs, long timeMs) {
+        if (terms.way() == SaleWay.LIVE) {
+            return CommandResult.rejected("move-end", ReasonCode.ENDS_BY_HAMMER);
+        }
+        if (byMs == 0 || byMs < -AuctionTerms.DURATION_MS_MAX || byMs > AuctionTerms.DURATION_MS_MAX) {
+            return CommandResult.rejected("move-end", ReasonCode.INVALID_MOVE);
+        }
+        LotState first = number.isEmpty() ? lots.first(LotPhase.OPEN) : openLot(number);
+        if (first == null) {
+            return CommandResult.rejected(
+                    "move-end",
+                    number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
+        }
+        nextEndMs = -1;
+        if (!number.isEmpty()) {
+            return CommandResult.done("move-end", lots.put(moved(first, byMs, timeMs)));
+        }
+        lots.change(lot -> lot.phase() == LotPhase.OPEN ? moved(lot, byMs, timeMs) : lot);
+        return CommandResult.done("move-end", null);
+    }
+
+    /** Moves a lot's end, but never so far forward that a slip of the clerk would end the bidding at once. */
+    private LotState moved(LotState lot, long byMs, long timeMs) {
+        long endsAtMs = lot.standing().endsAtMs();
+        return lot.withEnd(Math.max(endsAtMs + byMs, Math.min(endsAtMs, earliestEnd(timeMs))));
+    }
+
     /** Moves the end of the lots to the present. The clock then sells or passes each of them in an entry of its own. */
     private CommandResult closeLots(String number, long timeMs) {
         if (terms.way() == SaleWay.LIVE) {
@@ -304,7 +402,7 @@ final class Sale {
     private void moveEnds(long byMs, long timeMs) {
         nextEndMs = -1;
         if (terms.way() != SaleWay.LIVE) {
-            long earliestMs = timeMs + Math.min(LEFT_MS_MIN, terms.eachMs());
+            long earliestMs = earliestEnd(timeMs);
             lots.change(lot -> lot.phase() == LotPhase.OPEN
                     ? lot.withEnd(Math.max(lot.standing().endsAtMs() + byMs, earliestMs))
                     : lot);
@@ -457,7 +555,7 @@ final class Sale {
     }
 
     SaleSnapshot snapshot() {
-        return new SaleSnapshot(begun, pausedAtMs, front, bids, soldCents, List.copyOf(clerks), lots.all());
+        return new SaleSnapshot(begun, pausedAtMs, front, bids, soldCents, desk.clerks(), desk.isClosed(), lots.all());
     }
 
     void restore(SaleSnapshot snapshot) {
@@ -466,8 +564,7 @@ final class Sale {
         front = snapshot.front();
         bids = snapshot.bids();
         soldCents = snapshot.soldCents();
-        clerks.clear();
-        clerks.addAll(snapshot.clerks());
+        desk.restore(snapshot);
         lots.replaceAll(snapshot.lots());
         nextEndMs = -1;
     }

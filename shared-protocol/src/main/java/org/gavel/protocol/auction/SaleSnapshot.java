@@ -16,6 +16,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param bids the number of accepted bids on all lots, excluding those that were undone
  * @param soldCents the sum of the prices of the sold lots
  * @param clerks the clerks in addition to the organiser
+ * @param deskClosed true if nobody can become a clerk without being admitted
  * @param lots the lots in list order
  */
 public record SaleSnapshot(
@@ -25,6 +26,7 @@ public record SaleSnapshot(
         long bids,
         long soldCents,
         List<Uid> clerks,
+        boolean deskClosed,
         List<LotState> lots) {
     static final int CLERKS_MAX = AuctionState.PARTICIPANTS_MAX;
 
@@ -36,6 +38,7 @@ public record SaleSnapshot(
                 bids,
                 soldCents,
                 clerks,
+                deskClosed,
                 lots.stream()
                         .map(lot -> lot.settled().withLot(lot.lot().withoutDetails()))
                         .toList());
@@ -55,6 +58,8 @@ public record SaleSnapshot(
                 soldCents,
                 "clerks",
                 Json.array(clerks, Uid::toString),
+                "deskClosed",
+                deskClosed ? true : null,
                 "lots",
                 Json.array(lots, LotState::toJson));
     }
@@ -67,6 +72,7 @@ public record SaleSnapshot(
                 json.numberOr("bids", 0L),
                 json.numberOr("soldCents", 0L),
                 json.uids("clerks", CLERKS_MAX),
+                json.flagOr("deskClosed", false),
                 json.list("lots", SaleWord.LOTS_MAX, LotState::fromJson));
     }
 }

@@ -10,14 +10,17 @@ import org.gavel.protocol.wire.MalformedException;
  * require a clerk.
  *
  * @param type {@code lots, begin, next, call, sold, passed, undo, withdraw, close-lots, pause, resume, paddle, clerk,
- *     end, bid}
+ *     end, bid, accept, reoffer, restore, move-end, admit, close-desk, open-desk}
  * @param lot the lot's number, or empty for the current lot
  * @param paddle the paddle that bids or is given a name; 0 for the sender's own
  * @param amountCents the amount of a bid, otherwise 0
- * @param text the name for a paddle, the reason for an undo or a withdrawal, or a bid's note; may be empty
+ * @param text the name for a paddle, the reason for an undo or a withdrawal, a bid's note, or the ID of a new
+ *     clerk; may be empty
  * @param lots the lots of a {@code lots} command, otherwise empty
+ * @param byMs how much later (or, if negative, earlier) {@code move-end} makes a lot end; otherwise 0
  */
-public record SaleWord(String type, String lot, int paddle, long amountCents, String text, List<SaleLot> lots) {
+public record SaleWord(
+        String type, String lot, int paddle, long amountCents, String text, List<SaleLot> lots, long byMs) {
     /** The maximum number of lots in a sale. A long evening sells about 800. */
     public static final int LOTS_MAX = 1_000;
     /**
@@ -30,10 +33,16 @@ public record SaleWord(String type, String lot, int paddle, long amountCents, St
     /** A paddle has at most four digits. */
     public static final int PADDLE_MAX = 9_999;
 
-    static final int TEXT_CHARS_MAX = 200;
+    /** The maximum length of a reason. */
+    public static final int TEXT_CHARS_MAX = 200;
 
     public SaleWord {
         lots = List.copyOf(lots);
+    }
+
+    /** Creates a command that moves no end. */
+    public SaleWord(String type, String lot, int paddle, long amountCents, String text, List<SaleLot> lots) {
+        this(type, lot, paddle, amountCents, text, lots, 0);
     }
 
     private static SaleWord plain(String type, String lot, String text) {
@@ -62,6 +71,53 @@ public record SaleWord(String type, String lot, int paddle, long amountCents, St
 
     public static SaleWord sold(String lot) {
         return plain("sold", lot, "");
+    }
+
+    /**
+     * Sells an open or passed lot to its high bidder at once, even below the reserve. It works in every kind of sale,
+     * and its outcome has the type {@code sold}.
+     */
+    public static SaleWord accept(String lot) {
+        return plain("accept", lot, "");
+    }
+
+    /** Puts a sold or passed lot up again, without its bids. It waits for its turn, or opens in a silent sale. */
+    public static SaleWord reoffer(String lot, String reason) {
+        return plain("reoffer", lot, reason);
+    }
+
+    /** Brings a withdrawn lot back. It keeps its bids if it is the current lot or belongs to a silent sale. */
+    public static SaleWord restore(String lot) {
+        return plain("restore", lot, "");
+    }
+
+    /**
+     * Moves the end of a lot in a timed or silent sale. An earlier end still leaves bidders up to 30 seconds.
+     *
+     * @param lot the lot's number, or empty for all open lots
+     * @param byMs positive for a later end, negative for an earlier one
+     */
+    public static SaleWord moveEnd(String lot, long byMs) {
+        return new SaleWord("move-end", lot, 0, 0, "", List.of(), byMs);
+    }
+
+    /**
+     * Makes somebody else a clerk, even if the desk is closed or that person is not an operator.
+     *
+     * @param bidderId the ID of a client that has joined the sale (16 hex digits)
+     */
+    public static SaleWord admit(String bidderId) {
+        return plain("admit", "", bidderId);
+    }
+
+    /** Makes the organiser the only clerk. Others need {@link #admit} from then on. Only the organiser may send it. */
+    public static SaleWord closeDesk() {
+        return plain("close-desk", "", "");
+    }
+
+    /** Allows {@link #clerk} again. Only the organiser may send it. */
+    public static SaleWord openDesk() {
+        return plain("open-desk", "", "");
     }
 
     public static SaleWord passed(String lot) {
@@ -119,7 +175,7 @@ public record SaleWord(String type, String lot, int paddle, long amountCents, St
 
     /** Returns this bid with a short note, which is kept in its log entry. Null or an empty string means no note. */
     public SaleWord withNote(String note) {
-        return new SaleWord(type, lot, paddle, amountCents, note == null ? "" : note, lots);
+        return new SaleWord(type, lot, paddle, amountCents, note == null ? "" : note, lots, byMs);
     }
 
     /** Returns true for every command except a bid for oneself. */
@@ -144,6 +200,8 @@ public record SaleWord(String type, String lot, int paddle, long amountCents, St
                 paddle == 0 ? null : paddle,
                 "text",
                 text.isEmpty() ? null : text,
+                "byMs",
+                byMs == 0 ? null : byMs,
                 "lots",
                 lots.isEmpty() ? null : Json.array(lots, SaleLot::toJson)));
     }
@@ -156,6 +214,7 @@ public record SaleWord(String type, String lot, int paddle, long amountCents, St
                 (int) Math.max(-1, Math.min(in.numberOr("paddle", 0L), PADDLE_MAX + 1)),
                 in.numberOr("amountCents", 0L),
                 in.textOr("text", TEXT_CHARS_MAX, ""),
-                in.list("lots", LOTS_MAX, SaleLot::fromJson));
+                in.list("lots", LOTS_MAX, SaleLot::fromJson),
+                in.numberOr("byMs", 0L));
     }
 }

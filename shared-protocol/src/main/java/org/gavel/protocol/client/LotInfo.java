@@ -1,5 +1,6 @@
 package org.gavel.protocol.client;
 
+import java.util.Map;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 
@@ -18,6 +19,8 @@ import org.gavel.protocol.auction.LotState;
  * @param endsAtMs the end time by the sale's clock ({@link SaleInfo#timeMs}); 0 if no clock ends the lot
  * @param seller the donor or seller, or null
  * @param photo the name of a picture, or null
+ * @param runnerUp the best bid of anybody other than the high bidder, or null; it is kept when the lot has ended
+ * @param soldAtMs the time of the hammer by the sale's clock, which tells two sales of one lot apart; 0 unless sold
  */
 public record LotInfo(
         String lot,
@@ -34,8 +37,45 @@ public record LotInfo(
         int calls,
         long endsAtMs,
         String seller,
-        String photo) {
-    static LotInfo of(LotState state, int paddle, boolean clocked) {
+        String photo,
+        Bid runnerUp,
+        long soldAtMs) {
+    /**
+     * A bid and who made it.
+     *
+     * @param bidder the bidder's ID (16 hex digits)
+     * @param name the bidder's name, or an empty string if the paddle has none
+     */
+    public record Bid(String bidder, String name, int paddle, long amountCents) {
+        /** Returns the bidder's name and paddle. */
+        public String who() {
+            return LotInfo.who(name, paddle);
+        }
+    }
+
+    /** Creates a lot without a runner-up or the time of a hammer. */
+    public LotInfo(
+            String lot,
+            String title,
+            String description,
+            String state,
+            Boolean reserveMet,
+            long priceCents,
+            long minimumCents,
+            long bids,
+            String leader,
+            String leaderName,
+            int paddle,
+            int calls,
+            long endsAtMs,
+            String seller,
+            String photo) {
+        this(
+                lot, title, description, state, reserveMet, priceCents, minimumCents, bids, leader, leaderName, paddle,
+                calls, endsAtMs, seller, photo, null, 0);
+    }
+
+    static LotInfo of(LotState state, int paddle, Bid runnerUp, boolean clocked) {
         boolean led = state.standing().bids() > 0;
         boolean open = state.phase() == LotPhase.OPEN;
         return new LotInfo(
@@ -57,7 +97,20 @@ public record LotInfo(
                 state.calls(),
                 open && clocked ? state.standing().endsAtMs() : 0,
                 orNull(state.lot().seller()),
-                orNull(state.lot().photo()));
+                orNull(state.lot().photo()),
+                runnerUp,
+                state.phase() == LotPhase.SOLD ? state.standing().endsAtMs() : 0);
+    }
+
+    /** Returns this lot with names for a high bidder and a runner-up who have none. */
+    LotInfo withGuestNames(Map<Integer, String> guests) {
+        String name = "".equals(leaderName) ? guests.getOrDefault(paddle, "") : leaderName;
+        Bid second = runnerUp == null || !runnerUp.name.isEmpty()
+                ? runnerUp
+                : new Bid(runnerUp.bidder, guests.getOrDefault(runnerUp.paddle, ""), runnerUp.paddle, runnerUp.amountCents);
+        return new LotInfo(
+                lot, title, description, state, reserveMet, priceCents, minimumCents, bids, leader, name, paddle,
+                calls, endsAtMs, seller, photo, second, soldAtMs);
     }
 
     private static String orNull(String text) {
@@ -66,7 +119,11 @@ public record LotInfo(
 
     /** Returns the high bidder's name and paddle, or an empty string if the lot has no bid. */
     public String who() {
-        return leader == null ? "" : leaderName.isEmpty() ? "paddle " + paddle : leaderName + " (" + paddle + ")";
+        return leader == null ? "" : who(leaderName, paddle);
+    }
+
+    private static String who(String name, int paddle) {
+        return name.isEmpty() ? "paddle " + paddle : name + " (" + paddle + ")";
     }
 
     public boolean isOpen() {

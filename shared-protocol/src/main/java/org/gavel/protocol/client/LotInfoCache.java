@@ -3,7 +3,9 @@ package org.gavel.protocol.client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -19,19 +21,26 @@ final class LotInfoCache {
      *
      * @param clocked true if the lots end by the clock
      */
-    List<LotInfo> of(List<LotState> lots, Map<Uid, Integer> paddles, boolean clocked) {
+    List<LotInfo> of(List<LotState> lots, Map<Uid, Participant> bidders, boolean clocked) {
         List<LotInfo> now = new ArrayList<>(lots.size());
         for (int i = 0; i < lots.size(); i++) {
             LotState lot = lots.get(i);
-            boolean same = i < states.size() && states.get(i) == lot;
-            now.add(
-                    same
-                            ? infos.get(i)
-                            : LotInfo.of(
-                                    lot, paddles.getOrDefault(lot.standing().leader(), 0), clocked));
+            LotInfo.Bid runnerUp = runnerUp(lot, bidders);
+            boolean same = i < states.size()
+                    && states.get(i) == lot
+                    && Objects.equals(infos.get(i).runnerUp(), runnerUp);
+            Participant leader = bidders.get(lot.standing().leader());
+            now.add(same ? infos.get(i) : LotInfo.of(lot, leader == null ? 0 : leader.paddle(), runnerUp, clocked));
         }
         states = lots;
         infos = List.copyOf(now);
         return infos;
+    }
+
+    private static LotInfo.Bid runnerUp(LotState lot, Map<Uid, Participant> bidders) {
+        Participant bidder = bidders.get(lot.runnerUp().bidder());
+        return bidder == null
+                ? null
+                : new LotInfo.Bid(bidder.uid().toString(), bidder.name(), bidder.paddle(), lot.runnerUp().amountCents());
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -26,6 +27,7 @@ import org.gavel.protocol.identity.Uid;
  * @param you the ID of the client that asked (16 hex digits)
  * @param lots the lots in list order
  * @param bidders the bidders in the order in which they joined; for a finished sale, only those who have bid
+ * @param deskClosed true if nobody can become a clerk without being admitted
  */
 public record SaleInfo(
         String saleId,
@@ -40,13 +42,32 @@ public record SaleInfo(
         List<String> clerks,
         String you,
         List<LotInfo> lots,
-        List<BidderInfo> bidders) {
+        List<BidderInfo> bidders,
+        boolean deskClosed) {
+    /** Creates a sale whose desk is open. */
+    public SaleInfo(
+            String saleId,
+            String title,
+            String way,
+            String state,
+            long seq,
+            long timeMs,
+            String front,
+            int premiumPermille,
+            String currency,
+            List<String> clerks,
+            String you,
+            List<LotInfo> lots,
+            List<BidderInfo> bidders) {
+        this(saleId, title, way, state, seq, timeMs, front, premiumPermille, currency, clerks, you, lots, bidders, false);
+    }
+
     static SaleInfo of(AuctionSnapshot auction, long seq, long timeMs, Uid you, LotInfoCache known) {
         SaleSnapshot sale = auction.sale();
         SaleTerms terms = auction.terms().item().sale();
-        Map<Uid, Integer> paddles = new HashMap<>();
-        auction.participants().forEach(one -> paddles.put(one.uid(), one.paddle()));
-        List<LotInfo> lots = known.of(sale.lots(), paddles, terms.way() != SaleWay.LIVE);
+        Map<Uid, Participant> bidders = new HashMap<>();
+        auction.participants().forEach(one -> bidders.put(one.uid(), one));
+        List<LotInfo> lots = known.of(sale.lots(), bidders, terms.way() != SaleWay.LIVE);
         String front = sale.lots().stream()
                 .filter(lot -> lot.lot().isKey(sale.front()))
                 .map(lot -> lot.lot().number())
@@ -74,7 +95,20 @@ public record SaleInfo(
                 lots,
                 auction.participants().stream()
                         .map(one -> new BidderInfo(one.paddle(), one.uid().toString(), one.name(), one.bids()))
-                        .toList());
+                        .toList(),
+                sale.deskClosed());
+    }
+
+    /**
+     * Returns this sale for display, with the event's name for each high bidder and runner-up who has none here.
+     *
+     * @param guests the names of the event's guests by paddle
+     */
+    public SaleInfo withGuestNames(Map<Integer, String> guests) {
+        List<LotInfo> named = lots.stream().map(lot -> lot.withGuestNames(guests)).toList();
+        return new SaleInfo(
+                saleId, title, way, state, seq, timeMs, front, premiumPermille, currency, clerks, you, named, bidders,
+                deskClosed);
     }
 
     /** Returns the lot with this number, ignoring case and surrounding spaces, or null. */

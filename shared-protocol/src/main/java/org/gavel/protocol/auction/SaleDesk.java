@@ -1,0 +1,73 @@
+package org.gavel.protocol.auction;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.gavel.protocol.identity.Uid;
+
+/** Decides who the clerks of a sale are. The organiser is always one of them. */
+final class SaleDesk {
+    private final Uid organiser;
+    private final Bidders bidders;
+    private final Set<Uid> clerks = new LinkedHashSet<>();
+    private boolean closed;
+
+    SaleDesk(Uid organiser, Bidders bidders) {
+        this.organiser = organiser;
+        this.bidders = bidders;
+    }
+
+    boolean isClerk(Uid client) {
+        return client.equals(organiser) || clerks.contains(client);
+    }
+
+    /** Makes a client a clerk at its own request. */
+    CommandResult volunteer(Uid client) {
+        return closed && !isClerk(client)
+                ? CommandResult.rejected("clerk", ReasonCode.DESK_CLOSED)
+                : add("clerk", client, null);
+    }
+
+    /** Makes a participant a clerk at the request of another clerk. */
+    CommandResult admit(String bidderId) {
+        Participant admitted = bidderId.matches("[0-9a-f]{16}") ? bidders.of(Uid.parseHex(bidderId)) : null;
+        return admitted == null || Participant.isInTheRoom(admitted.uid())
+                ? CommandResult.rejected("admit", ReasonCode.CANNOT_ADMIT)
+                : add("admit", admitted.uid(), admitted);
+    }
+
+    private CommandResult add(String type, Uid client, Participant named) {
+        if (clerks.size() >= SaleSnapshot.CLERKS_MAX && !isClerk(client)) {
+            return CommandResult.rejected(type, ReasonCode.TOO_MANY_CLERKS, SaleSnapshot.CLERKS_MAX);
+        }
+        clerks.add(client);
+        return new CommandResult(type, true, null, named, Reason.NONE);
+    }
+
+    /** Closes the desk to everybody but the organiser, or opens it again. */
+    CommandResult setClosed(String type, Uid client, boolean close) {
+        if (!client.equals(organiser)) {
+            return CommandResult.rejected(type, ReasonCode.ORGANISER_ONLY);
+        }
+        closed = close;
+        if (close) {
+            clerks.clear();
+        }
+        return CommandResult.done(type, null);
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** Returns the clerks in addition to the organiser. */
+    List<Uid> clerks() {
+        return List.copyOf(clerks);
+    }
+
+    void restore(SaleSnapshot snapshot) {
+        clerks.clear();
+        clerks.addAll(snapshot.clerks());
+        closed = snapshot.deskClosed();
+    }
+}

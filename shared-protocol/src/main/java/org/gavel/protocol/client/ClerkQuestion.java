@@ -1,0 +1,95 @@
+package org.gavel.protocol.client;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * A question that the terminal and the app ask a clerk before they send a command that is probably a slip.
+ *
+ * @param text full sentences, of which the last can be answered with yes or no
+ * @param action a label for the button that answers yes
+ * @param confirmed the command to send after a yes, which may differ from the one that was typed
+ */
+public record ClerkQuestion(String text, String action, SaleWord confirmed) {
+    private static final int ASKING_PRICE_FACTOR = 10;
+
+    /**
+     * Returns the question to ask before this command, or an empty result if it can be sent at once.
+     *
+     * @param guests the paddles that were handed out elsewhere in the event: in the ledger or in another sale
+     */
+    public static Optional<ClerkQuestion> before(SaleWord command, SaleInfo sale, Set<Integer> guests) {
+        LotInfo lot = command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot());
+        boolean open = lot != null && lot.isOpen();
+        return switch (command.type()) {
+            case "bid" -> open && command.paddle() != 0 ? beforeBid(command, lot, sale, guests) : Optional.empty();
+            case "sold" -> open && sale.way().equals(SaleWay.LIVE.word()) ? beforeHammer(lot) : Optional.empty();
+            case "end" -> beforeEnd(command, sale);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<ClerkQuestion> beforeBid(SaleWord bid, LotInfo lot, SaleInfo sale, Set<Integer> guests) {
+        List<String> doubts = new ArrayList<>();
+        boolean hasAskingPrice = lot.priceCents() > 0;
+        if (hasAskingPrice && bid.amountCents() > ASKING_PRICE_FACTOR * lot.minimumCents()) {
+            doubts.add(Money.format(bid.amountCents()) + " is more than ten times the asking price of "
+                    + Money.format(lot.minimumCents()) + ".");
+        }
+        if (isStranger(bid.paddle(), sale, guests)) {
+            doubts.add("Paddle " + bid.paddle() + " was never handed out.");
+        }
+        String text = String.join(" ", doubts) + " Record " + Money.format(bid.amountCents()) + " by paddle "
+                + bid.paddle() + " on lot " + lot.lot() + "?";
+        return doubts.isEmpty() ? Optional.empty() : Optional.of(new ClerkQuestion(text, "Record the bid", bid));
+    }
+
+    /**
+     * Returns true if paddles were handed out, but not this one. A paddle that has bid before is known. Bidders who
+     * join with a client get their paddles by themselves, which says nothing about the paddles in the room.
+     */
+    private static boolean isStranger(int paddle, SaleInfo sale, Set<Integer> guests) {
+        boolean known = guests.contains(paddle) || sale.bidders().stream().anyMatch(one -> one.paddle() == paddle);
+        Set<Integer> ofClients = new HashSet<>();
+        boolean namedInTheRoom = false;
+        for (BidderInfo one : sale.bidders()) {
+            if (Participant.isInTheRoom(Uid.parseHex(one.uid()))) {
+                namedInTheRoom |= !one.name().isEmpty();
+            } else {
+                ofClients.add(one.paddle());
+            }
+        }
+        return !known && (namedInTheRoom || !ofClients.containsAll(guests));
+    }
+
+    private static Optional<ClerkQuestion> beforeHammer(LotInfo lot) {
+        if (lot.bids() == 0 || !Boolean.FALSE.equals(lot.reserveMet())) {
+            return Optional.empty();
+        }
+        String text = "The reserve of lot " + lot.lot() + " has not been reached. Sell it to " + lot.who() + " for "
+                + Money.format(lot.priceCents()) + " anyway?";
+        return Optional.of(new ClerkQuestion(text, "Sell below the reserve", SaleWord.accept(lot.lot())));
+    }
+
+    /** The nodes refuse to end a sale with an open lot, so that case needs no question. */
+    private static Optional<ClerkQuestion> beforeEnd(SaleWord end, SaleInfo sale) {
+        long waiting = sale.lots().stream()
+                .filter(lot -> lot.state().equals(LotPhase.WAITING.word()))
+                .count();
+        if (waiting == 0 || sale.state().equals("finished") || sale.lots().stream().anyMatch(LotInfo::isOpen)) {
+            return Optional.empty();
+        }
+        String text = (waiting == 1 ? "1 lot is" : waiting + " lots are")
+                + " still waiting, and a sale that has ended cannot continue. End the sale?";
+        return Optional.of(new ClerkQuestion(text, "End the sale", end));
+    }
+}
