@@ -129,6 +129,14 @@ public final class SellCommand extends BidderCommand {
             description = "add these lots to an existing sale, or correct its lots")
     String into;
 
+    @Option(names = "--dry-run", description = "with --into, show what would be added and changed, and send nothing")
+    boolean dryRun;
+
+    @Option(
+            names = "--yes",
+            description = "with --into, do not ask, even if a lot with a bid becomes a different thing")
+    boolean yes;
+
     @Mixin
     ListOptions reading;
 
@@ -136,11 +144,12 @@ public final class SellCommand extends BidderCommand {
     public int run(AuctionHouse house) {
         LotList list = reading.read(file);
         if (into != null) {
-            sendLots(house, into, list);
-            out(
-                    Json.object("saleId", into),
-                    into + " was updated with a list of " + list.lots().size() + " lots");
+            printReport(list);
+            new SaleUpdate(house, context, into, json()).run(list, dryRun, yes);
             return ExitCode.DONE;
+        }
+        if (dryRun) {
+            throw CliException.usage("--dry-run needs --into; 'gavel-node lots FILE' previews the list of a new sale");
         }
         if (way == null) {
             throw CliException.usage(
@@ -157,7 +166,7 @@ public final class SellCommand extends BidderCommand {
             throw CliException.usage(complaint);
         });
         StartResult started = await(house.startSale(SaleRequest.of(id, shown, terms)));
-        sendLots(house, started.auctionId(), list);
+        sendLotsOrEnd(house, started.auctionId(), list);
         if (!prepare) {
             requireAccepted(await(house.say(started.auctionId(), SaleWord.begin())));
         }
@@ -168,9 +177,15 @@ public final class SellCommand extends BidderCommand {
         return ExitCode.DONE;
     }
 
-    private static void sendLots(AuctionHouse house, String sale, LotList list) {
-        requireAccepted(await(house.say(
-                sale, SaleWord.lots(list.lots().stream().map(Lot::toSell).toList()))));
+    /** Ends the new sale if it refuses its lots, because an empty sale would keep its name and its nodes. */
+    private static void sendLotsOrEnd(AuctionHouse house, String sale, LotList list) {
+        try {
+            requireAccepted(await(house.say(
+                    sale, SaleWord.lots(list.lots().stream().map(Lot::toSell).toList()))));
+        } catch (RefusedException refusal) {
+            await(house.say(sale, SaleWord.end()).exceptionally(failure -> null));
+            throw refusal;
+        }
     }
 
     private static void requireAccepted(BidResult answer) {
@@ -197,7 +212,11 @@ public final class SellCommand extends BidderCommand {
                         ? "; 'clerk " + started.auctionId() + "' lets you run it"
                         : "; the first lot is open for " + Durations.clock(openMs);
         out(json, what + next);
-        list.notes().forEach(note -> context.lines().err(SystemText.name(file) + ": " + note));
+        printReport(list);
+    }
+
+    private void printReport(LotList list) {
+        list.report().forEach(note -> context.lines().err(SystemText.name(file) + ": " + note));
     }
 
     private Steps steps() {

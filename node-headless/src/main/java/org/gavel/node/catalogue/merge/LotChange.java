@@ -1,0 +1,120 @@
+package org.gavel.node.catalogue.merge;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.client.LotInfo;
+
+/**
+ * What one row of a list does to a sale.
+ *
+ * @param lot the row, under the number that it has in the sale
+ * @param before the sale's lot, or null if the row is added
+ * @param details clauses that say what changes, and what stays although the list differs
+ */
+public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> details) {
+    /** Classifies a row by its effect. */
+    public enum Kind {
+        ADD,
+        CHANGE,
+        /** The lot has a bid and may become a different thing, so a person has to confirm the change. */
+        MOVES_BID,
+        /** The list differs, but the lot stays as it is because it is sold or has bids. */
+        KEEP,
+        SAME
+    }
+
+    public LotChange {
+        details = List.copyOf(details);
+    }
+
+    static LotChange added(SaleLot lot) {
+        return new LotChange(Kind.ADD, lot, null, List.of());
+    }
+
+    /**
+     * Compares a row with the lot that it replaces.
+     *
+     * @param sharedTitle true if several lots or rows have this title, so that only the description tells them apart
+     */
+    static LotChange of(LotInfo before, SaleLot lot, boolean sharedTitle) {
+        List<String> details = textChanges(before, lot);
+        if (before.isSold()) {
+            return new LotChange(Kind.KEEP, lot, before, List.of("it is sold"));
+        }
+        boolean pricesFixed = before.isOpen() && before.bids() > 0;
+        if (!pricesFixed) {
+            details.addAll(priceChanges(before, lot));
+        }
+        Kind kind = before.bids() > 0 && isAnotherThing(before, lot, sharedTitle)
+                ? Kind.MOVES_BID
+                : !details.isEmpty() ? Kind.CHANGE : pricesFixed ? Kind.KEEP : Kind.SAME;
+        if (pricesFixed) {
+            details.add("its prices stay because it has a bid");
+        }
+        return new LotChange(kind, lot, before, details);
+    }
+
+    private static boolean isAnotherThing(LotInfo before, SaleLot lot, boolean sharedTitle) {
+        boolean otherSeller =
+                before.seller() != null && !lot.seller().isEmpty() && !Titles.isRespelt(before.seller(), lot.seller());
+        return !Titles.isRespelt(before.title(), lot.title())
+                || otherSeller
+                || sharedTitle && !orEmpty(before.description()).equals(lot.description());
+    }
+
+    private static List<String> textChanges(LotInfo before, SaleLot lot) {
+        List<String> changes = new ArrayList<>();
+        compare("title", before.title(), lot.title(), changes);
+        if (!orEmpty(before.description()).equals(lot.description())) {
+            changes.add(lot.description().isEmpty() ? "the description is removed" : "the description changes");
+        }
+        compare("seller", orEmpty(before.seller()), lot.seller(), changes);
+        compare("photo", orEmpty(before.photo()), lot.photo(), changes);
+        return changes;
+    }
+
+    private static void compare(String field, String before, String after, List<String> changes) {
+        if (!before.equals(after)) {
+            changes.add("the " + field + (after.isEmpty() ? " is removed" : " becomes '" + after + "'"));
+        }
+    }
+
+    private static List<String> priceChanges(LotInfo before, SaleLot lot) {
+        List<String> changes = new ArrayList<>();
+        boolean showsStartPrice = before.bids() == 0 && !before.state().equals(LotPhase.WITHDRAWN.word());
+        if (showsStartPrice && before.priceCents() != lot.startPriceCents()) {
+            changes.add("the start price " + Money.format(before.priceCents()) + " becomes "
+                    + Money.format(lot.startPriceCents()));
+        }
+        if ((before.reserveMet() != null) != (lot.reserveCents() > 0)) {
+            changes.add(lot.reserveCents() > 0 ? "a reserve is added" : "the reserve is removed");
+        }
+        return changes;
+    }
+
+    static String orEmpty(String text) {
+        return Objects.requireNonNullElse(text, "");
+    }
+
+    /** Returns one line for a person, such as "add lot 3 Jar of jam". */
+    public String line() {
+        String verb =
+                switch (kind) {
+                    case ADD -> "add";
+                    case CHANGE, MOVES_BID -> "change";
+                    case KEEP, SAME -> "keep";
+                };
+        return verb + " lot " + lot.number() + " " + (before == null ? lot.title() : before.title())
+                + (details.isEmpty() ? "" : ": " + String.join("; ", details));
+    }
+
+    /** Returns the sentence that warns of a {@link Kind#MOVES_BID} change. */
+    String risk() {
+        return "Lot " + lot.number() + " has a bid of " + Money.format(before.priceCents()) + " for '"
+                + before.title() + "', and the list may make it a different thing (" + details.get(0) + ").";
+    }
+}

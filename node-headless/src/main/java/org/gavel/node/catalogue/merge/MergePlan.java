@@ -1,0 +1,114 @@
+package org.gavel.node.catalogue.merge;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.gavel.node.catalogue.lots.Lot;
+import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.merge.LotChange.Kind;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
+
+/**
+ * What a list would add to a sale and change in it. Rows are matched by lot number. Without lot numbers they are
+ * matched by title, and the others are appended under unused numbers.
+ *
+ * @param changes one change for each row, in the order in which the rows are sent
+ */
+public record MergePlan(List<LotChange> changes) {
+    public MergePlan {
+        changes = List.copyOf(changes);
+    }
+
+    public static MergePlan of(SaleInfo sale, LotList list) {
+        List<SaleLot> rows = list.lots().stream().map(Lot::toSell).toList();
+        Map<String, Long> lotsByTitle =
+                sale.lots().stream().collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
+        Map<String, Long> rowsByTitle =
+                rows.stream().collect(Collectors.groupingBy(row -> Titles.key(row.title()), Collectors.counting()));
+        List<LotChange> changes = new ArrayList<>();
+        for (SaleLot row : list.hasLotNumbers() ? rows : TitleMatching.numbered(rows, sale.lots())) {
+            LotInfo before = sale.lot(row.number());
+            String title = Titles.key(row.title());
+            boolean sharedTitle = lotsByTitle.getOrDefault(title, 0L) > 1 || rowsByTitle.get(title) > 1;
+            changes.add(before == null ? LotChange.added(row) : LotChange.of(before, row, sharedTitle));
+        }
+        if (!list.hasLotNumbers()) {
+            // A sale inserts a new lot after the row above it, and appends the new lots that lead the list.
+            changes.sort(Comparator.comparing(change -> change.kind() != Kind.ADD));
+        }
+        return new MergePlan(changes);
+    }
+
+    /** Returns the command that carries out the plan. */
+    public SaleWord command() {
+        return SaleWord.lots(changes.stream().map(LotChange::lot).toList());
+    }
+
+    public long added() {
+        return count(Kind.ADD);
+    }
+
+    public long changed() {
+        return count(Kind.CHANGE) + count(Kind.MOVES_BID);
+    }
+
+    private long count(Kind kind) {
+        return changes.stream().filter(change -> change.kind() == kind).count();
+    }
+
+    /** Returns the counts, such as "1 to add, 2 to change, 30 unchanged". */
+    public String summary() {
+        return added() + " to add, " + changed() + " to change, " + (changes.size() - added() - changed())
+                + " unchanged";
+    }
+
+    /** Returns a line for each lot that is added or changed, and says what the plan cannot show. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        changes.stream()
+                .filter(change -> change.kind() != Kind.SAME && (change.kind() != Kind.KEEP || isRetitled(change)))
+                .forEach(change -> lines.add(change.line()));
+        if (count(Kind.KEEP) > 0) {
+            lines.add("sold lots stay as they are, and open lots with bids keep their prices");
+        }
+        if (changed() + count(Kind.SAME) > 0) {
+            lines.add("reserves and increments are taken from the list; their amounts are not compared");
+        }
+        return lines;
+    }
+
+    private static boolean isRetitled(LotChange change) {
+        return !change.before().title().equals(change.lot().title());
+    }
+
+    /** Returns the warning that a person must confirm if a lot with a bid may become a different thing. */
+    public Optional<String> risk() {
+        return changes.stream()
+                .filter(change -> change.kind() == Kind.MOVES_BID)
+                .map(LotChange::risk)
+                .reduce((first, second) -> first + " " + second);
+    }
+
+    /**
+     * Returns whether confirming this plan also confirms one that was made later, since bids and lots may arrive while
+     * a person reads. It does if the later plan sends the same lots, adds the same ones and moves no further bid.
+     */
+    public boolean covers(MergePlan later) {
+        return command().equals(later.command())
+                && numbers(Kind.ADD).equals(later.numbers(Kind.ADD))
+                && numbers(Kind.MOVES_BID).containsAll(later.numbers(Kind.MOVES_BID));
+    }
+
+    private List<String> numbers(Kind kind) {
+        return changes.stream()
+                .filter(change -> change.kind() == kind)
+                .map(change -> change.lot().number())
+                .toList();
+    }
+}

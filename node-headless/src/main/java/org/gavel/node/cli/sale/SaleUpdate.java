@@ -1,0 +1,78 @@
+package org.gavel.node.cli.sale;
+
+import com.google.gson.JsonObject;
+import java.util.Locale;
+import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.merge.LotChange;
+import org.gavel.node.catalogue.merge.MergePlan;
+import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.command.Question;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.wire.Json;
+
+/** Carries out {@code sell --into}: it shows what a list adds and changes, asks, and sends the list. */
+record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boolean json) {
+    void run(LotList list, boolean dryRun, boolean confirmed) {
+        MergePlan plan = plan(list);
+        if (!json) {
+            plan.lines().forEach(line -> context.lines().out(PlainText.line(line)));
+        }
+        if (dryRun) {
+            plan.risk().ifPresent(context.lines()::err);
+            print(plan, false, plan.summary() + "; this was a dry run, so " + saleId + " is unchanged");
+            return;
+        }
+        if (!confirmed && (plan.risk().isPresent() || Question.isWelcome(context))) {
+            Question.ask(context, plan.risk().orElse("Lots: " + plan.summary() + "."), "Update " + saleId + "?");
+            if (!plan.covers(plan(list))) {
+                throw new RefusedException(saleId + " got new bids or lots meanwhile, so the list was not sent; "
+                        + "run the command again to see what it would change");
+            }
+        }
+        BidResult answer = ClientCommand.await(house.say(saleId, plan.command()));
+        if (!answer.accepted()) {
+            throw new RefusedException(answer.reason());
+        }
+        print(plan, true, saleId + " was updated: " + plan.added() + " added, " + plan.changed() + " changed");
+    }
+
+    private MergePlan plan(LotList list) {
+        SaleInfo sale = ClientCommand.await(house.sale(saleId));
+        if (sale.state().equals("finished")) {
+            throw new RefusedException(saleId + " is finished; sell these lots in a new sale");
+        }
+        return MergePlan.of(sale, list);
+    }
+
+    private void print(MergePlan plan, boolean applied, String line) {
+        JsonObject result = Json.object(
+                "saleId",
+                saleId,
+                "applied",
+                applied,
+                "added",
+                plan.added(),
+                "changed",
+                plan.changed(),
+                "lots",
+                Json.array(plan.changes(), SaleUpdate::toJson));
+        context.lines().out(json ? ClientCommand.GSON.toJson(result) : PlainText.line(line));
+    }
+
+    private static JsonObject toJson(LotChange change) {
+        return Json.object(
+                "lot",
+                change.lot().number(),
+                "title",
+                change.lot().title(),
+                "effect",
+                change.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                "details",
+                ClientCommand.GSON.toJsonTree(change.details()));
+    }
+}
