@@ -1,0 +1,31 @@
+package org.gavel.protocol.ledger;
+
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * A bidder as one sale, or the guest list, knows them. Entries refer to a guest through one such bidder and not through
+ * a name, so they stay with the guest when the name changes.
+ *
+ * @param saleId the sale or single auction, or an empty string for the guest list
+ * @param id the client's ID, or the ID that stands for a paddle in the room
+ * @param paddle the paddle, or 0 in a single auction
+ * @param name the name in that sale, or an empty string
+ */
+public record Bidder(String saleId, Uid id, int paddle, String name) {
+    static final String GUEST_LIST = "";
+    private static final long IN_THE_ROOM = 0x7061_6464_6c65_0000L;
+
+    /** Returns a bidder who holds up a paddle and has no client. */
+    public static Bidder inTheRoom(String saleId, int paddle, String name) {
+        return new Bidder(saleId, new Uid(IN_THE_ROOM | paddle), paddle, name);
+    }
+
+    public boolean isClient() {
+        return !id.equals(inTheRoom(saleId, paddle, name).id);
+    }
+
+    /** A client is the same bidder in every sale, whereas a paddle belongs to one sale. */
+    String key() {
+        return isClient() ? id.toString() : saleId + "/" + paddle;
+    }
+}

@@ -1,0 +1,62 @@
+package org.gavel.protocol.ledger;
+
+import java.util.List;
+
+/** What one entry of the ledger changes. {@link Changes} prepares them, and {@link EntryJson} encodes them. */
+public sealed interface Change {
+    /**
+     * Changes the buyer or the price of a sold lot. A new buyer also ends an earlier void.
+     *
+     * @param buyer the right buyer, or null to keep the buyer
+     * @param priceCents the right price, or null to keep the price
+     */
+    record Correction(Hammer hammer, Bidder buyer, Long priceCents) implements Change {}
+
+    /** Takes a sold lot off its buyer's bill. */
+    record Voiding(Hammer hammer) implements Change {}
+
+    /** Gives names to bidders. */
+    record Naming(List<NewName> names) implements Change {
+        public Naming {
+            names = List.copyOf(names);
+        }
+    }
+
+    /** One name of a {@link Naming}. */
+    record NewName(Bidder bidder, String name) {}
+
+    /** Adds a line without premium to a guest's bill. */
+    record Charge(Bidder guest, String title, Amount amount) implements Change {}
+
+    /**
+     * Records money that was received, or refunded if an amount is negative.
+     *
+     * @param amounts one amount per currency
+     * @param seen the number of entries that the desk knew, by which the ring detects a second desk's payment
+     */
+    record Payment(Bidder guest, PaymentMethod method, List<Amount> amounts, int seen) implements Change {
+        public Payment {
+            amounts = List.copyOf(amounts);
+        }
+    }
+
+    /**
+     * Records that a guest has taken lots home.
+     *
+     * @param lots the lots, each as {@link Hammer#address}
+     */
+    record Collection(Bidder guest, List<String> lots) implements Change {
+        public Collection {
+            lots = List.copyOf(lots);
+        }
+    }
+
+    /** Leaves a sale out of the bills, or takes it back in. */
+    record Exclusion(String saleId, boolean excluded) implements Change {}
+
+    /** Sets the event's title. */
+    record Title(String title) implements Change {}
+
+    /** Cancels the effect of an earlier entry, which stays on record. */
+    record Reversal(int number) implements Change {}
+}

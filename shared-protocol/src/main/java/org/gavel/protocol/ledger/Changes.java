@@ -1,0 +1,265 @@
+package org.gavel.protocol.ledger;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.ledger.LedgerException.Kind;
+import org.gavel.protocol.text.Names;
+
+/**
+ * Turns what a user asks for into a {@link Change} that a client can record. Each method makes the checks that need the
+ * sales, which the ring cannot make, and throws a {@link LedgerException} with the cause and the remedy.
+ */
+public final class Changes {
+    /** One line of a guest list. */
+    public record Listed(int paddle, String name) {}
+
+    private final Ledger ledger;
+
+    Changes(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    /**
+     * Corrects a sold or voided lot. The paddle may be one that has never bid, since a sale does not know those.
+     *
+     * @param paddle the right paddle, or null to keep the buyer
+     * @param name the buyer's name if several guests hold the paddle, otherwise null
+     * @param priceCents the right price, or null to keep the price
+     */
+    public Change correct(String saleId, String lot, Integer paddle, String name, Long priceCents) {
+        ResultRow row = knockedDown(saleId, lot);
+        if (paddle == null) {
+            return correct(row, name == null || name.isBlank() ? null : ledger.guest(name).reference(), priceCents);
+        }
+        return correct(
+                row,
+                ledger.guests(paddle).isEmpty()
+                        ? Bidder.inTheRoom(row.saleId(), paddle(paddle), name == null || name.isBlank() ? "" : name(name))
+                        : ledger.guest(paddle, name).reference(),
+                priceCents);
+    }
+
+    /** Corrects a sold or voided lot. A null buyer or price is kept as it is. */
+    public Change correct(String saleId, String lot, Guest buyer, Long priceCents) {
+        return correct(knockedDown(saleId, lot), buyer == null ? null : buyer.reference(), priceCents);
+    }
+
+    private Change correct(ResultRow row, Bidder buyer, Long priceCents) {
+        if (buyer == null && !row.isSold()) {
+            throw new LedgerException(
+                    Kind.NOT_SOLD, "the sale of " + row.address() + " was voided; give a paddle to sell it again");
+        }
+        return checked(new Change.Correction(row.hammer(), buyer, priceCents));
+    }
+
+    public Change voidSale(String saleId, String lot) {
+        ResultRow row = knockedDown(saleId, lot);
+        if (!row.isSold()) {
+            throw new LedgerException(Kind.NOTHING_TO_DO, "the sale of " + row.address() + " is already voided");
+        }
+        return checked(new Change.Voiding(row.hammer()));
+    }
+
+    /** Sells a sold or voided lot to the runner-up, at the runner-up's bid. */
+    public Change sellToRunnerUp(String saleId, String lot) {
+        ResultRow row = knockedDown(saleId, lot);
+        if (row.runnerUp() == null) {
+            throw new LedgerException(
+                    Kind.UNKNOWN_GUEST,
+                    "no runner-up is on record for " + row.address() + "; give a paddle and a price, or void the sale");
+        }
+        return correct(row, row.runnerUp().reference(), row.runnerUpCents());
+    }
+
+    private ResultRow knockedDown(String saleId, String lot) {
+        ResultRow row = ledger.row(saleId, lot);
+        if (row.hammer() == null) {
+            throw new LedgerException(
+                    Kind.NOT_SOLD,
+                    row.status() == ResultRow.Status.PENDING
+                            ? row.address() + " is not sold yet; the clerk can take back a wrong bid with undo"
+                            : row.address() + " was not sold" + (row.reason().isEmpty() ? "" : " (" + row.reason() + ")")
+                                    + "; put it up again, or add an extra charge to the buyer's bill");
+        }
+        return row;
+    }
+
+    /** Names a paddle, or renames its only holder. */
+    public Change name(int paddle, String name) {
+        return checked(new Change.Naming(newNames(paddle, name(name))));
+    }
+
+    /** Renames a guest. If another holder of the paddle has that name, the two become one guest. */
+    public Change rename(Guest guest, String name) {
+        return checked(new Change.Naming(newNames(guest, name(name))));
+    }
+
+    /** Names the paddles of a guest list, in as many entries as it takes. Lines that change nothing are skipped. */
+    public List<Change> guestList(List<Listed> list) {
+        Map<Integer, String> names = new LinkedHashMap<>();
+        for (Listed line : list) {
+            String earlier = names.putIfAbsent(line.paddle(), name(line.name()));
+            if (earlier != null && !Names.isSame(earlier, line.name())) {
+                throw new LedgerException(Kind.INVALID, "the list gives paddle " + line.paddle() + " to both " + earlier
+                        + " and " + line.name() + "; give each guest a paddle of their own");
+            }
+        }
+        List<Change> changes = new ArrayList<>();
+        List<Change.NewName> batch = new ArrayList<>();
+        names.forEach((paddle, name) -> {
+            if (!isListed(paddle, name)) {
+                List<Change.NewName> more = newNames(paddle, name);
+                if (batch.size() + more.size() > EntryJson.NAMES_MAX) {
+                    changes.add(checked(new Change.Naming(batch)));
+                    batch.clear();
+                }
+                batch.addAll(more);
+            }
+        });
+        if (!batch.isEmpty()) {
+            changes.add(checked(new Change.Naming(batch)));
+        }
+        return List.copyOf(changes);
+    }
+
+    private boolean isListed(int paddle, String name) {
+        List<Guest> holders = ledger.guests(paddle);
+        return holders.stream().anyMatch(one -> holders.size() > 1
+                ? Names.isSame(name, one.name())
+                : one.name().equals(name) && one.bidders().contains(onTheList(paddle)));
+    }
+
+    private List<Change.NewName> newNames(int paddle, String name) {
+        return ledger.guests(paddle).isEmpty()
+                ? List.of(new Change.NewName(onTheList(paddle(paddle)), name))
+                : newNames(ledger.guest(paddle, null), name);
+    }
+
+    /** The name also goes on the guest list, so that it outlasts a sale that is left out of the bills. */
+    private List<Change.NewName> newNames(Guest guest, String name) {
+        List<Bidder> bidders = new ArrayList<>(ledger.guest(guest.reference()).orElse(guest).bidders());
+        if (!guest.reference().isClient() && ledger.guest(onTheList(guest.paddle())).isEmpty()) {
+            bidders.add(onTheList(guest.paddle()));
+        }
+        return bidders.stream().map(one -> new Change.NewName(one, name)).toList();
+    }
+
+    private static Bidder onTheList(int paddle) {
+        return Bidder.inTheRoom(Bidder.GUEST_LIST, paddle, "");
+    }
+
+    /**
+     * Adds a line without premium to a guest's bill.
+     *
+     * @param currency the currency, or null for the only one that the event, or else the guest, uses
+     */
+    public Change charge(Guest guest, String title, long cents, String currency) {
+        return checked(new Change.Charge(guest.reference(), title.strip(), new Amount(cents, currency(guest, currency))));
+    }
+
+    private String currency(Guest guest, String given) {
+        if (given != null) {
+            return given.strip();
+        }
+        List<String> all = ledger.currencies();
+        List<Bill> bills = ledger.bills(guest);
+        if (all.size() > 1 && bills.size() != 1) {
+            throw new LedgerException(Kind.INVALID, "the event uses several currencies ("
+                    + Ledger.join(all, one -> one.isEmpty() ? "none" : one) + "); say which one you mean");
+        }
+        return all.size() > 1 ? bills.get(0).currency() : all.isEmpty() ? "" : all.get(0);
+    }
+
+    /** Settles all of a guest's bills: records what is left to pay as paid, and what was overpaid as refunded. */
+    public Change pay(Guest guest, PaymentMethod method) {
+        return settle(guest, method, ledger.bills(guest));
+    }
+
+    /** Settles one bill. */
+    public Change pay(Bill bill, PaymentMethod method) {
+        return settle(bill.guest(), method, ledger.bills(bill.guest()).stream()
+                .filter(one -> Amount.currencyKey(one.currency()).equals(Amount.currencyKey(bill.currency())))
+                .toList());
+    }
+
+    /** Records a part payment. The currency may be null, as for {@link #charge}. */
+    public Change pay(Guest guest, PaymentMethod method, long cents, String currency) {
+        return payment(guest, method, List.of(new Amount(cents, currency(guest, currency))));
+    }
+
+    private Change settle(Guest guest, PaymentMethod method, List<Bill> bills) {
+        List<Amount> due = bills.stream()
+                .filter(one -> one.balanceCents() != 0)
+                .map(one -> new Amount(one.balanceCents(), one.currency()))
+                .toList();
+        if (due.isEmpty()) {
+            boolean paid = bills.stream().anyMatch(one -> !one.payments().isEmpty());
+            throw new LedgerException(
+                    Kind.NOTHING_TO_DO, guest.label() + (paid ? " has already paid" : " owes nothing") + "; take no money");
+        }
+        return payment(guest, method, due);
+    }
+
+    private Change payment(Guest guest, PaymentMethod method, List<Amount> amounts) {
+        Bidder reference = ledger.guest(guest.reference()).orElse(guest).reference();
+        return checked(new Change.Payment(reference, method, amounts, ledger.entries().size()));
+    }
+
+    /** Marks the lots that the guest has bought so far as collected. */
+    public Change collect(Guest guest) {
+        List<String> lots = ledger.bills(guest).stream()
+                .flatMap(bill -> bill.purchases().stream())
+                .filter(one -> !one.collected())
+                .map(ResultRow::address)
+                .toList();
+        if (lots.isEmpty()) {
+            throw new LedgerException(Kind.NOTHING_TO_DO, guest.label() + " has no lot left to collect");
+        }
+        return checked(new Change.Collection(guest.reference(), lots));
+    }
+
+    /** Leaves a sale out of the bills, or takes it back in. */
+    public Change exclude(String saleId, boolean excluded) {
+        String id = ledger.sale(saleId).saleId();
+        if (ledger.isExcluded(id) == excluded) {
+            throw new LedgerException(
+                    Kind.NOTHING_TO_DO, id + " is already " + (excluded ? "left out of" : "part of") + " the bills");
+        }
+        return checked(new Change.Exclusion(id, excluded));
+    }
+
+    public Change title(String title) {
+        return checked(new Change.Title(title.strip()));
+    }
+
+    public Change reverse(int number) {
+        return checked(new Change.Reversal(number));
+    }
+
+    private Change checked(Change change) {
+        Optional<String> complaint = EntryRules.complaint(ledger.entries(), change, "");
+        if (complaint.isPresent()) {
+            throw new LedgerException(Kind.INVALID, complaint.get());
+        }
+        return change;
+    }
+
+    private static int paddle(int paddle) {
+        if (paddle < 1 || paddle > SaleWord.PADDLE_MAX) {
+            throw new LedgerException(Kind.INVALID, "a paddle is a number from 1 to " + SaleWord.PADDLE_MAX);
+        }
+        return paddle;
+    }
+
+    private static String name(String typed) {
+        try {
+            return Names.parse(typed);
+        } catch (IllegalArgumentException e) {
+            throw new LedgerException(Kind.INVALID, e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,275 @@
+package org.gavel.protocol.ledger;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.gavel.protocol.text.Names;
+
+/**
+ * Says who owes what at one event. It is immutable, and computed from the results of the sales and the entries alone.
+ * Its look-ups throw a {@link LedgerException} whose message can be shown to the user.
+ */
+public final class Ledger {
+    public static final Ledger EMPTY = of(List.of(), List.of());
+
+    private final List<SaleResult> sales;
+    private final List<LedgerEntry> entries;
+    private final Effects effects;
+    private final Billing billing;
+
+    private Ledger(List<SaleResult> sales, List<LedgerEntry> entries) {
+        this.sales = List.copyOf(sales);
+        this.entries = List.copyOf(entries);
+        effects = new Effects(this.entries);
+        billing = new Billing(sales.stream().filter(one -> !isExcluded(one.saleId())).toList(), effects);
+    }
+
+    /**
+     * Computes a ledger.
+     *
+     * @param sales all sales and single auctions, oldest first
+     * @param entries all entries, in the order of their numbers
+     */
+    public static Ledger of(List<SaleResult> sales, List<LedgerEntry> entries) {
+        return new Ledger(sales, entries);
+    }
+
+    /** Returns this ledger with a buyer's premium on single auctions, which have none of their own. */
+    public Ledger withSinglePremium(int premiumPermille) {
+        return of(
+                sales.stream()
+                        .map(one -> one.single()
+                                ? new SaleResult(one.saleId(), one.title(), one.currency(), premiumPermille, true,
+                                        one.finished(), one.bidders(), one.lots())
+                                : one)
+                        .toList(),
+                entries);
+    }
+
+    /** Prepares new entries, and checks them against this ledger. */
+    public Changes changes() {
+        return new Changes(this);
+    }
+
+    /** Returns the event's title, or an empty string if none was set. */
+    public String title() {
+        return effects.title();
+    }
+
+    /** Returns all sales, including those that are left out of the bills. */
+    public List<SaleResult> sales() {
+        return sales;
+    }
+
+    public boolean isExcluded(String saleId) {
+        return effects.excluded.contains(saleId);
+    }
+
+    public List<LedgerEntry> entries() {
+        return entries;
+    }
+
+    public boolean isReversed(int number) {
+        return entries.stream().anyMatch(one -> one.change() instanceof Change.Reversal it && it.number() == number);
+    }
+
+    /** Describes what an entry changes, in one line. */
+    public String describe(Change change) {
+        return new Descriptions(billing.guests, sales).of(change);
+    }
+
+    /** Returns a row for every lot of the sales that are billed. */
+    public List<ResultRow> rows() {
+        return billing.rows;
+    }
+
+    /** Returns the rows of one sale, even if it is left out of the bills. */
+    public List<ResultRow> rows(String saleId) {
+        SaleResult sale = sale(saleId);
+        return isExcluded(sale.saleId())
+                ? new Billing(List.of(sale), effects).rows
+                : rows().stream().filter(one -> one.saleId().equals(sale.saleId())).toList();
+    }
+
+    public SaleResult sale(String saleId) {
+        return sales.stream()
+                .filter(one -> one.saleId().equalsIgnoreCase(saleId.strip()))
+                .findFirst()
+                .orElseThrow(() -> new LedgerException(
+                        LedgerException.Kind.UNKNOWN_SALE,
+                        "there is no sale " + saleId + (sales.isEmpty()
+                                ? "; no sale has been started yet"
+                                : "; choose one of " + join(sales, SaleResult::saleId))));
+    }
+
+    /** Returns the row of a lot. The lot number of a single auction may be empty. */
+    public ResultRow row(String saleId, String lot) {
+        boolean only = lot.isBlank() && sale(saleId).single();
+        return rows(saleId).stream()
+                .filter(one -> only || one.lot().equalsIgnoreCase(lot.strip()))
+                .findFirst()
+                .orElseThrow(() -> new LedgerException(
+                        LedgerException.Kind.UNKNOWN_LOT,
+                        saleId + " has no lot " + lot + "; look up its number in the results"));
+    }
+
+    /** Returns all guests, with or without a bill, sorted by label. */
+    public List<Guest> guests() {
+        return billing.guests.all();
+    }
+
+    /** Returns the guests who hold this paddle. */
+    public List<Guest> guests(int paddle) {
+        return billing.guests.holding(paddle);
+    }
+
+    /** Returns the guests that a text stands for: a paddle, a paddle and a name, a name, a label or a client ID. */
+    public List<Guest> find(String typed) {
+        String text = typed.strip();
+        String[] words = text.split("\\s+", 2);
+        if (words[0].matches("\\d{1,9}")) {
+            List<Guest> holders = named(guests(Integer.parseInt(words[0])), words.length > 1 ? words[1] : null);
+            if (!holders.isEmpty() || words.length == 1) {
+                return holders;
+            }
+        }
+        return guests().stream()
+                .filter(one -> !text.isEmpty()
+                        && (Names.isSame(text, one.name()) || Names.isSame(text, one.label())
+                                || one.reference().isClient() && text.equalsIgnoreCase(one.id())))
+                .toList();
+    }
+
+    /** Returns the only guest that {@link #find} gives for this text. */
+    public Guest guest(String typed) {
+        return only(find(typed), typed.strip().matches("\\d+") ? "paddle " + typed.strip() : "'" + typed.strip() + "'");
+    }
+
+    /**
+     * Returns the guest with this paddle.
+     *
+     * @param name the guest's name or label; it may be null or empty unless several guests hold the paddle
+     */
+    public Guest guest(int paddle, String name) {
+        boolean any = name == null || name.isBlank();
+        return only(named(guests(paddle), name), "paddle " + paddle + (any ? "" : " with the name " + name));
+    }
+
+    /** Returns the guest that a bidder is, which finds a guest of an older ledger again. */
+    public Optional<Guest> guest(Bidder bidder) {
+        return Optional.ofNullable(billing.guests.of(bidder));
+    }
+
+    private static List<Guest> named(List<Guest> guests, String name) {
+        return guests.stream()
+                .filter(one -> name == null || name.isBlank() || Names.isSame(name, one.name())
+                        || Names.isSame(name, one.label()))
+                .toList();
+    }
+
+    private static Guest only(List<Guest> found, String asked) {
+        if (found.isEmpty()) {
+            throw new LedgerException(
+                    LedgerException.Kind.UNKNOWN_GUEST,
+                    "no guest is known as " + asked + "; check the list of guests, or name the paddle first");
+        }
+        if (found.size() > 1) {
+            throw new LedgerException(
+                    LedgerException.Kind.AMBIGUOUS_GUEST,
+                    asked + " stands for " + found.size() + " guests: " + join(found, Guest::label)
+                            + "; give the name too, as it is written here");
+        }
+        return found.get(0);
+    }
+
+    /** Returns all bills, sorted by guest. A guest has one bill per currency. */
+    public List<Bill> bills() {
+        return billing.bills;
+    }
+
+    /** Returns the bills of one guest, who may come from an older ledger. */
+    public List<Bill> bills(Guest guest) {
+        Guest current = billing.guests.of(guest.reference());
+        return bills().stream().filter(one -> one.guest().equals(current)).toList();
+    }
+
+    /** Returns the bills on which something is left to pay. */
+    public List<Bill> unpaid() {
+        return bills().stream().filter(one -> !one.isPaid()).toList();
+    }
+
+    /** Returns the bills on which more was paid than is due. */
+    public List<Bill> refundsDue() {
+        return bills().stream().filter(one -> one.balanceCents() < 0).toList();
+    }
+
+    /** Adds up one figure of these bills per currency, such as {@code totals(unpaid(), Bill::balanceCents)}. */
+    public static List<Amount> totals(List<Bill> bills, ToLongFunction<Bill> figure) {
+        return Amount.totals(bills.stream().map(one -> new Amount(figure.applyAsLong(one), one.currency())));
+    }
+
+    /** Returns the money taken by one method, less refunds, per currency. */
+    public List<Amount> takings(PaymentMethod method) {
+        return Amount.totals(bills().stream().flatMap(bill -> bill.payments().stream()
+                .filter(one -> one.method() == method)
+                .map(one -> new Amount(one.cents(), bill.currency()))));
+    }
+
+    public List<Proceeds> proceeds() {
+        return Proceeds.of(rows());
+    }
+
+    /** Returns the currencies in use. An empty string stands for amounts without a currency. */
+    public List<String> currencies() {
+        return billing.currencies();
+    }
+
+    /** Returns sentences about what the organiser should check before guests pay. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        for (int paddle : billing.guests.sharedPaddles()) {
+            warnings.add("Paddle " + paddle + " belongs to " + guests(paddle).size() + " guests, who are billed "
+                    + "separately: " + join(guests(paddle), Guest::label)
+                    + ". If they are one person, give them the same name.");
+        }
+        bills().stream()
+                .filter(bill -> bill.currency().isEmpty() && currencies().size() > 1 && bills(bill.guest()).size() > 1)
+                .forEach(bill -> warnings.add(
+                        "The amounts without a currency are on a separate bill for " + bill.guest().label() + "."));
+        refundsDue().forEach(bill -> warnings.add("A refund of " + bill.format(-bill.balanceCents()) + " is due to "
+                + bill.guest().label() + "."));
+        for (LedgerEntry entry : effects.entries) {
+            Bidder guest = entry.change() instanceof Change.Payment it
+                    ? it.guest()
+                    : entry.change() instanceof Change.Charge charge ? charge.guest() : null;
+            if (guest != null && isExcluded(guest.saleId()) && isBeforeExclusion(entry, guest.saleId())) {
+                warnings.add("Entry " + entry.number() + " (" + describe(entry.change()) + ") still counts, although "
+                        + guest.saleId() + " is left out. Reverse it if it was part of a rehearsal.");
+            }
+        }
+        return List.copyOf(warnings);
+    }
+
+    private boolean isBeforeExclusion(LedgerEntry entry, String saleId) {
+        return effects.entries.stream()
+                .anyMatch(one -> one.number() > entry.number() && one.change().equals(new Change.Exclusion(saleId, true)));
+    }
+
+    static <T> String join(List<T> all, Function<T, String> text) {
+        return all.stream().map(text).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Ledger that && sales.equals(that.sales) && entries.equals(that.entries);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(sales, entries);
+    }
+}

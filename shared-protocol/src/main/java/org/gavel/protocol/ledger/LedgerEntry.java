@@ -1,0 +1,29 @@
+package org.gavel.protocol.ledger;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * One entry of the ledger.
+ *
+ * @param number the position in the ledger, from 1
+ * @param by the client that made the entry
+ * @param byName that client's name, or an empty string
+ * @param atMs the time of the entry, in ms since 1970
+ * @param reason why it was made, or an empty string
+ */
+public record LedgerEntry(int number, Uid by, String byName, long atMs, String reason, Change change) {
+    /** Returns the entries that have an effect: those that are neither reversed nor a reversal. */
+    static List<LedgerEntry> inEffect(List<LedgerEntry> entries) {
+        Set<Integer> reversed = new HashSet<>();
+        for (LedgerEntry entry : entries) {
+            if (entry.change instanceof Change.Reversal reversal) {
+                reversed.add(reversal.number());
+                reversed.add(entry.number);
+            }
+        }
+        return entries.stream().filter(one -> !reversed.contains(one.number)).toList();
+    }
+}

@@ -1,0 +1,55 @@
+package org.gavel.protocol.ledger;
+
+import java.util.List;
+
+/**
+ * The state of one sale or single auction, running or finished, as the input of the {@link Ledger}.
+ *
+ * @param single true for a single auction, whose only lot has the item's ID as its number
+ * @param bidders everybody who has a paddle in the sale; buyers and runners-up need not be repeated here
+ */
+public record SaleResult(
+        String saleId,
+        String title,
+        String currency,
+        int premiumPermille,
+        boolean single,
+        boolean finished,
+        List<Bidder> bidders,
+        List<Lot> lots) {
+    /** What the sale's log says about a lot. */
+    public enum State {
+        WAITING,
+        OPEN,
+        SOLD,
+        UNSOLD
+    }
+
+    /** A bid that won a lot or came second. */
+    public record Bid(Bidder bidder, long priceCents) {}
+
+    /**
+     * One lot.
+     *
+     * @param seller the donor or seller, or an empty string
+     * @param reason why an unsold lot was not sold, or an empty string
+     * @param winner the winning bid, or null unless the lot is sold
+     * @param runnerUp the highest bid of another bidder, or null
+     * @param hammers a number that differs each time that the lot is sold again
+     */
+    public record Lot(
+            String lot, String title, String seller, State state, String reason, Bid winner, Bid runnerUp, long hammers) {
+        public static Lot sold(String lot, String title, String seller, Bid winner, Bid runnerUp, long hammers) {
+            return new Lot(lot, title, seller, State.SOLD, "", winner, runnerUp, hammers);
+        }
+
+        public static Lot notSold(String lot, String title, String seller, State state, String reason) {
+            return new Lot(lot, title, seller, state, reason, null, null, 0);
+        }
+    }
+
+    public SaleResult {
+        bidders = List.copyOf(bidders);
+        lots = List.copyOf(lots);
+    }
+}

@@ -1,0 +1,6 @@
+/**
+ * Decides who owes what. {@link org.gavel.protocol.ledger.Ledger} computes guests and bills from the results of the
+ * sales and from the entries in the ring's log, and prepares new entries. {@link org.gavel.protocol.ledger.EntryRules}
+ * holds the checks that the ring makes before it appends one.
+ */
+package org.gavel.protocol.ledger;
