@@ -15,14 +15,20 @@ import org.gavel.protocol.wire.MalformedException;
  * @param amountCents of a bid, else 0
  * @param terms       of an open, else null
  * @param word        what is said to a sale of many lots, a bid for one of them included; else null
+ * @param paddle      join: the paddle that the cluster allotted, or -1 if it could not be asked; else 0
  */
-public record AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word) {
+public record AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle) {
     /** A note pads a bid or says something to all; it stays in the entry and is no part of the state. */
     public static final int NOTE_CHARS_MAX = 500;
     private static final int TYPE_CHARS_MAX = 20;
     private static final int NAME_CHARS_READ_MAX = 1_000;
     /** How {@link #bid} begins. */
     private static final byte[] USUAL_BID = "{\"type\":\"bid\",\"amountCents\":".getBytes(StandardCharsets.US_ASCII);
+
+    /** Creates a command that asks for no paddle. */
+    public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word) {
+        this(type, name, amountCents, terms, word, 0);
+    }
 
     private AuctionCommand(String type, String name, long amountCents, AuctionTerms terms) {
         this(type, name, amountCents, terms, null);
@@ -34,6 +40,12 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
 
     public static byte[] join(String name) {
         return new FlatJsonWriter().field("type", "join").field("name", name).bytes();
+    }
+
+    /** @param paddle the paddle that the cluster allotted, -1 if it could not be asked, or 0 to let the sale choose */
+    public static byte[] join(String name, int paddle) {
+        return paddle == 0 ? join(name)
+                : JsonFields.bytes(Json.object("type", "join", "name", name, "paddle", paddle));
     }
 
     public static byte[] leave() {
@@ -124,7 +136,8 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
                         in.has("lot") || in.has("paddle") ? SaleWord.parse(type, in) : null);
             }
             case "join" -> {
-                return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null);
+                int paddle = (int) Math.max(-1, Math.min(in.numberOr("paddle", 0L), SaleWord.PADDLE_MAX + 1));
+                return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null, null, paddle);
             }
             case "leave", "close", "go-on" -> {
                 return new AuctionCommand(type, "", 0, null);

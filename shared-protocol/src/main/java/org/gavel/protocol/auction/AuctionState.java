@@ -54,7 +54,7 @@ public final class AuctionState {
                 return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : bid(id, command);
             }
             case "join" -> {
-                return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : join(client, command.name());
+                return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : join(client, command.name(), command.paddle());
             }
             case "leave" -> {
                 return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : leave(client);
@@ -90,12 +90,12 @@ public final class AuctionState {
         return outcome("open", Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
     }
 
-    private Outcome join(Uid client, String name) {
+    private Outcome join(Uid client, String name, int paddle) {
         Optional<Reason> refusal = AuctionRules.checkOpen(this, timeMs).or(() -> bidders.checkAdmission(client, name));
         if (refusal.isPresent()) {
             return outcome("join", Result.REJECTED, client, 0, refusal.get());
         }
-        Participant joined = bidders.admitted(client, name, sale != null);
+        Participant joined = sale == null ? bidders.admitted(client, name, false) : bidders.admittedWithPaddle(client, name, paddle);
         bidders.put(joined);
         if (client.equals(standing.leader())) {
             standing = standing.withLeaderName(joined.name());

@@ -13,6 +13,9 @@ final class Bidders {
      */
     private static final long IN_THE_ROOM = 0x7061_6464_6c65_0000L;
 
+    /** A client whose paddle could not be allotted gets one from this number on, far from the allotted ones. */
+    private static final int FIRST_SPARE_PADDLE = 9_001;
+
     private final Map<Uid, Participant> all = new LinkedHashMap<>();
 
     /** Returns the participant with this ID, or null. */
@@ -65,11 +68,31 @@ final class Bidders {
                 ? 1
                         + all.values().stream()
                                 .mapToInt(Participant::paddle)
-                                .filter(one -> one >= Sale.FIRST_OWN_PADDLE)
+                                .filter(one -> one >= SaleWord.FIRST_OWN_PADDLE)
                                 .max()
-                                .orElse(Sale.FIRST_OWN_PADDLE - 1)
+                                .orElse(SaleWord.FIRST_OWN_PADDLE - 1)
                 : 0;
         return new Participant(client, name.isBlank() ? client.shortForm() : name, 0, paddle);
+    }
+
+    /**
+     * Returns the participant that the client would become by joining a sale, without adding it.
+     *
+     * @param wanted the paddle that the cluster allotted, -1 if it could not be asked, or 0 for the sale's next paddle
+     */
+    Participant admittedWithPaddle(Uid client, String name, int wanted) {
+        Participant next = admitted(client, name, true);
+        if (wanted == 0 || all.containsKey(client)) {
+            return next;
+        }
+        boolean valid = wanted >= SaleWord.FIRST_OWN_PADDLE && wanted <= SaleWord.PADDLE_MAX;
+        int paddle = valid && ofPaddle(wanted) == null ? wanted : sparePaddle();
+        return new Participant(client, next.name(), 0, paddle);
+    }
+
+    private int sparePaddle() {
+        int highest = all.values().stream().mapToInt(Participant::paddle).max().orElse(0);
+        return Math.max(FIRST_SPARE_PADDLE, highest + 1);
     }
 
     List<Participant> list() {

@@ -9,8 +9,6 @@ import org.gavel.protocol.identity.Uid;
  * clerk, a bidder or the clock. It returns either the lot that it changed or the reason for a rejection.
  */
 final class Sale {
-    /** Bidders who join with a client get paddles from this number on. Lower numbers are handed out in the room. */
-    static final int FIRST_OWN_PADDLE = 501;
     /** After a pause or an outage, an open lot has at least this much time left, so that bidders can reconnect. */
     static final long LEFT_MS_MIN = 30_000;
 
@@ -332,18 +330,18 @@ final class Sale {
         if (byMs == 0 || byMs < -AuctionTerms.DURATION_MS_MAX || byMs > AuctionTerms.DURATION_MS_MAX) {
             return CommandResult.rejected("move-end", ReasonCode.INVALID_MOVE);
         }
-        LotState first = number.isEmpty() ? lots.first(LotPhase.OPEN) : openLot(number);
-        if (first == null) {
+        List<LotState> running = lots.in(LotPhase.OPEN)
+                .filter(lot -> number.isEmpty() || lot.lot().isKey(SaleLot.key(number)))
+                .filter(lot -> lot.standing().endsAtMs() > lotTime(timeMs))
+                .toList();
+        if (running.isEmpty()) {
             return CommandResult.rejected(
                     "move-end",
                     number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
         }
         nextEndMs = -1;
-        if (!number.isEmpty()) {
-            return CommandResult.done("move-end", lots.put(moved(first, byMs, timeMs)));
-        }
-        lots.change(lot -> lot.phase() == LotPhase.OPEN ? moved(lot, byMs, timeMs) : lot);
-        return CommandResult.done("move-end", null);
+        running.forEach(lot -> lots.put(moved(lot, byMs, timeMs)));
+        return CommandResult.done("move-end", number.isEmpty() ? null : lots.lot(number));
     }
 
     /** Moves a lot's end, but never so far forward that a slip of the clerk would end the bidding at once. */

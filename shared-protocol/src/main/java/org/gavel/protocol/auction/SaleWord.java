@@ -33,6 +33,9 @@ public record SaleWord(
     /** A paddle has at most four digits. */
     public static final int PADDLE_MAX = 9_999;
 
+    /** Bidders who join with a client get paddles from this number on. Lower numbers are handed out in the room. */
+    public static final int FIRST_OWN_PADDLE = 501;
+
     /** The maximum length of a reason. */
     public static final int TEXT_CHARS_MAX = 200;
 

@@ -86,6 +86,12 @@ public final class EventLines {
             case "call" -> lot + ": " + outcome.reason();
             case "paddle" -> "a paddle was assigned to " + outcome.name();
             case "clerk" -> who(outcome) + " is a clerk now";
+            case "admit" -> who(outcome) + " was admitted as a clerk";
+            case "close-desk" -> "the desk is closed; only the organiser and admitted clerks can run the sale";
+            case "open-desk" -> "the desk is open";
+            case "reoffer" -> lot + " is put up again" + because(outcome);
+            case "restore" -> lot + " is back in the sale";
+            case "move-end" -> "the end of " + (lot.isEmpty() ? "all open lots" : lot) + " has moved";
             case "lots" -> "the list of lots has changed";
             default -> lot.isEmpty() ? type : lot + ": " + type;
         };

@@ -11,8 +11,8 @@ import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Checks commands in a secured cluster. Each client must use its own ID and name, and only operators may send a clerk's
- * commands. The client library checks this first. A command that arrives anyway is refused and never enters the log.
+ * Checks commands in a secured cluster. Each client must use its own ID and name, and only operators and the clerks
+ * whom they admitted may send a clerk's commands. Any other command is refused and never enters the log.
  */
 final class AccessControl {
     private final NodeContext context;
@@ -37,7 +37,8 @@ final class AccessControl {
             return Optional.of("this bidder ID belongs to someone on another machine");
         }
         boolean joins = machine.state().participant(submit.client()).isEmpty();
-        boolean mayOperate = context.host().operators().mayOperate(key);
+        boolean mayOperate =
+                context.host().operators().mayOperate(key) || machine.state().isClerk(submit.client());
         if (!joins && (mayOperate || !machine.state().isSale())) {
             return Optional.empty();
         }

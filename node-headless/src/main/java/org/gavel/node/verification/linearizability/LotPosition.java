@@ -79,6 +79,11 @@ record LotPosition(
                 lastSeq);
     }
 
+    /** Returns this lot without bids, waiting for its turn. */
+    LotPosition waitingAgain() {
+        return withHighBids(List.of(NONE)).withPhase(Phase.WAITING);
+    }
+
     LotPosition withBid(long amountCents, Uid by, long stepCents) {
         List<HighBid> all =
                 new ArrayList<>(List.of(new HighBid(amountCents, by, amountCents + stepCents, now().bids() + 1)));

@@ -26,6 +26,12 @@ public enum Op {
     UNDO,
     /** It is taken out of the sale. */
     WITHDRAW,
+    /** The lot is sold at its highest bid, whatever its reserve. */
+    ACCEPT,
+    /** A sold or passed lot is put up again without its bids. */
+    REOFFER,
+    /** A withdrawn lot comes back. */
+    RESTORE,
     /** Nobody can bid for anything. */
     PAUSE,
     RESUME,

@@ -1,5 +1,6 @@
 package org.gavel.node.verification.linearizability;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -32,18 +33,33 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     /**
      * Returns the operations that the clock may perform. It ends the lot once per opening, and opens the next lot of a
      * timed sale. It may also reopen a lot whose time ran out during an outage, even if a bid was rejected as too late.
+     *
+     * <p>Whether a restored lot keeps its bids depends on the other lots. For a restore without an answer, the
+     * operation itself keeps them, and an operation of the clock stands for the alternative.
      */
     static List<Operation> clock(SaleRules sale, List<Operation> operations) {
+        long returns = operations.stream()
+                .filter(o -> o.op() == Op.REOFFER || o.op() == Op.RESTORE)
+                .count();
         long openings = operations.stream()
                 .filter(o -> o.op() == Op.NEXT || o.op() == Op.UNDO)
                 .count();
-        Stream<Op> clockOps = sale.way() == SaleWay.LIVE
-                ? Stream.empty()
-                : sale.way() == SaleWay.TIMED ? Stream.of(Op.NEXT, Op.RESUME) : Stream.of(Op.RESUME);
-        return Stream.concat(
-                        clockOps.map(op -> new Operation("", op, Uid.NOBODY, 0, null, 0, Operation.NEVER)),
-                        Stream.generate(Operation::end).limit(openings + 2))
-                .toList();
+        List<Operation> clock = new ArrayList<>();
+        for (long turn = 0; turn <= returns && sale.way() != SaleWay.LIVE; turn++) {
+            if (sale.way() == SaleWay.TIMED) {
+                clock.add(ofClock(Op.NEXT, 0));
+            }
+            clock.add(ofClock(Op.RESUME, 0));
+        }
+        operations.stream()
+                .filter(o -> o.op() == Op.RESTORE && !o.isAnswered() && sale.way() != SaleWay.SILENT)
+                .forEach(o -> clock.add(ofClock(Op.RESTORE, o.invokedAt())));
+        Stream.generate(Operation::end).limit(openings + returns + 2).forEach(clock::add);
+        return List.copyOf(clock);
+    }
+
+    private static Operation ofClock(Op op, int invokedAt) {
+        return new Operation("", op, Uid.NOBODY, 0, null, invokedAt, Operation.NEVER);
     }
 
     @Override
@@ -127,6 +143,9 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     }
 
     private LotPosition clock(LotPosition at, Operation due) {
+        if (due.op() == Op.RESTORE) {
+            return at.is(Phase.WITHDRAWN) && !at.over() ? at.waitingAgain() : at;
+        }
         boolean opens = due.op() == Op.NEXT && at.is(Phase.WAITING) && at.terms() != null;
         boolean resumes = due.op() == Op.RESUME && at.phase().isByClock();
         return at.over() ? at : opens ? at.opened() : resumes ? at.withPhase(Phase.OPEN) : at;
@@ -154,10 +173,23 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                                 ? at.withPhase(Phase.OPEN)
                                 : null;
             case WITHDRAW -> at.is(Phase.SOLD) ? null : at.withPhase(Phase.WITHDRAWN);
+            case ACCEPT ->
+                at.now().bids() > 0 && !at.is(Phase.SOLD) && !at.is(Phase.WITHDRAWN) ? at.withPhase(Phase.SOLD) : null;
+            case REOFFER -> at.is(Phase.SOLD) || at.is(Phase.PASSED) || at.phase().isByClock() ? startOver(at) : null;
+            case RESTORE -> at.is(Phase.WITHDRAWN) ? restore(at, command.answer()) : null;
             case PAUSE -> at.paused() ? null : at.withPaused(true);
             case RESUME -> at.paused() ? at.withPaused(false) : null;
             default -> null;
         };
+    }
+
+    private LotPosition restore(LotPosition at, Answer answer) {
+        boolean keepsBids = sale.way() == SaleWay.SILENT || answer == null || answer.bids() != 0;
+        return keepsBids && at.now().bids() > 0 ? at.withPhase(Phase.OPEN) : startOver(at);
+    }
+
+    private LotPosition startOver(LotPosition at) {
+        return sale.way() == SaleWay.SILENT && at.begun() && at.terms() != null ? at.opened() : at.waitingAgain();
     }
 
     private static LotPosition undoBid(LotPosition at) {

@@ -104,9 +104,25 @@ final class ClerkBehaviour {
                 : sale.lots().get(random.nextInt(sale.lots().size())).lot();
     }
 
+    /** Returns the number of the first lot in this state, or of any lot if there is none. */
+    private String lotIn(SaleInfo sale, String state) {
+        return sale.lots().stream()
+                .filter(lot -> lot.state().equals(state))
+                .map(LotInfo::lot)
+                .findFirst()
+                .orElseGet(() -> randomLot(sale));
+    }
+
+    private SaleWord deskCommand(SaleInfo sale) {
+        if (sale.bidders().isEmpty() || onceIn(2)) {
+            return sale.deskClosed() ? SaleWord.openDesk() : SaleWord.closeDesk();
+        }
+        return SaleWord.admit(sale.bidders().get(random.nextInt(sale.bidders().size())).uid());
+    }
+
     private SaleWord randomCommand(SaleInfo sale) {
         String lot = randomLot(sale);
-        return switch (random.nextInt(14)) {
+        return switch (random.nextInt(22)) {
             case 0 -> SaleWord.pause();
             case 1, 2, 3 -> SaleWord.undo(lot, "a slip");
             case 4 -> SaleWord.withdraw(lot, "broken");
@@ -116,6 +132,12 @@ final class ClerkBehaviour {
             case 8 -> SaleWord.passed(lot);
             case 9 -> SaleWord.next(lot);
             case 10 -> SaleWord.resume();
+            case 11 -> SaleWord.accept(lot);
+            case 12 -> SaleWord.reoffer(lotIn(sale, "sold"), "the winner left");
+            case 13, 14 -> SaleWord.restore(lotIn(sale, "withdrawn"));
+            case 15, 16 -> SaleWord.moveEnd(lot, random.nextLong(-6_000, 6_000));
+            case 17 -> SaleWord.closeLots(lot);
+            case 18 -> deskCommand(sale);
             default ->
                 SaleWord.bid(
                         "",

@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation.check;
 
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
 
@@ -20,6 +21,7 @@ final class LotModel {
     private int undoableBids;
     private int calls;
     private long endsAtMs;
+    private boolean closedEarly;
 
     LotModel(JsonObject terms) {
         this.terms = terms;
@@ -67,6 +69,20 @@ final class LotModel {
         endsAtMs = untilMs;
     }
 
+    /** Lets the lot wait for its turn again, without bids. */
+    void reset() {
+        state = "waiting";
+        validBids.clear();
+        undoableBids = 0;
+        calls = 0;
+    }
+
+    /** Ends the lot's time at a clerk's request. */
+    void closeEarly(long nowMs) {
+        endsAtMs = nowMs;
+        closedEarly = true;
+    }
+
     void bid(Uid by, long amountCents, long stepCents) {
         validBids.add(new Bid(by, amountCents, amountCents + stepCents));
         undoableBids = Math.min(undoableBids + 1, UNDO_DEPTH_MAX);
@@ -110,6 +126,10 @@ final class LotModel {
 
     boolean is(String wanted) {
         return state.equals(wanted);
+    }
+
+    boolean wasClosedEarly() {
+        return closedEarly;
     }
 
     boolean isOver() {
@@ -156,6 +176,14 @@ final class LotModel {
                 leader(),
                 leaderName,
                 calls,
-                clocked ? endsAtMs : 0);
+                clocked ? endsAtMs : 0) + runnerUpDigest();
+    }
+
+    private String runnerUpDigest() {
+        return validBids.stream()
+                .filter(bid -> !bid.by().equals(leader()))
+                .max(Comparator.comparingLong(Bid::cents))
+                .map(bid -> SaleDigest.runnerUp(bid.by().toString(), bid.cents()))
+                .orElse("");
     }
 }

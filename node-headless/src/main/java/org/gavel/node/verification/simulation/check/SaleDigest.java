@@ -40,6 +40,11 @@ final class SaleDigest {
                 + (open && endsAtMs > 0 ? ", until " + endsAtMs : "");
     }
 
+    /** @param cents the runner-up's bid, or 0 if there is none */
+    static String runnerUp(String bidder, long cents) {
+        return cents == 0 ? "" : ", runner-up " + bidder + " at " + cents;
+    }
+
     static String bidder(int paddle, String name, long bids) {
         return paddle + " " + name + " " + bids;
     }
@@ -57,6 +62,7 @@ final class SaleDigest {
     }
 
     private static String lot(LotInfo lot) {
+        LotInfo.Bid second = lot.runnerUp();
         return lot(
                 lot.lot(),
                 lot.state(),
@@ -66,7 +72,7 @@ final class SaleDigest {
                 lot.leader() == null ? Uid.NOBODY : Uid.parseHex(lot.leader()),
                 lot.leaderName(),
                 lot.calls(),
-                lot.endsAtMs());
+                lot.endsAtMs()) + (second == null ? "" : runnerUp(second.bidder(), second.amountCents()));
     }
 
     /** Renders a node's state of a sale. */
@@ -101,6 +107,7 @@ final class SaleDigest {
                 now.leader(),
                 now.leaderName(),
                 lot.calls(),
-                clocked && lot.phase() == LotPhase.OPEN ? now.endsAtMs() : 0);
+                clocked && lot.phase() == LotPhase.OPEN ? now.endsAtMs() : 0)
+                + runnerUp(lot.runnerUp().bidder().toString(), lot.runnerUp().amountCents());
     }
 }

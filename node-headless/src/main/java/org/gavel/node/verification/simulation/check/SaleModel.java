@@ -42,6 +42,7 @@ final class SaleModel {
     private LotModel endedByClock;
     private boolean begun;
     private boolean over;
+    private boolean deskClosed;
     private long pausedAtMs = -1;
 
     /** @param open the command that opened the sale at auction time {@code timeMs} */
@@ -122,20 +123,42 @@ final class SaleModel {
         }
         return switch (type) {
             case "join" -> {
-                participants.join(by, text(command, "name"));
+                participants.join(by, text(command, "name"), (int) number(command, "paddle"));
                 yield DONE;
             }
             case "bid" -> bid(by, command, nowMs);
             case "clerk" -> {
-                clerks.add(by);
-                yield DONE;
+                boolean may = !deskClosed || isClerk(by);
+                if (may) {
+                    clerks.add(by);
+                }
+                yield may ? DONE : REFUSED;
             }
+            case "close-desk", "open-desk" -> by.equals(organiser) ? desk(type.equals("close-desk")) : REFUSED;
             default -> isClerk(by) ? clerk(type, command, nowMs) : REFUSED;
         };
     }
 
     private static String text(JsonObject command, String name) {
         return command.has(name) ? command.get(name).getAsString() : "";
+    }
+
+    private static long number(JsonObject command, String name) {
+        return command.has(name) ? command.get(name).getAsLong() : 0;
+    }
+
+    private Ruling desk(boolean close) {
+        deskClosed = close;
+        clerks.removeIf(clerk -> close);
+        return DONE;
+    }
+
+    private Ruling admit(Uid who) {
+        if (!participants.hasClient(who)) {
+            return REFUSED;
+        }
+        clerks.add(who);
+        return DONE;
     }
 
     private boolean isClerk(Uid who) {
@@ -211,6 +234,11 @@ final class SaleModel {
                             lot.settle();
                         });
             case "close-lots" -> closeLots(text(command, "lot"), nowMs);
+            case "accept" -> target != null && (open || target.is("passed")) && target.bids() > 0 ? end(target, true) : REFUSED;
+            case "reoffer" -> reoffer(lot(text(command, "lot")), nowMs);
+            case "restore" -> restore(lot(text(command, "lot")), nowMs);
+            case "move-end" -> moveEnd(text(command, "lot"), number(command, "byMs"), nowMs);
+            case "admit" -> admit(Uid.parseHex(text(command, "text")));
             case "pause" -> pause(nowMs);
             case "resume" -> resume(nowMs);
             case "paddle" -> {
@@ -314,6 +342,49 @@ final class SaleModel {
         return hammer ? act(lot, one -> one.reopen(AuctionTerms.DURATION_MS_MAX)) : REFUSED;
     }
 
+    private Ruling reoffer(LotModel lot, long nowMs) {
+        return lot != null && (lot.is("sold") || lot.is("passed")) ? startOver(lot, nowMs) : REFUSED;
+    }
+
+    private Ruling restore(LotModel lot, long nowMs) {
+        if (lot == null || !lot.is("withdrawn")) {
+            return REFUSED;
+        }
+        boolean keepsBids = lot.bids() > 0 && (lot == front || way.equals("silent"));
+        return keepsBids ? act(lot, one -> one.reopen(endOnReturnMs(nowMs))) : startOver(lot, nowMs);
+    }
+
+    private Ruling startOver(LotModel lot, long nowMs) {
+        return act(lot, begun && way.equals("silent") ? one -> one.open(endOnReturnMs(nowMs)) : LotModel::reset);
+    }
+
+    /** Returns the end of a lot that comes back into the sale. */
+    private long endOnReturnMs(long nowMs) {
+        if (!way.equals("silent")) {
+            return isClocked() ? saleTimeMs(nowMs) + eachMs : AuctionTerms.DURATION_MS_MAX;
+        }
+        long untilMs = saleTimeMs(nowMs) + Math.min(LEFT_MS_MIN, eachMs);
+        for (LotModel lot : lots) {
+            untilMs = lot.is("open") ? Math.max(untilMs, lot.endsAtMs()) : untilMs;
+        }
+        return untilMs;
+    }
+
+    private Ruling moveEnd(String number, long byMs, long nowMs) {
+        List<LotModel> moving = lots.stream()
+                .filter(lot -> lot.is("open") && lot.endsAtMs() > saleTimeMs(nowMs))
+                .filter(lot -> number.isEmpty() || lot == lot(number))
+                .toList();
+        if (!isClocked() || byMs == 0 || moving.isEmpty()) {
+            return REFUSED;
+        }
+        for (LotModel lot : moving) {
+            long spareMs = Math.max(0, lot.endsAtMs() - saleTimeMs(nowMs) - Math.min(LEFT_MS_MIN, eachMs));
+            lot.endsAtMs(lot.endsAtMs() + Math.max(byMs, -spareMs));
+        }
+        return number.isEmpty() ? DONE : new Ruling(true, moving.get(0));
+    }
+
     private Ruling closeLots(String number, long nowMs) {
         List<LotModel> closing = lots.stream()
                 .filter(lot -> lot.is("open") && (number.isEmpty() || lot == lot(number)))
@@ -321,7 +392,7 @@ final class SaleModel {
         if (!isClocked() || pausedAtMs >= 0 || closing.isEmpty()) {
             return REFUSED;
         }
-        closing.forEach(lot -> lot.endsAtMs(nowMs));
+        closing.forEach(lot -> lot.closeEarly(nowMs));
         return number.isEmpty() ? DONE : new Ruling(true, closing.get(0));
     }
 
@@ -366,7 +437,7 @@ final class SaleModel {
                 .findFirst()
                 .orElse(null);
         if (due != null) {
-            endedByClock = timeIsUp ? null : due;
+            endedByClock = timeIsUp || due.wasClosedEarly() ? null : due;
             return end(due, due.reachesReserve());
         }
         boolean between = begun && isClocked() && lots.stream().noneMatch(lot -> lot.is("open"));

@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.Uid;
 /** The participants in the {@link SaleModel}: bidders with their own client, and bidders in the room with a paddle. */
 final class SaleParticipants {
     private static final int FIRST_OWN_PADDLE = 501;
+    private static final int FIRST_SPARE_PADDLE = 9_001;
     /** The ID prefix of a bidder in the room. The paddle number fills the low bits. */
     private static final long ROOM_BIDDER_PREFIX = 0x7061_6464_6c65_0000L;
 
@@ -27,6 +28,20 @@ final class SaleParticipants {
     void join(Uid who, String name) {
         Person known = people.computeIfAbsent(who, uid -> new Person(nextOwnPaddle(), uid.shortForm()));
         known.name = name.isBlank() ? known.name : name;
+    }
+
+    /** @param allotted the paddle that the join asks for; 0 for the next one, and -1 for a spare one */
+    void join(Uid who, String name, int allotted) {
+        if (allotted != 0 && !people.containsKey(who)) {
+            boolean free = allotted > 0 && people.values().stream().noneMatch(one -> one.paddle == allotted);
+            people.put(who, new Person(free ? allotted : Math.max(FIRST_SPARE_PADDLE, nextOwnPaddle()), who.shortForm()));
+        }
+        join(who, name);
+    }
+
+    /** Returns true if this ID belongs to a participant with a client of its own. */
+    boolean hasClient(Uid who) {
+        return people.containsKey(who) && who.value() != (ROOM_BIDDER_PREFIX | people.get(who).paddle);
     }
 
     private int nextOwnPaddle() {

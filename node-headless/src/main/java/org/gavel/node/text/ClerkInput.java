@@ -1,0 +1,260 @@
+package org.gavel.node.text;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidderInfo;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Names;
+
+/**
+ * Parses a clerk's commands, which are short because a live sale leaves little time for typing. A word that a command
+ * has no use for is refused, because the clerk probably meant something else.
+ */
+public final class ClerkInput {
+    /** Lists one command per line. {@code %n} ends a line. */
+    public static final String HELP = "  47                   paddle 47 bids the asking price%n"
+            + "  47 130               paddle 47 bids 130%n"
+            + "  bid 12 47 130        the same for lot 12, where all lots are open at once%n"
+            + "  once                 calls 'going once', and the second time 'going twice'%n"
+            + "  sold, passed         closes the current lot as sold, or as not sold%n"
+            + "  accept, accept 12    sells an open or passed lot now, even below its reserve%n"
+            + "  next, next 12        opens the next lot, or lot 12%n"
+            + "  undo, undo 12        reverses 'sold' or 'passed', or removes the high bid%n"
+            + "  undo because ...     the same with a reason, which all participants see%n"
+            + "  close 12, close all  ends that lot, or all open lots, now (timed and silent sales)%n"
+            + "  extend 12 10m        lets lot 12, or 'all' open lots, end 10 minutes later%n"
+            + "  shorten all 10m      the reverse; bidders keep their last 30 seconds%n"
+            + "  pause, resume        stops or restarts all timers%n"
+            + "  name 47 Anna Berger  records who holds paddle 47%n"
+            + "  withdraw 12          takes a lot out of the sale; 'restore 12' brings it back%n"
+            + "  reoffer 12           puts a sold or passed lot up again, without its bids%n"
+            + "  begin, end           begins or ends the whole sale%n"
+            + "  desk                 makes you a clerk of a sale that somebody else started%n"
+            + "  admit Ben            makes Ben, who has joined the sale, a clerk%n"
+            + "  desk close           leaves the organiser as the only clerk; 'desk open' reverses it";
+
+    private static final String BECAUSE = "because";
+    private static final List<String> KNOWN = List.of(("begin next once twice sold passed accept undo pause resume end "
+                    + "desk admit name withdraw restore reoffer close extend shorten bid")
+            .split(" "));
+
+    private ClerkInput() {}
+
+    /**
+     * Parses one command.
+     *
+     * @param sale the current state, which supplies the asking price when only a paddle number is typed
+     * @throws IllegalArgumentException with a message for the user, if the text is not a clerk command
+     */
+    public static SaleWord read(String typed, SaleInfo sale) {
+        String[] words = typed.strip().split("\\s+", 2);
+        String first = words[0].toLowerCase(Locale.ROOT);
+        String rest = words.length > 1 ? words[1].strip() : "";
+        if (first.matches("\\d+")) {
+            return SaleWord.bid(
+                    currentLot(sale).lot(),
+                    rest.isEmpty() ? currentLot(sale).minimumCents() : amount(rest),
+                    paddle(first));
+        }
+        return switch (first) {
+            case "begin" -> alone(SaleWord.begin(), rest, "'next 12' opens one lot");
+            case "next" -> SaleWord.next(rest);
+            case "once", "twice", "call", "going" -> call(first, rest, sale);
+            case "sold" -> SaleWord.sold(rest);
+            case "passed", "pass" -> SaleWord.passed(rest);
+            case "accept" -> SaleWord.accept(isSilent(sale) ? oneLot(first, rest) : rest);
+            case "bid" -> bid(rest);
+            case "undo" -> undo(rest, sale);
+            case "close" -> {
+                if (rest.isEmpty()) {
+                    throw new IllegalArgumentException(
+                            "name the lot to close: 'close 12', or 'close all' for all open lots");
+                }
+                yield SaleWord.closeLots(rest.equalsIgnoreCase("all") ? "" : oneLot(first, rest));
+            }
+            case "extend", "shorten" -> moveEnd(first, rest);
+            case "pause" -> alone(SaleWord.pause(), rest, "'extend 12 10m' gives one lot more time");
+            case "resume" -> alone(SaleWord.resume(), rest, "'restore 12' brings a withdrawn lot back");
+            case "end" -> alone(SaleWord.end(), rest, "'sold', 'passed' or 'close 12' ends one lot");
+            case "desk" -> desk(rest);
+            case "admit" -> admit(rest, sale);
+            case "name" -> named(rest);
+            case "withdraw" -> SaleWord.withdraw(firstLot(first, rest), reason(afterFirstWord(rest), sale));
+            case "reoffer" -> SaleWord.reoffer(firstLot(first, rest), reason(afterFirstWord(rest), sale));
+            case "restore" -> SaleWord.restore(oneLot(first, rest));
+            default ->
+                throw new IllegalArgumentException("'" + words[0] + "' is not a clerk command"
+                        + Spelling.nearest(first, KNOWN)
+                                .map(word -> "; did you mean '" + word + "'?")
+                                .orElse("; 'help' lists them"));
+        };
+    }
+
+    private static boolean isSilent(SaleInfo sale) {
+        return sale.way().equals(SaleWay.SILENT.word());
+    }
+
+    /** Returns a command for the whole sale, unless more was typed after it. */
+    private static SaleWord alone(SaleWord command, String rest, String remedy) {
+        if (!rest.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'" + command.type() + "' concerns the whole sale, so nothing may follow it; " + remedy);
+        }
+        return command;
+    }
+
+    private static SaleWord call(String word, String rest, SaleInfo sale) {
+        boolean current = sale.inFront() != null && sale.inFront().equals(sale.lot(rest));
+        if (!current && !rest.matches("(?i)|once|twice")) {
+            throw new IllegalArgumentException("'" + word + "' calls the current lot, so leave out '" + rest + "'");
+        }
+        return SaleWord.call();
+    }
+
+    /** The word after {@code undo} is always a lot, unless it is {@code because}. */
+    private static SaleWord undo(String rest, SaleInfo sale) {
+        if (!isSilent(sale) && (rest.isEmpty() || startsWithBecause(rest))) {
+            return SaleWord.undo("", reason(rest, sale));
+        }
+        String lot = firstLot("undo", rest);
+        if (sale.lot(lot) == null && !Character.isDigit(lot.charAt(0))) {
+            throw new IllegalArgumentException("there is no lot '" + lot + "' in this sale; to give a reason, write: undo "
+                    + (isSilent(sale) ? "12 " : "") + BECAUSE + " " + rest);
+        }
+        return SaleWord.undo(lot, reason(afterFirstWord(rest), sale));
+    }
+
+    /** Returns the reason that follows a lot. Without {@code because}, it must not look like more lots or a paddle. */
+    private static String reason(String text, SaleInfo sale) {
+        if (text.length() > SaleWord.TEXT_CHARS_MAX) {
+            throw new IllegalArgumentException("a reason has at most " + SaleWord.TEXT_CHARS_MAX + " characters");
+        }
+        if (startsWithBecause(text)) {
+            return afterFirstWord(text);
+        }
+        if (sale.lot(text) != null || Arrays.stream(text.split("[\\s,]+")).anyMatch(word -> word.matches("#?\\d.*"))) {
+            throw new IllegalArgumentException("name one lot at a time; if '" + text + "' is the reason, write '"
+                    + BECAUSE + "' before it");
+        }
+        return text;
+    }
+
+    private static boolean startsWithBecause(String text) {
+        return text.split("\\s+", 2)[0].equalsIgnoreCase(BECAUSE);
+    }
+
+    private static String afterFirstWord(String text) {
+        String[] words = text.split("\\s+", 2);
+        return words.length > 1 ? words[1] : "";
+    }
+
+    private static String firstLot(String word, String rest) {
+        return oneLot(word, startsWithBecause(rest) ? "" : rest.split("\\s+", 2)[0]);
+    }
+
+    private static String oneLot(String word, String rest) {
+        if (rest.isEmpty()) {
+            throw new IllegalArgumentException("name the lot, as in: " + word + " 12");
+        }
+        if (rest.length() > SaleLot.NUMBER_CHARS_MAX) {
+            throw new IllegalArgumentException("'" + rest + "' is not a lot number; write it like: " + word + " 12");
+        }
+        return rest;
+    }
+
+    /** The time needs a unit, so that it cannot be mistaken for a lot, nor minutes for seconds. */
+    private static SaleWord moveEnd(String word, String rest) {
+        String time = afterFirstWord(rest);
+        if (!time.matches("\\d[\\d.]*\\s*\\p{Alpha}.*")) {
+            throw new IllegalArgumentException(
+                    "give the lot or 'all', and a time with its unit, as in: " + word + " all 10m");
+        }
+        String lot = firstLot(word, rest);
+        long byMs = Durations.parse(time, 1_000);
+        return SaleWord.moveEnd(lot.equalsIgnoreCase("all") ? "" : lot, word.equals("extend") ? byMs : -byMs);
+    }
+
+    private static SaleWord desk(String rest) {
+        return switch (rest.toLowerCase(Locale.ROOT)) {
+            case "" -> SaleWord.clerk();
+            case "close" -> SaleWord.closeDesk();
+            case "open" -> SaleWord.openDesk();
+            default ->
+                throw new IllegalArgumentException(
+                        "write 'desk', 'desk close' or 'desk open'; 'admit " + rest + "' makes somebody else a clerk");
+        };
+    }
+
+    private static SaleWord admit(String who, SaleInfo sale) {
+        if (who.isEmpty()) {
+            throw new IllegalArgumentException("give the new clerk's name or paddle, as in: admit Ben");
+        }
+        List<BidderInfo> found = sale.bidders().stream()
+                .filter(one -> !Participant.isInTheRoom(Uid.parseHex(one.uid())))
+                .filter(one -> who.equals(Integer.toString(one.paddle())) || Names.isSame(who, one.name()))
+                .toList();
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("'" + who + "' has not joined this sale; the new clerk first runs 'join "
+                    + sale.saleId() + "', or opens the sale in the app");
+        }
+        if (found.size() > 1) {
+            throw new IllegalArgumentException("several people are called '" + who + "'; give one of their paddles: "
+                    + found.stream().map(one -> Integer.toString(one.paddle())).collect(Collectors.joining(", ")));
+        }
+        return SaleWord.admit(found.get(0).uid());
+    }
+
+    /** Parses the lot, the paddle and the amount, in the order of a paper bid slip. */
+    private static SaleWord bid(String rest) {
+        String[] slip = rest.split("\\s+", 3);
+        if (slip.length < 3 || !slip[1].matches("\\d+")) {
+            throw new IllegalArgumentException("give the lot, the paddle and the amount, as in: bid 12 47 130");
+        }
+        return SaleWord.bid(slip[0], amount(slip[2]), paddle(slip[1]));
+    }
+
+    private static SaleWord named(String rest) {
+        String[] who = rest.split("\\s+", 2);
+        if (who.length < 2 || !who[0].matches("\\d+") || who[1].matches("[\\d.,\\s]+")) {
+            throw new IllegalArgumentException("write it like: name 47 Anna Berger");
+        }
+        return SaleWord.paddle(paddle(who[0]), who[1]);
+    }
+
+    /** Refuses two numbers, which would otherwise be read as one amount with grouped digits. */
+    private static long amount(String text) {
+        if (text.matches(".*\\d\\s+\\d.*")) {
+            throw new IllegalArgumentException("'" + text + "' is more than one number; write the amount without spaces");
+        }
+        return Money.parse(text);
+    }
+
+    private static int paddle(String digits) {
+        if (digits.length() > 4 || Integer.parseInt(digits) < 1) {
+            throw new IllegalArgumentException(
+                    "a paddle number must be 1 to " + SaleWord.PADDLE_MAX + ", not " + digits);
+        }
+        return Integer.parseInt(digits);
+    }
+
+    private static LotInfo currentLot(SaleInfo sale) {
+        if (isSilent(sale)) {
+            throw new IllegalArgumentException(
+                    "all lots are open at once, so name the lot: 'bid 12 47 130' bids 130 on lot 12 for paddle 47");
+        }
+        LotInfo lot = sale.inFront();
+        if (lot == null || !lot.isOpen()) {
+            throw new IllegalArgumentException("no lot is open; 'next' opens one");
+        }
+        return lot;
+    }
+}
