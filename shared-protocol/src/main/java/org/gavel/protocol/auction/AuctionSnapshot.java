@@ -23,9 +23,10 @@ import org.gavel.protocol.wire.MalformedException;
  */
 public record AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing standing, CommandId leadingBid, long timeMs, boolean sold,
                               Reason reason, List<Participant> participants, SaleSnapshot sale) {
-    /** Who has bid, and what became of the lots: enough for results and bills. */
+    /** Who has bid or was handed a paddle, and what became of the lots: enough for results and bills. */
     AuctionSnapshot asRecord() {
-        return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants.stream().filter(one -> one.bids() > 0).toList(), sale.asRecord());
+        return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants.stream().filter(one -> one.bids() > 0 || Participant.isInTheRoom(one.uid())).toList(),
+                sale.asRecord());
     }
 
     public String toJson() {

@@ -27,6 +27,7 @@ import org.gavel.protocol.identity.Uid;
  * @param you the ID of the client that asked (16 hex digits)
  * @param lots the lots in list order
  * @param bidders the bidders in the order in which they joined; for a finished sale, only those who have bid
+ *     or were handed a paddle
  * @param deskClosed true if nobody can become a clerk without being admitted
  */
 public record SaleInfo(
