@@ -1,5 +1,6 @@
 package org.gavel.protocol.ledger;
 
+import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -21,7 +22,7 @@ public record Bidder(String saleId, Uid id, int paddle, String name) {
     }
 
     public boolean isClient() {
-        return !id.equals(inTheRoom(saleId, paddle, name).id);
+        return !Participant.isInTheRoom(id);
     }
 
     /** A client is the same bidder in every sale, whereas a paddle belongs to one sale. */

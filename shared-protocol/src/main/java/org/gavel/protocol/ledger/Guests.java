@@ -33,8 +33,9 @@ final class Guests {
      */
     Guests(List<Bidder> present, List<Bidder> mentioned, List<Change.NewName> newNames) {
         present.forEach(one -> add(one, true));
-        Set<String> inSales = Set.copyOf(bidders.keySet());
-        mentioned.forEach(one -> add(one, !inSales.contains(one.key())));
+        Set<String> namedInSales =
+                names.keySet().stream().filter(key -> !names.get(key).isEmpty()).collect(Collectors.toSet());
+        mentioned.forEach(one -> add(one, !namedInSales.contains(one.key())));
         newNames.forEach(this::rename);
         joinByPaddle();
         all = collect();
