@@ -1,89 +1,85 @@
 package org.gavel.node.catalogue.lots.workbook;
 
 import java.io.IOException;
-import java.math.BigDecimal;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Stream;
-import org.dhatim.fastexcel.reader.Cell;
-import org.dhatim.fastexcel.reader.ExcelReaderException;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.gavel.node.catalogue.lots.table.Row;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import javax.xml.stream.XMLStreamException;
 import org.gavel.node.catalogue.lots.table.Sheet;
+import org.gavel.node.catalogue.lots.workbook.Contents.SheetEntry;
+import org.gavel.protocol.text.PlainText;
 
-/** Reads the sheets of an xlsx workbook. */
+/**
+ * An xlsx workbook as a spreadsheet program shows it.
+ *
+ * @param sheets the visible sheets, or the one that was asked for
+ * @param names the names of the sheets to choose from: the visible ones and the one that was asked for
+ * @param notes sentences about the hidden sheets that were left out
+ */
 public record Workbook(List<Sheet> sheets, List<String> names, List<String> notes) {
+    private static final String ZIP_SIGNATURE = "504b0304";
+    /** Excel uses this container for its old format and for workbooks that need a password. */
+    private static final String COMPOUND_FILE_SIGNATURE = "d0cf11e0";
+
     /** Returns whether the file is a workbook of any format, as opposed to text. */
     public static boolean isWorkbook(Path file) throws IOException {
-        try (var in = java.nio.file.Files.newInputStream(file)) {
-            byte[] head = in.readNBytes(4);
-            return head.length == 4 && (head[0] == 'P' && head[1] == 'K' || head[0] == (byte) 0xd0 && head[1] == (byte) 0xcf);
+        return List.of(ZIP_SIGNATURE, COMPOUND_FILE_SIGNATURE).contains(signature(file));
+    }
+
+    private static String signature(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return HexFormat.of().formatHex(in.readNBytes(ZIP_SIGNATURE.length() / 2));
         }
     }
 
-    /** Reads the named sheet, or all sheets if {@code sheetName} is null. */
+    /** Reads the named sheet, even if it is hidden, or all visible sheets if {@code sheetName} is null. */
     public static Workbook read(Path file, String sheetName) throws IOException, WorkbookException {
+        if (signature(file).equals(COMPOUND_FILE_SIGNATURE)) {
+            throw new WorkbookException("is in the old Excel format (.xls) or needs a password; "
+                    + "save it as .xlsx or CSV, without a password");
+        }
+        // Every byte is valid in this encoding, so the name of a picture cannot make the archive unreadable.
+        try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
+            return read(new Archive(zip), sheetName);
+        } catch (ZipException | XMLStreamException | IllegalArgumentException e) {
+            throw new WorkbookException(
+                    "is damaged or incomplete; open it in a spreadsheet program and save it as .xlsx or CSV", e);
+        }
+    }
+
+    private static Workbook read(Archive archive, String sheetName)
+            throws IOException, XMLStreamException, WorkbookException {
+        Contents contents = Contents.read(archive);
+        List<SheetEntry> chosen = contents.sheets().stream()
+                .filter(sheet -> sheetName == null
+                        ? !sheet.hidden()
+                        : sheet.name().strip().equalsIgnoreCase(sheetName.strip()))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw new WorkbookException((sheetName == null ? "has no visible sheet" : "has no sheet '" + sheetName + "'")
+                    + "; its sheets are "
+                    + String.join(", ", contents.sheets().stream().map(SheetEntry::name).toList()));
+        }
+        Cells cells = Cells.read(archive, contents);
         List<Sheet> sheets = new ArrayList<>();
         List<String> names = new ArrayList<>();
-        try (var in = java.nio.file.Files.newInputStream(file)) {
-            if (in.read() != 'P') {
-                throw new WorkbookException("is in the old Excel format (.xls); save it as .xlsx or CSV");
+        List<String> notes = new ArrayList<>();
+        for (SheetEntry sheet : contents.sheets()) {
+            if (chosen.contains(sheet)) {
+                sheets.add(SheetReader.read(archive, sheet, cells));
+            }
+            if (chosen.contains(sheet) || !sheet.hidden()) {
+                names.add(sheet.name());
+            } else {
+                notes.add("the hidden sheet '" + PlainText.line(sheet.name()) + "' was left out");
             }
         }
-        try (ReadableWorkbook workbook = new ReadableWorkbook(file.toFile())) {
-            for (var sheet : workbook.getSheets().toList()) {
-                names.add(sheet.getName());
-                if (sheetName == null || sheetName.equalsIgnoreCase(sheet.getName())) {
-                    sheets.add(new Sheet(sheet.getName(), rows(sheet), List.of()));
-                }
-            }
-        } catch (ExcelReaderException e) {
-            throw new IOException("it is not a readable workbook: " + e.getMessage(), e);
-        }
-        if (sheets.isEmpty()) {
-            throw new WorkbookException("has no sheet '" + sheetName + "'; its sheets are " + String.join(", ", names));
-        }
-        return new Workbook(sheets, names, List.of());
-    }
-
-    private static List<Row> rows(org.dhatim.fastexcel.reader.Sheet sheet) throws IOException {
-        List<Row> rows = new ArrayList<>();
-        try (Stream<org.dhatim.fastexcel.reader.Row> all = sheet.openStream()) {
-            for (org.dhatim.fastexcel.reader.Row row : (Iterable<org.dhatim.fastexcel.reader.Row>) all::iterator) {
-                List<Row.Cell> cells = new ArrayList<>();
-                for (int column = 0; column < row.getCellCount(); column++) {
-                    cells.add(row.getOptionalCell(column).map(Workbook::cell).orElse(Row.EMPTY));
-                }
-                rows.add(new Row(row.getRowNum(), cells));
-                if (rows.size() > 10_000) {
-                    return rows;
-                }
-            }
-        }
-        return rows;
-    }
-
-    private static Row.Cell cell(Cell cell) {
-        return switch (cell.getType()) {
-            case NUMBER -> number(cell.asNumber());
-            case FORMULA -> result(cell.getRawValue());
-            case STRING, BOOLEAN -> new Row.Cell(cell.getText().strip(), null);
-            default -> Row.EMPTY;
-        };
-    }
-
-    private static Row.Cell result(String raw) {
-        try {
-            return raw == null ? Row.EMPTY : number(new BigDecimal(raw));
-        } catch (NumberFormatException e) {
-            return new Row.Cell(raw.strip(), null);
-        }
-    }
-
-    private static Row.Cell number(BigDecimal value) {
-        return value == null
-                ? Row.EMPTY
-                : new Row.Cell(value.stripTrailingZeros().toPlainString(), value);
+        return new Workbook(List.copyOf(sheets), List.copyOf(names), List.copyOf(notes));
     }
 }
