@@ -2,6 +2,7 @@ package org.gavel.desktop.feed;
 
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
@@ -18,6 +19,8 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
 
 /**
  * The client of a bidder who may change their name. Watched auctions stay watched, and requests in flight still get
@@ -98,6 +101,21 @@ final class RenamableClient implements AuctionHouse {
     @Override
     public CompletableFuture<BidResult> say(String saleId, SaleWord command) {
         return commandClient.say(saleId, command);
+    }
+
+    @Override
+    public CompletableFuture<Ledger> ledger() {
+        return commandClient.ledger();
+    }
+
+    @Override
+    public CompletableFuture<Ledger> record(Change change, String reason) {
+        return commandClient.record(change, reason);
+    }
+
+    @Override
+    public CompletableFuture<Ledger> recordAll(List<Change> changes, String reason) {
+        return commandClient.recordAll(changes, reason);
     }
 
     @Override

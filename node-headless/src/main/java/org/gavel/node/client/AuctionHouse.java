@@ -1,6 +1,8 @@
 package org.gavel.node.client;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
@@ -15,6 +17,10 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.ledger.PaymentMethod;
 
 /**
  * The auction house as a program with threads sees it: every method may be called from any thread, any number may be under way, futures
@@ -54,6 +60,60 @@ public interface AuctionHouse extends AutoCloseable {
     /** A bid for a lot of a sale, or a clerk's word. */
     default CompletableFuture<BidResult> say(String saleId, SaleWord word) {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support sales of many lots"));
+    }
+
+    /** Returns who owes what, for all sales and single auctions. One running node is enough. */
+    default CompletableFuture<Ledger> ledger() {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support the ledger"));
+    }
+
+    /**
+     * Appends an entry to the ledger, exactly once, and returns the ledger that contains it.
+     *
+     * @param change a change from {@link Ledger#changes}
+     * @param reason why the entry is made; may be null or empty
+     */
+    default CompletableFuture<Ledger> record(Change change, String reason) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support the ledger"));
+    }
+
+    /** Appends several entries in order. If one fails, those before it stay and the rest are not sent. */
+    default CompletableFuture<Ledger> recordAll(List<Change> changes, String reason) {
+        CompletableFuture<Ledger> last = changes.isEmpty() ? ledger() : CompletableFuture.completedFuture(null);
+        for (Change change : changes) {
+            last = last.thenCompose(previous -> record(change, reason));
+        }
+        return last;
+    }
+
+    /** Corrects who bought a lot or for how much, also after the sale. A null paddle or price is kept as it is. */
+    default CompletableFuture<Ledger> correct(
+            String saleId, String lot, Integer paddle, Long priceCents, String reason) {
+        return recordPrepared(ledger -> ledger.changes().correct(saleId, lot, paddle, null, priceCents), reason);
+    }
+
+    /** Takes a sold lot off its buyer's bill. */
+    default CompletableFuture<Ledger> voidSale(String saleId, String lot, String reason) {
+        return recordPrepared(ledger -> ledger.changes().voidSale(saleId, lot), reason);
+    }
+
+    /**
+     * Records that a guest has paid whatever is due.
+     *
+     * @param guest a paddle, a name or both, as for {@link Ledger#find}
+     */
+    default CompletableFuture<Ledger> checkout(String guest, PaymentMethod method) {
+        return recordPrepared(ledger -> ledger.changes().pay(ledger.guest(guest), method), "");
+    }
+
+    private CompletableFuture<Ledger> recordPrepared(Function<Ledger, Change> prepare, String reason) {
+        return ledger().thenCompose(ledger -> {
+            try {
+                return record(prepare.apply(ledger), reason);
+            } catch (LedgerException e) {
+                return CompletableFuture.failedFuture(new RefusedException(e.getMessage()));
+            }
+        });
     }
 
     CompletableFuture<LeaveResult> leave(String auctionId);

@@ -24,6 +24,8 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
 
 /**
  * Makes an {@link AuctionClient} that is confined to one thread callable from any thread. The owning thread does the
@@ -117,6 +119,21 @@ public class ConfinedClient implements AuctionHouse {
     @Override
     public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
         return call(c -> c.say(saleId, word));
+    }
+
+    @Override
+    public CompletableFuture<Ledger> ledger() {
+        return call(AuctionClient::ledger);
+    }
+
+    @Override
+    public CompletableFuture<Ledger> record(Change change, String reason) {
+        return call(c -> c.record(change, reason));
+    }
+
+    @Override
+    public CompletableFuture<Ledger> recordAll(List<Change> changes, String reason) {
+        return call(c -> c.recordAll(changes, reason));
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -19,6 +20,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.seal.Operators;
@@ -47,6 +50,8 @@ public final class AuctionClient {
     private final ServerCalls calls;
     private final FaultCalls faults;
     private final NameClaim name;
+    private final LedgerReader ledgerReader;
+    private final LedgerWriter ledgerWriter;
     private final Map<String, AuctionSession> sessions = new LinkedHashMap<>();
     private final Map<Long, AuctionSession> sessionsByGroup = new LinkedHashMap<>();
     private boolean closed;
@@ -60,6 +65,8 @@ public final class AuctionClient {
         calls = new ServerCalls(host, links, settings);
         faults = new FaultCalls(host, links, settings);
         name = new NameClaim(host, calls, settings.name());
+        ledgerReader = new LedgerReader(host, calls, this::sale);
+        ledgerWriter = new LedgerWriter(calls, ledgerReader, settings.name());
     }
 
     public ClientSettings settings() {
@@ -98,7 +105,7 @@ public final class AuctionClient {
         return name.afterClaim(() -> asClerk(() -> start(argument)));
     }
 
-    /** In a cluster with operators nobody else is a clerk. */
+    /** In a cluster with operators, everybody else needs to be admitted as a clerk. */
     private <T> CompletableFuture<T> asClerk(Supplier<CompletableFuture<T>> call) {
         Operators operators = context.host().operators();
         return operators.mayOperate() ? call.get() : CompletableFuture.failedFuture(new RefusedException(operators.refusal()));
@@ -167,7 +174,27 @@ public final class AuctionClient {
     /** Says something to a sale of many lots: a bid for one of them, or a clerk's word. Answered exactly once, as any bid is. */
     public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
         Supplier<CompletableFuture<BidResult>> call = () -> withSession(saleId, session -> session.say(word));
-        return name.afterClaim(() -> word.isClerks() ? asClerk(call) : call.get());
+        CompletableFuture<BidResult> answer = name.afterClaim(() -> word.type().equals("clerk") ? asClerk(call) : call.get());
+        return LedgerWriter.concernsCheckout(word) ? answer.thenCompose(result -> ledgerWriter.applyToCheckout(saleId, word, result)) : answer;
+    }
+
+    /** Returns who owes what, for all sales and single auctions. One running node is enough. */
+    public CompletableFuture<Ledger> ledger() {
+        return closed ? CompletableFuture.failedFuture(new RefusedException("this client is closed")) : ledgerReader.read();
+    }
+
+    /**
+     * Appends an entry to the ledger, exactly once, and returns the ledger that contains it.
+     *
+     * @param reason why the entry is made; may be null or empty
+     */
+    public CompletableFuture<Ledger> record(Change change, String reason) {
+        return recordAll(List.of(change), reason);
+    }
+
+    /** Appends several entries in order. If one fails, those before it stay and the rest are not sent. */
+    public CompletableFuture<Ledger> recordAll(List<Change> changes, String reason) {
+        return name.afterClaim(() -> ledgerWriter.record(changes, reason));
     }
 
     /** Leaves: ends all sessions of this bidder in that auction. */
@@ -245,7 +272,7 @@ public final class AuctionClient {
         sessionsByGroup.put(group, session);
     }
 
-    private static <T> T read(String body, Class<T> type) {
+    static <T> T read(String body, Class<T> type) {
         try {
             T value = GSON.fromJson(body, type);
             if (value != null) {

@@ -33,6 +33,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
     private final SaleReplica sale;
     private final Participation part;
     private final AuctionEventRouter news;
+    private final JoinCommands joins;
 
     private boolean reconnecting;
     /** Null until one was. */
@@ -51,6 +52,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
         commands = new SessionCommands(context, calls, auctionId, attachment);
         part = new Participation(commands.window());
         news = new AuctionEventRouter(auctionId, context.settings().bidder(), audience, quotes, sale, part);
+        joins = new JoinCommands(context, calls, auctionId, this::pump);
         attachment.start();
     }
 
@@ -133,8 +135,8 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
 
     /** Whatever is said to a sale of many lots; a bidder joins first. */
     CompletableFuture<BidResult> say(SaleWord word) {
-        boolean joins = word.type().equals("bid") && word.paddle() == 0;
-        return submit(Command.bid(word.toBytes(), 0), joins); // its amount would be judged by the price of the whole
+        boolean joinsFirst = word.type().equals("bid") && word.paddle() == 0;
+        return submit(Command.bid(word.toBytes(), 0), joinsFirst); // its amount would be judged by the price of the whole
     }
 
     /** @param note null for none */
@@ -142,12 +144,12 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
         return submit(Command.bid(AuctionCommand.bid(amountCents, note), amountCents), true);
     }
 
-    private CompletableFuture<BidResult> submit(Command<BidResult> command, boolean joins) {
+    private CompletableFuture<BidResult> submit(Command<BidResult> command, boolean joinsFirst) {
         comeBack();
         if (isEnded() || part.isOver()) {
             return CompletableFuture.completedFuture(new BidResult(0, afterTheEnd()));
         }
-        if (joins && !part.isJoinAsked()) {
+        if (joinsFirst && !part.isJoinAsked()) {
             commands.submit(joinCommand());
         }
         return commands.submit(command);
@@ -167,7 +169,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
 
     private Command<JoinResult> joinCommand() {
         part.askToJoin();
-        return Command.join(auctionId, Commands.join(context.settings().name(), context.host().address()));
+        return joins.create();
     }
 
     void pump() {
@@ -249,6 +251,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
         if (snapshot != null) {
             news.onSnapshot(nextIndex - 1, snapshot, anew);
         }
+        joins.onAttached(snapshot);
     }
 
     void onDetached(PeerId from, Message.Detached detached) {

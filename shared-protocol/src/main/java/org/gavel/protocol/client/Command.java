@@ -13,7 +13,8 @@ final class Command<T> {
         T of(long seq, Outcome outcome);
     }
 
-    final byte[] body;
+    /** Null for a join that still waits for its paddle; it and all later commands are held back until then. */
+    byte[] body;
     final boolean join;
     final boolean leave;
     /** Of a bid, else 0. */
@@ -39,8 +40,8 @@ final class Command<T> {
         return new Command<>(body, false, false, amountCents, BidResult::new);
     }
 
-    static Command<JoinResult> join(String auctionId, byte[] body) {
-        return new Command<>(body, true, false, 0, (seq, outcome) -> {
+    static Command<JoinResult> join(String auctionId) {
+        return new Command<>(null, true, false, 0, (seq, outcome) -> {
             refuseUnlessDone(seq, outcome);
             return new JoinResult(auctionId, seq, seq == 0);
         });

@@ -10,8 +10,11 @@ final class Commands {
 
     private Commands() { }
 
-    /** @param address where the client receives, so that a new active can tell it (protocol.md section 10) */
-    static byte[] join(String name, Address address) {
-        return Json.object("type", "join", "name", name, "address", address.toString()).toString().getBytes(StandardCharsets.UTF_8);
+    /**
+     * @param address where the client receives, so that a new active can tell it (protocol.md section 10)
+     * @param paddle  the bidder's paddle in the event, or null in an auction of one item
+     */
+    static byte[] join(String name, Address address, Integer paddle) {
+        return Json.object("type", "join", "name", name, "address", address.toString(), "paddle", paddle).toString().getBytes(StandardCharsets.UTF_8);
     }
 }

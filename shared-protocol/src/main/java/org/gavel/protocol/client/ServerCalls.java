@@ -26,7 +26,8 @@ final class ServerCalls {
     static final long READ_ONLY_MS = 5_000;
     /** So long whoever asks waits for the ring that was asked last, before another one's answer counts. */
     static final long OWN_RING_MS = 2_000;
-    private static final Set<String> READS = Set.of("list", "status");
+    /** Requests that may safely go to a second ring. */
+    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle");
 
     private final Host host;
     private final Links links;
@@ -81,7 +82,7 @@ final class ServerCalls {
     }
 
     /**
-     * @param kind     list, status, start, forget, release, name or move-name
+     * @param kind     list, status, start, forget, release, name, move-name, ledger, record, desk or paddle
      * @param argument JSON
      * @return the answer's JSON
      */
@@ -91,6 +92,11 @@ final class ServerCalls {
 
     /** @param argument JSON, given how many ms are left for the answer each time that the question is sent */
     CompletableFuture<String> call(String kind, LongFunction<String> argument) {
+        return call(kind, argument, settings.timeoutMs());
+    }
+
+    /** @param timeoutMs how long to wait for the answer; 0 means no limit */
+    CompletableFuture<String> call(String kind, LongFunction<String> argument, long timeoutMs) {
         Call call = new Call(host.random(), kind, argument, host.nowMs());
         if (calls.size() >= CALLS_MAX) {
             call.answer.completeExceptionally(new RefusedException(CALLS_MAX + " requests are pending; wait for their answers"));
@@ -99,8 +105,8 @@ final class ServerCalls {
         calls.put(call.id, call);
         call.repeat = host.schedule(REPEAT_MS, () -> onSilence(call));
         call.discovery = host.schedule(settings.discoveryMs(), () -> onDiscoveryOver(call));
-        if (settings.timeoutMs() > 0) {
-            call.deadline = host.schedule(settings.timeoutMs(), () -> onDeadline(call));
+        if (timeoutMs > 0) {
+            call.deadline = host.schedule(timeoutMs, () -> onDeadline(call));
         }
         lookup.start(false);
         return call.answer;

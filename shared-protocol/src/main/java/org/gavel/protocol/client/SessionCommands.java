@@ -75,6 +75,9 @@ final class SessionCommands {
         for (long sequence = window.nextToSend(); sequence != 0; sequence = window.nextToSend()) {
             Command<?> command = window.get(sequence);
             if (command != null) {
+                if (command.body == null) {
+                    return;
+                }
                 if (!attachment.send(new Message.Submit(
                         context.settings().bidder(), session, sequence, window.lowestUnanswered(), command.body))) {
                     return;

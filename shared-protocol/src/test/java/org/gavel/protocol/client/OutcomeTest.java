@@ -62,7 +62,7 @@ class OutcomeTest {
         }
         assertThat(new String(AuctionCommand.bid(1, null), StandardCharsets.UTF_8)).isEqualTo("{\"type\":\"bid\",\"amountCents\":1}");
         assertThat(AuctionCommand.bid(1, "")).as("an empty note is none").isEqualTo(AuctionCommand.bid(1, null));
-        JsonObject join = JsonParser.parseString(new String(Commands.join("J \"x\"", Address.parse("127.0.0.1:5")), StandardCharsets.UTF_8)).getAsJsonObject();
+        JsonObject join = JsonParser.parseString(new String(Commands.join("J \"x\"", Address.parse("127.0.0.1:5"), null), StandardCharsets.UTF_8)).getAsJsonObject();
         assertThat(join.get("name").getAsString()).isEqualTo("J \"x\"");
         assertThat(join.get("address").getAsString()).isEqualTo("127.0.0.1:5");
     }

@@ -146,7 +146,7 @@ final class ClusterReporter {
         return auctioneer == null || !health.isReachable(auctioneer) ? null : auctioneer;
     }
 
-    private List<AuctionInfo> auctions(boolean includeFinished) {
+    List<AuctionInfo> auctions(boolean includeFinished) {
         List<AuctionInfo> infos = new ArrayList<>();
         for (DirectoryEntry listed : current.ring().state().auctions()) {
             DirectoryEntry auction = replicas.withReportedResult(listed);

@@ -3,6 +3,7 @@ package org.gavel.node.server.api;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import org.gavel.protocol.client.LedgerPage;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;
@@ -14,6 +15,13 @@ final class RequestArguments {
     /** Returns the incarnation that a {@code forget} request names. */
     static PeerId nodeToForget(Message.Request request) {
         return new PeerId(Uid.parseHex(field(request, "node")), Long.parseLong(field(request, "incarnation")));
+    }
+
+    static LedgerPage.Position ledgerPosition(Message.Request request) {
+        return new LedgerPage.Position(
+                Long.parseLong(field(request, "foundation")),
+                Integer.parseInt(field(request, "entries")),
+                field(request, "lastRequestId"));
     }
 
     static String field(Message.Request request, String name) {

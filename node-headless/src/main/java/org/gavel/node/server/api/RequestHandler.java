@@ -19,12 +19,14 @@ public final class RequestHandler {
     private final CurrentRing current;
     private final RingHealth health;
     private final ClusterReporter reporter;
+    private final LedgerPages ledgerPages;
 
     RequestHandler(NodeContext context, CurrentRing current, RingHealth health, ClusterReporter reporter) {
         this.context = context;
         this.current = current;
         this.health = health;
         this.reporter = reporter;
+        ledgerPages = new LedgerPages(current, reporter);
     }
 
     public void onRequest(NodeRef client, Message.Request request) {
@@ -33,6 +35,9 @@ public final class RequestHandler {
                 current.isManager() && current.view() != null && !current.ring().isPaused();
         if (!health.answersForRing() && !hasQuorum) {
             return;
+        }
+        if (kind == RequestKind.PADDLE && current.desk().ledger().giveAllottedPaddle(client, request)) {
+            return; // A paddle never changes, so looking it up needs no quorum.
         }
         // Forgetting a dead node is how an operator restores a quorum, so it must work without one.
         if (!hasQuorum && !kind.isQuery() && kind != RequestKind.FORGET) {
@@ -61,6 +66,10 @@ public final class RequestHandler {
                         .onUse(client, request.requestId(), request.client(), RequestArguments.field(request, "name"));
             case MOVE_NAME ->
                 current.desk().names().onMove(client, request.requestId(), RequestArguments.field(request, "name"));
+            case LEDGER -> reply(client, request, ReplyCode.OK, ledgerPages.answer(request));
+            case RECORD -> current.desk().ledger().onRecord(client, request);
+            case DESK -> current.desk().ledger().onDesk(client, request);
+            case PADDLE -> current.desk().ledger().onPaddle(client, request);
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
     }

@@ -12,6 +12,10 @@ enum RequestKind {
     RELEASE("release"),
     NAME("name"),
     MOVE_NAME("move-name"),
+    LEDGER("ledger"),
+    RECORD("record"),
+    DESK("desk"),
+    PADDLE("paddle"),
     /** Stands for every kind that this version does not know. */
     UNKNOWN("");
 
@@ -30,6 +34,6 @@ enum RequestKind {
 
     /** Returns true if the request changes nothing, so that a node can answer it without a quorum. */
     boolean isQuery() {
-        return this == LIST || this == STATUS;
+        return this == LIST || this == STATUS || this == LEDGER;
     }
 }

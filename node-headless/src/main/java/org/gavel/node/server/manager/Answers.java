@@ -64,6 +64,14 @@ final class Answers {
         }
     }
 
+    /** Answers a waiting client whose request has a result that the ring's state holds elsewhere. */
+    void onDecided(String name, ReplyCode code, String body) {
+        NodeRef client = waiting.remove(requestId(name));
+        if (client != null) {
+            give(client, requestId(name), code, body);
+        }
+    }
+
     void stop() {
         waiting.clear();
     }

@@ -32,6 +32,7 @@ public final class AuctionDesk {
     private final ReplacementDesk replacements;
     private final Rebalancer rebalancer;
     private final NameService names;
+    private final LedgerService ledger;
     private final Map<String, Message.ActiveReport> reports = new LinkedHashMap<>();
     /** By auction: when this INM last knew that a living active sells, or began and could not know it, in ms of the host's clock. */
     private final Map<String, Long> soldAtMs = new LinkedHashMap<>();
@@ -49,6 +50,7 @@ public final class AuctionDesk {
         idle = new IdleNodes(context, ring);
         answers = new Answers(context, ring);
         names = new NameService(context, ring, answers);
+        ledger = new LedgerService(context, ring, answers);
         starts = new StartAuctionService(context, ring, idle, answers, names, reports::get);
         replacements = new ReplacementDesk(context, ring, idle, reports::get);
         rebalancer = new Rebalancer(context, ring, idle);
@@ -82,6 +84,10 @@ public final class AuctionDesk {
 
     public NameService names() {
         return names;
+    }
+
+    public LedgerService ledger() {
+        return ledger;
     }
 
     public boolean isBusy() {
@@ -283,6 +289,7 @@ public final class AuctionDesk {
         } else if (command instanceof RingCommand.Members members) {
             state().auction(members.auctionId()).ifPresentOrElse(replacements::onMembers, () -> idle.applied(members.auctionId()));
         }
+        ledger.onApplied(command, outcome);
         state().auction(outcome.auctionId()).ifPresent(starts::onBegunOrOver);
     }
 

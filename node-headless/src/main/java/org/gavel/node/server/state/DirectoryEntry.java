@@ -86,6 +86,11 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
         return !freed;
     }
 
+    /** Returns true for a sale that was opened and is over, but whose lots were lost with its nodes or dropped to save space. */
+    public boolean lacksLots() {
+        return assignment.item().sale() != null && stage.isOver() && stage != AuctionStage.LAPSED && record.isEmpty();
+    }
+
     DirectoryEntry withGroup(Group other) {
         return new DirectoryEntry(assignment, other, stage, freed, result, record);
     }

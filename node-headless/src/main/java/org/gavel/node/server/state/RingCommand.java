@@ -8,6 +8,8 @@ import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ring.NodeJson;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Json;
@@ -156,6 +158,46 @@ public sealed interface RingCommand {
         }
     }
 
+    /** Appends an entry to the ledger, once for each request. */
+    record Enter(String requestId, Uid by, String byName, long atMs, String reason, Change change) implements RingCommand {
+        /** Reads the fields that a client's request and the log entry share. */
+        public static Enter read(JsonFields in, String requestId, Uid by, long atMs) throws MalformedException {
+            return new Enter(requestId, by, in.text("byName", EntryJson.TEXT_CHARS_MAX), atMs,
+                    in.textOr("reason", EntryJson.TEXT_CHARS_MAX, ""), EntryJson.change(in.object("change", "the change")));
+        }
+
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "requestId", requestId, "by", by.toString(), "byName", byName, "atMs", atMs, "reason", reason,
+                "change", EntryJson.toJson(change));
+        }
+    }
+
+    /**
+     * Applies a change of a sale's desk to the checkout.
+     *
+     * @param clerk the client that is admitted, or the organiser who closes or opens the desk
+     */
+    record Desk(String requestId, String saleId, CheckoutDesk.Action action, Uid clerk) implements RingCommand {
+        /** Reads the fields that a client's request and the log entry share. */
+        public static Desk read(JsonFields in, String requestId) throws MalformedException {
+            return new Desk(requestId, auctionId(in), in.word("action", CheckoutDesk.Action.class), in.uid("clerk"));
+        }
+
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "requestId", requestId, "auctionId", saleId, "action", action.word(), "clerk", clerk.toString());
+        }
+    }
+
+    /** Allots a paddle for the whole event to a bidder who has none. */
+    record Paddle(String requestId, Uid bidder) implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "requestId", requestId, "bidder", bidder.toString());
+        }
+    }
+
     /** This ring, which has sold nothing, gives itself up for another foundation of the same cluster. Concerns the nodes, not the state. */
     record Dissolve(String reason) implements RingCommand {
         @Override
@@ -183,6 +225,9 @@ public sealed interface RingCommand {
             case "freed" -> new Freed(auctionId(in));
             case "name" -> new Name(in.text("requestId", REQUEST_ID_CHARS_MAX), in.flagOr("machine", false), in.flagOr("moved", false), OwnedNames.Owner.fromJson(in.object("owner", "the owner")));
             case "said" -> new Said(OperatorLog.Command.fromJson(in.object("word", "the operator's command")));
+            case "enter" -> Enter.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("by"), in.number("atMs"));
+            case "desk" -> Desk.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
+            case "paddle" -> new Paddle(in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("bidder"));
             case "dissolve" -> new Dissolve(in.textOr("reason", TEXT_CHARS_MAX, ""));
             default -> throw new MalformedException("unknown ring command");
         };

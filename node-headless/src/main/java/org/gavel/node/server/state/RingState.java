@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
@@ -26,6 +27,7 @@ import org.gavel.protocol.wire.MalformedException;
  */
 public final class RingState implements StateMachine {
     private static final int ENTRIES_READ_MAX = AuctionDirectory.OVER_MAX + ItemCatalogue.ITEMS_MAX + RingView.MEMBERS_MAX;
+    private static final String MERGING = "this ring is merging with another ring of the cluster; try again in a moment";
 
     private final ItemStock items = new ItemStock();
     private final AuctionDirectory directory = new AuctionDirectory();
@@ -35,6 +37,9 @@ public final class RingState implements StateMachine {
     private final OwnedNames machines = new OwnedNames();
     private final OperatorLog operators = new OperatorLog();
     private final RequestAnswers answers = new RequestAnswers();
+    private LedgerEntries ledger = new LedgerEntries();
+    private CheckoutDesk checkoutDesk = new CheckoutDesk();
+    private EventPaddles paddles = new EventPaddles();
     private RingView view = RingView.NONE;
     private boolean founded;
     private boolean dissolved;
@@ -93,6 +98,9 @@ public final class RingState implements StateMachine {
             case "freed" -> course.free((RingCommand.Freed) command);
             case "name" -> once(((RingCommand.Name) command).requestId(), command, () -> name((RingCommand.Name) command));
             case "said" -> write((RingCommand.Said) command);
+            case "enter" -> once(((RingCommand.Enter) command).requestId(), command, () -> enter((RingCommand.Enter) command));
+            case "desk" -> once(((RingCommand.Desk) command).requestId(), command, () -> outcome(command, checkoutDesk.apply((RingCommand.Desk) command)));
+            case "paddle" -> outcome(command, paddles.allot(((RingCommand.Paddle) command).bidder()));
             case "dissolve" -> dissolve();
             default -> throw new IllegalStateException("a parsed command has no handler");
         };
@@ -101,7 +109,7 @@ public final class RingState implements StateMachine {
     /** A client's request that comes again gets its auction, or the answer that it had. */
     private RingOutcome once(String requestId, RingCommand command, Supplier<RingOutcome> rule) {
         Optional<RingOutcome> before = directory.byRequest(requestId).map(auction -> RingOutcome.repeated(command.type(), auction))
-                .or(() -> answers.of(requestId, command.type()));
+                .or(() -> answerTo(requestId, command.type()));
         if (before.isPresent()) {
             return before.get();
         }
@@ -135,6 +143,14 @@ public final class RingState implements StateMachine {
         if (refusal.isEmpty()) {
             names.put(command.owner());
         }
+        return outcome(command, refusal);
+    }
+
+    private RingOutcome enter(RingCommand.Enter command) {
+        return outcome(command, dissolved ? Optional.of(MERGING) : ledger.append(command));
+    }
+
+    private static RingOutcome outcome(RingCommand command, Optional<String> refusal) {
         return refusal.map(reason -> RingOutcome.rejected(command.type(), reason)).orElseGet(() -> RingOutcome.accepted(command.type()));
     }
 
@@ -158,7 +174,7 @@ public final class RingState implements StateMachine {
 
     private RingOutcome claim(RingCommand.Claim command) {
         // A claim sequenced behind the dissolution would sell in a ring that nobody asks any more.
-        String refusal = dissolved ? "this ring is merging with another ring of the cluster; try again in a moment" : claims.refusal(command);
+        String refusal = dissolved ? MERGING : claims.refusal(command);
         if (refusal != null) {
             return RingOutcome.rejected(command.type(), refusal);
         }
@@ -217,9 +233,26 @@ public final class RingState implements StateMachine {
         return dissolved;
     }
 
-    /** True once any auction was started in this foundation: it never dissolves into another. */
+    /** True once any auction was started or any ledger entry was made in this foundation: it never dissolves into another. */
     public boolean sold() {
-        return auctionsStarted > 0;
+        return auctionsStarted > 0 || ledger.size() > 0;
+    }
+
+    public LedgerEntries ledger() {
+        return ledger;
+    }
+
+    public CheckoutDesk checkoutDesk() {
+        return checkoutDesk;
+    }
+
+    public EventPaddles paddles() {
+        return paddles;
+    }
+
+    /** Returns how many finished auctions the directory has dropped to stay within its limit. */
+    public long auctionsForgotten() {
+        return auctionsStarted - directory.all().size();
     }
 
     /** False until an INM has put its items into the log. */
@@ -278,7 +311,12 @@ public final class RingState implements StateMachine {
 
     /** What became of a client's request that began no auction; empty if the ring has not decided it, or has forgotten it. */
     public Optional<RingOutcome> answerTo(String requestId) {
-        return answers.of(requestId, "");
+        return answerTo(requestId, "");
+    }
+
+    /** The ledger remembers its requests for good, so an entry is not repeated however late its request comes again. */
+    private Optional<RingOutcome> answerTo(String requestId, String type) {
+        return ledger.hasRequest(requestId) ? Optional.of(new RingOutcome(type, true, "", 0, "", true, "")) : answers.of(requestId, type);
     }
 
     /** The auction that this very start of a node serves. */
@@ -308,7 +346,7 @@ public final class RingState implements StateMachine {
     public byte[] snapshot() {
         return JsonFields.bytes(Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved, "auctionsStarted", auctionsStarted, "items", items.toJson(),
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
-            "operators", operators.toJson()));
+            "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson()));
     }
 
     @Override
@@ -321,6 +359,9 @@ public final class RingState implements StateMachine {
         List<OwnedNames.Owner> restoredPeople = in.list("people", OwnedNames.NAMES_MAX, OwnedNames.Owner::fromJson);
         List<OwnedNames.Owner> restoredMachines = in.list("machines", OwnedNames.NAMES_MAX, OwnedNames.Owner::fromJson);
         List<OperatorLog.Command> restoredWords = in.list("operators", OperatorLog.KEPT_MAX, OperatorLog.Command::fromJson);
+        LedgerEntries restoredLedger = LedgerEntries.fromJson(in.objects("ledger", EntryRules.ENTRIES_MAX));
+        CheckoutDesk restoredDesk = CheckoutDesk.fromJson(in.objects("desks", CheckoutDesk.MAX_CLERKS));
+        EventPaddles restoredPaddles = EventPaddles.of(in.uids("paddles", EventPaddles.LAST));
         boolean restoredFounded = in.flagOr("founded", false);
         boolean restoredDissolved = in.flagOr("dissolved", false);
         auctionsStarted = in.number("auctionsStarted");
@@ -333,5 +374,8 @@ public final class RingState implements StateMachine {
         people.replaceAll(restoredPeople);
         machines.replaceAll(restoredMachines);
         operators.replaceAll(restoredWords);
+        ledger = restoredLedger;
+        checkoutDesk = restoredDesk;
+        paddles = restoredPaddles;
     }
 }

@@ -1,0 +1,156 @@
+package org.gavel.node.server.manager;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.Assignment;
+import org.gavel.node.server.state.CheckoutDesk;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingOutcome;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Operators;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
+
+/**
+ * Handles the requests that change the event's ledger, its clerks and its paddles. Operators and the event's clerks may
+ * always write. Anybody else may write only in a cluster without operators, and only while the desk is open.
+ */
+public final class LedgerService {
+    /** Reads a request's argument into the command that carries it out. */
+    private interface CommandReader {
+        RingCommand read(JsonFields argument, String requestId) throws MalformedException;
+    }
+
+    private final NodeContext context;
+    private final RingGroup ring;
+    private final Answers answers;
+
+    LedgerService(NodeContext context, RingGroup ring, Answers answers) {
+        this.context = context;
+        this.ring = ring;
+        this.answers = answers;
+    }
+
+    /** Appends an entry to the ledger. */
+    public void onRecord(NodeRef client, Message.Request request) {
+        decide(client, request, (argument, requestId) -> {
+            RingCommand.Enter entry = RingCommand.Enter.read(
+                    argument, requestId, request.client(), context.host().wallClockMs());
+            return ring.state().people().isOwnedByOther(entry.byName(), keyOf(client))
+                    ? new RingCommand.Refuse(requestId, "your name belongs to someone on another machine")
+                    : entry;
+        });
+    }
+
+    /** Admits a clerk, or closes or opens the desk. Only the sale's organiser may do the latter. */
+    public void onDesk(NodeRef client, Message.Request request) {
+        decide(client, request, (argument, requestId) -> {
+            RingCommand.Desk desk = RingCommand.Desk.read(argument, requestId);
+            Assignment sale = ring.state()
+                    .auction(desk.saleId())
+                    .map(DirectoryEntry::assignment)
+                    .filter(auction -> auction.item().sale() != null)
+                    .orElse(null);
+            if (sale == null) {
+                return new RingCommand.Refuse(requestId, "there is no sale " + desk.saleId());
+            }
+            if (desk.action() == CheckoutDesk.Action.ADMIT) {
+                return desk.clerk().isNobody() ? new RingCommand.Refuse(requestId, "say whom to admit") : desk;
+            }
+            return sale.seller().equals(request.client())
+                    ? new RingCommand.Desk(requestId, desk.saleId(), desk.action(), sale.seller())
+                    : new RingCommand.Refuse(
+                            requestId, "only the organiser, " + sale.sellerName() + ", can close or open the desk");
+        });
+    }
+
+    /** Answers with the bidder's paddle, and returns false if the bidder has none yet. */
+    public boolean giveAllottedPaddle(NodeRef client, Message.Request request) {
+        OptionalInt paddle = ring.state().paddles().of(request.client());
+        paddle.ifPresent(number -> answers.give(client, request.requestId(), ReplyCode.OK, paddleJson(number)));
+        return paddle.isPresent();
+    }
+
+    /** Allots a paddle to a bidder who has none. */
+    public void onPaddle(NodeRef client, Message.Request request) {
+        answers.decide(
+                client,
+                request.requestId(),
+                new RingCommand.Paddle(Answers.name(request.requestId()), request.client()));
+    }
+
+    /** Answers the client that waits for this command, if the command is one of this service's. */
+    void onApplied(RingCommand command, RingOutcome outcome) {
+        if (command instanceof RingCommand.Enter enter) {
+            answers.onDecided(enter.requestId());
+        } else if (command instanceof RingCommand.Desk desk) {
+            answers.onDecided(desk.requestId());
+        } else if (command instanceof RingCommand.Paddle request) {
+            OptionalInt paddle = ring.state().paddles().of(request.bidder());
+            if (paddle.isPresent()) {
+                answers.onDecided(request.requestId(), ReplyCode.OK, paddleJson(paddle.getAsInt()));
+            } else {
+                answers.onDecided(request.requestId(), ReplyCode.REFUSED, outcome.reason());
+            }
+        }
+    }
+
+    private static String paddleJson(int paddle) {
+        return Json.object("paddle", paddle).toString();
+    }
+
+    private void decide(NodeRef client, Message.Request request, CommandReader reader) {
+        if (answers.giveDecided(client, request.requestId())) {
+            return;
+        }
+        if (!ring.state().founded()) {
+            answers.give(client, request.requestId(), ReplyCode.FORMING, "the cluster is still forming");
+            return;
+        }
+        String requestId = Answers.name(request.requestId());
+        RingCommand command;
+        try {
+            command = reader.read(
+                    JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request"), requestId);
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        Optional<String> refusal = refusal(request.client(), keyOf(client));
+        answers.decide(
+                client,
+                request.requestId(),
+                refusal.isPresent() ? new RingCommand.Refuse(requestId, refusal.get()) : command);
+    }
+
+    private Optional<String> refusal(Uid author, String key) {
+        Operators operators = context.host().operators();
+        CheckoutDesk desk = ring.state().checkoutDesk();
+        if (ring.state().people().isOwnedByOther(author, key)) {
+            return Optional.of("this bidder ID belongs to someone on another machine");
+        }
+        if (desk.isClerk(author)) {
+            return Optional.empty();
+        }
+        if (operators.exist()) {
+            return operators.mayOperate(key)
+                    ? Optional.empty()
+                    : Optional.of("only this cluster's operator (" + operators.names()
+                            + ") and the clerks may change the bills; ask one of them to admit you as a clerk");
+        }
+        return desk.isClosed()
+                ? Optional.of("the desk is closed, so only the clerks may change the bills; "
+                        + "ask one of them to admit you as a clerk")
+                : Optional.empty();
+    }
+
+    private String keyOf(NodeRef client) {
+        return context.links().keyOf(client.peer());
+    }
+}

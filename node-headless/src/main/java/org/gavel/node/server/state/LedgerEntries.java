@@ -1,0 +1,98 @@
+package org.gavel.node.server.state;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.gavel.protocol.ledger.EntryJson;
+import org.gavel.protocol.ledger.EntryRules;
+import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/** Stores the ledger's entries in order, each with the request that added it. It never drops an entry. */
+public final class LedgerEntries {
+    /** Limits the size of all entries together, because every snapshot contains them. */
+    static final int MAX_TOTAL_BYTES = 16_000_000;
+    /** A page ends with the entry that reaches this size. */
+    static final int PAGE_BYTES = 100_000;
+
+    private final List<LedgerEntry> entries = new ArrayList<>();
+    private final List<String> requestIds = new ArrayList<>();
+    private final Set<String> requestIndex = new HashSet<>();
+    private long totalBytes;
+
+    public int size() {
+        return entries.size();
+    }
+
+    /** Returns true if this request has added an entry. */
+    boolean hasRequest(String requestId) {
+        return requestIndex.contains(requestId);
+    }
+
+    /** Returns the request that added the entry with this number, or an empty string if there is no such entry. */
+    public String requestOf(int number) {
+        return number >= 1 && number <= size() ? requestIds.get(number - 1) : "";
+    }
+
+    /** Returns the page that follows the first {@code after} entries. */
+    public List<JsonObject> page(int after) {
+        List<JsonObject> page = new ArrayList<>();
+        long bytes = 0;
+        for (int i = after; i < size() && bytes < PAGE_BYTES; i++) {
+            JsonObject entry = EntryJson.toJson(entries.get(i));
+            page.add(entry);
+            bytes += JsonFields.bytes(entry).length;
+        }
+        return page;
+    }
+
+    /** Appends an entry, or returns the reason why it cannot follow the earlier ones. */
+    Optional<String> append(RingCommand.Enter command) {
+        if (totalBytes >= MAX_TOTAL_BYTES) {
+            return Optional.of("the ledger is full with " + size() + " entries; start a new cluster for the event");
+        }
+        Optional<String> complaint = EntryRules.complaint(entries, command.change(), command.reason());
+        if (complaint.isEmpty()) {
+            add(
+                    command.requestId(),
+                    new LedgerEntry(
+                            size() + 1,
+                            command.by(),
+                            command.byName(),
+                            command.atMs(),
+                            command.reason(),
+                            command.change()));
+        }
+        return complaint;
+    }
+
+    private void add(String requestId, LedgerEntry entry) {
+        entries.add(entry);
+        requestIds.add(requestId);
+        requestIndex.add(requestId);
+        totalBytes += JsonFields.bytes(EntryJson.toJson(entry)).length;
+    }
+
+    JsonArray toJson() {
+        return Json.array(
+                entries, one -> Json.object("requestId", requestOf(one.number()), "entry", EntryJson.toJson(one)));
+    }
+
+    static LedgerEntries fromJson(List<JsonFields> all) throws MalformedException {
+        LedgerEntries restored = new LedgerEntries();
+        for (JsonFields one : all) {
+            LedgerEntry entry = EntryJson.entry(one.object("entry", "the ledger entry"));
+            if (entry.number() != restored.size() + 1) {
+                throw new MalformedException("the ledger's entries are not numbered consecutively");
+            }
+            restored.add(one.text("requestId", RingCommand.REQUEST_ID_CHARS_MAX), entry);
+        }
+        return restored;
+    }
+}

@@ -1,0 +1,33 @@
+package org.gavel.protocol.client;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+
+/**
+ * The answer to a {@code ledger} request: consecutive entries of the ledger, and the auctions that they concern.
+ *
+ * @param after the number of entries that precede this page; 0 if the client's copy does not match the ring's
+ * @param next the position to ask from next time
+ * @param more whether further entries follow
+ * @param auctions all auctions and sales that the ring remembers; empty on every page but the last
+ * @param withoutLots the IDs of the sales that are over and whose lots the ring does not have
+ * @param forgotten the number of auctions that the ring has dropped from its directory
+ */
+public record LedgerPage(
+        int after,
+        List<JsonObject> entries,
+        Position next,
+        boolean more,
+        List<AuctionInfo> auctions,
+        List<String> withoutLots,
+        long forgotten) {
+    /**
+     * The argument of a {@code ledger} request, which describes the entries that the client already has.
+     *
+     * @param foundation identifies the ring that they came from
+     * @param lastRequestId the request that added the last of them, or an empty string
+     */
+    public record Position(long foundation, int entries, String lastRequestId) {
+        static final Position START = new Position(0, 0, "");
+    }
+}

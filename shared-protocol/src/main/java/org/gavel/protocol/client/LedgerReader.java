@@ -1,0 +1,159 @@
+package org.gavel.protocol.client;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.ledger.EntryJson;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/**
+ * Assembles the ledger from the ring's entries and the results of the sales. It keeps the entries and the finished
+ * sales, and follows the running ones, so that reading again transfers only what has changed.
+ */
+final class LedgerReader {
+    /** Limits the wait for a running sale, so that a sale without an auctioneer does not stop the checkout. */
+    static final long SALE_TIMEOUT_MS = 5_000;
+
+    private static final Gson GSON = new Gson();
+
+    /** The entries that have been read, and the position that follows them. */
+    private record Copy(List<LedgerEntry> entries, LedgerPage.Position next) {}
+
+    /**
+     * What is known about one auction.
+     *
+     * @param result null if nothing is known
+     * @param gap a warning that purchases may be missing, or null
+     */
+    private record Part(SaleResult result, String gap) {}
+
+    private final Host host;
+    private final ServerCalls calls;
+    private final Function<String, CompletableFuture<SaleInfo>> sales;
+    /** The last known state of each sale, by the number of its group, because another ring may reuse a sale's ID. */
+    private final Map<Long, SaleResult> known = new HashMap<>();
+
+    private Copy copy = new Copy(List.of(), LedgerPage.Position.START);
+    private Ledger last = Ledger.EMPTY;
+
+    LedgerReader(Host host, ServerCalls calls, Function<String, CompletableFuture<SaleInfo>> sales) {
+        this.host = host;
+        this.calls = calls;
+        this.sales = sales;
+    }
+
+    CompletableFuture<Ledger> read() {
+        return readFrom(copy);
+    }
+
+    /** Each reading extends the copy that it started with, so several may be under way at once. */
+    private CompletableFuture<Ledger> readFrom(Copy before) {
+        return calls.call("ledger", GSON.toJson(before.next())).thenCompose(body -> {
+            LedgerPage page = AuctionClient.read(body, LedgerPage.class);
+            Copy after = extend(before, page);
+            copy = after;
+            return page.more() ? readFrom(after) : assemble(page, after.entries());
+        });
+    }
+
+    private static Copy extend(Copy before, LedgerPage page) {
+        List<LedgerEntry> entries = new ArrayList<>(before.entries().subList(0, page.after()));
+        try {
+            for (JsonObject entry : page.entries()) {
+                entries.add(EntryJson.entry(JsonFields.of(entry, "a ledger entry")));
+            }
+        } catch (MalformedException e) {
+            throw new NoAnswerException("the manager's answer cannot be read: " + e.getMessage());
+        }
+        return new Copy(entries, page.next());
+    }
+
+    private CompletableFuture<Ledger> assemble(LedgerPage page, List<LedgerEntry> entries) {
+        List<AuctionInfo> auctions = page.auctions().stream()
+                .sorted((a, b) -> Long.signum(a.group() - b.group())) // Groups are numbered in the order of starting.
+                .toList();
+        known.keySet().retainAll(auctions.stream().map(AuctionInfo::group).toList());
+        List<CompletableFuture<Part>> parts = auctions.stream()
+                .map(auction -> part(auction, page.withoutLots().contains(auction.auctionId())))
+                .toList();
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+                .thenApply(nothing ->
+                        ledger(parts.stream().map(CompletableFuture::join).toList(), page.forgotten(), entries));
+    }
+
+    private Ledger ledger(List<Part> parts, long forgotten, List<LedgerEntry> entries) {
+        List<SaleResult> results =
+                parts.stream().map(Part::result).filter(Objects::nonNull).toList();
+        List<String> gaps = new ArrayList<>(
+                parts.stream().map(Part::gap).filter(Objects::nonNull).toList());
+        if (forgotten > 0) {
+            gaps.add("The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
+                    + ", so those purchases are missing from the bills. Use results that were saved earlier.");
+        }
+        if (!results.equals(last.sales()) || !entries.equals(last.entries())) {
+            last = Ledger.of(results, entries);
+        }
+        return last;
+    }
+
+    private CompletableFuture<Part> part(AuctionInfo auction, boolean withoutLots) {
+        SaleResult cached = known.get(auction.group());
+        if (cached != null && cached.finished()) {
+            return done(cached, null);
+        }
+        if (withoutLots) {
+            return done(
+                    null,
+                    "The cluster does not have the lots of " + auction.auctionId() + ", because the sale "
+                            + (SaleResults.isCalledOff(auction) ? "was cancelled" : "is too old")
+                            + ". Its purchases are missing from the bills.");
+        }
+        if (SaleResults.isCalledOff(auction)) {
+            return done(null, null);
+        }
+        if (!auction.isSale()) {
+            return done(SaleResults.of(auction), null);
+        }
+        // A sale that is known to be waiting for its nodes would delay every reading by the whole timeout.
+        return auction.standsStill() ? CompletableFuture.completedFuture(unreachable(auction)) : fetch(auction);
+    }
+
+    private CompletableFuture<Part> fetch(AuctionInfo auction) {
+        CompletableFuture<Part> part = new CompletableFuture<>();
+        Host.Cancellable timeout = host.schedule(SALE_TIMEOUT_MS, () -> part.complete(unreachable(auction)));
+        sales.apply(auction.auctionId()).whenComplete((sale, failure) -> {
+            timeout.cancel();
+            if (failure == null) {
+                known.put(auction.group(), SaleResults.of(sale));
+            }
+            SaleResult result = known.get(auction.group());
+            boolean current = failure == null && (result.finished() || !SaleResults.isOver(auction));
+            part.complete(current ? new Part(result, null) : unreachable(auction));
+        });
+        return part;
+    }
+
+    private Part unreachable(AuctionInfo auction) {
+        SaleResult cached = known.get(auction.group());
+        return new Part(
+                cached,
+                auction.auctionId() + " cannot be reached, so its "
+                        + (cached == null ? "purchases are" : "latest purchases may be")
+                        + " missing from the bills. Check that its nodes are running.");
+    }
+
+    private static CompletableFuture<Part> done(SaleResult result, String gap) {
+        return CompletableFuture.completedFuture(new Part(result, gap));
+    }
+}

@@ -1,0 +1,88 @@
+package org.gavel.protocol.client;
+
+import java.util.List;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.ledger.SaleResult.Bid;
+import org.gavel.protocol.ledger.SaleResult.Lot;
+import org.gavel.protocol.ledger.SaleResult.State;
+
+/** Converts what a client knows about sales and single auctions into the input of the ledger. */
+public final class SaleResults {
+    private SaleResults() {}
+
+    public static SaleResult of(SaleInfo sale) {
+        String id = sale.saleId();
+        return new SaleResult(
+                id,
+                sale.title(),
+                sale.currency(),
+                sale.premiumPermille(),
+                false,
+                sale.state().equals("finished"),
+                sale.bidders().stream()
+                        .map(one -> bidder(id, one.uid(), one.paddle(), one.name()))
+                        .toList(),
+                sale.lots().stream().map(lot -> lot(id, lot)).toList());
+    }
+
+    /** Converts an auction of one item. */
+    public static SaleResult of(AuctionInfo auction) {
+        String id = auction.auctionId();
+        boolean over = isOver(auction);
+        Lot lot;
+        if (auction.winner() != null) {
+            Bid winner = new Bid(bidder(id, auction.winner(), 0, auction.leader()), auction.priceCents());
+            lot = Lot.sold(auction.itemId(), auction.title(), "", winner, null, 0);
+        } else {
+            String reason = over ? orEmpty(auction.notice()) : "";
+            lot = Lot.notSold(auction.itemId(), auction.title(), "", over ? State.UNSOLD : State.OPEN, reason);
+        }
+        return new SaleResult(id, auction.title(), "", 0, true, over, List.of(), List.of(lot));
+    }
+
+    static boolean isOver(AuctionInfo auction) {
+        return auction.state().equals("finished") || isCalledOff(auction);
+    }
+
+    /** Returns true if the auction was cancelled or never began, so that it has no result. */
+    static boolean isCalledOff(AuctionInfo auction) {
+        return auction.state().equals("cancelled") || auction.state().equals("lapsed");
+    }
+
+    private static Lot lot(String saleId, LotInfo lot) {
+        String seller = orEmpty(lot.seller());
+        if (lot.isSold()) {
+            LotInfo.Bid second = lot.runnerUp();
+            Bid winner = new Bid(bidder(saleId, lot.leader(), lot.paddle(), lot.leaderName()), lot.priceCents());
+            Bid runnerUp = second == null
+                    ? null
+                    : new Bid(bidder(saleId, second.bidder(), second.paddle(), second.name()), second.amountCents());
+            return Lot.sold(lot.lot(), lot.title(), seller, winner, runnerUp, lot.soldAtMs());
+        }
+        if (lot.isOpen() || lot.state().equals(LotPhase.WAITING.word())) {
+            return Lot.notSold(lot.lot(), lot.title(), seller, lot.isOpen() ? State.OPEN : State.WAITING, "");
+        }
+        return Lot.notSold(lot.lot(), lot.title(), seller, State.UNSOLD, whyUnsold(lot));
+    }
+
+    private static String whyUnsold(LotInfo lot) {
+        if (lot.state().equals(LotPhase.WITHDRAWN.word())) {
+            return "withdrawn";
+        }
+        if (lot.bids() == 0) {
+            return "nobody bid";
+        }
+        return Boolean.FALSE.equals(lot.reserveMet()) ? "the reserve was not reached" : "passed";
+    }
+
+    private static Bidder bidder(String saleId, String uid, int paddle, String name) {
+        return new Bidder(saleId, Uid.parseHex(uid), paddle, orEmpty(name));
+    }
+
+    private static String orEmpty(String text) {
+        return text == null ? "" : text;
+    }
+}
