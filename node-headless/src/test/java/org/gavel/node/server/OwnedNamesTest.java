@@ -10,7 +10,11 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
@@ -145,6 +149,25 @@ class OwnedNamesTest {
         start(new Operator("anna", LAPTOP.open()));
         assertThatThrownBy(() -> answer(client("bert", PHONE).say("evening-1", SaleWord.clerk())))
                 .hasMessageContaining("only this cluster's operator (anna) may run this command");
+    }
+
+    @Test
+    void shouldLetAnOperatorAdmitAClerkWhoIsNoOperator() {
+        start(new Operator("anna", LAPTOP.open()));
+        SimulatedClient anna = client("anna", LAPTOP);
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL);
+        String sale = answer(anna.startSale(SaleRequest.of("evening", "Evening", terms))).auctionId();
+        SimulatedClient carl = client("carl", PHONE);
+        answer(carl.join(sale));
+        assertThatThrownBy(() -> answer(carl.say(sale, SaleWord.pause()))).hasMessageContaining("operator (anna)");
+
+        SimulatedClient bert = client("bert", PHONE);
+        answer(bert.join(sale));
+        assertThat(answer(anna.say(sale, SaleWord.admit(bert.uid().toString()))).accepted()).isTrue();
+        assertThat(answer(bert.say(sale, SaleWord.pause())).accepted()).isTrue();
+
+        answer(anna.say(sale, SaleWord.closeDesk()));
+        assertThatThrownBy(() -> answer(bert.say(sale, SaleWord.resume()))).hasMessageContaining("operator (anna)");
     }
 
     /** Another person sets up a new machine under the same name. */

@@ -4,20 +4,29 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.CommandReader;
+import org.gavel.node.cli.command.Question;
+import org.gavel.node.cli.options.StandardInput;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.ClerkInput;
+import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.ClerkQuestion;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.EntryJson;
+import org.gavel.protocol.ledger.LedgerException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,9 +37,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Clerk commands:",
-            ClerkInput.HELP,
+            ClerkCommand.HELP,
             "",
-            "The user who started the sale is its clerk. Others become clerks with 'desk', which all participants can see.",
+            "The user who started the sale is its clerk. Others become clerks with 'desk' or 'admit', which all can see.",
+            "At a terminal, you are asked before a command that looks like a slip. Scripts are never asked.",
             "",
             "Examples:",
             "  gavel-node clerk evening-1",
@@ -38,6 +48,9 @@ import picocli.CommandLine.Parameters;
             "  gavel-node clerk evening-1 sold"
         })
 public final class ClerkCommand extends BidderCommand {
+    static final String HELP =
+            ClerkInput.HELP + "%n" + ClerkCorrection.HELP + "%n  quit                 exits; the sale continues";
+
     private static final List<String> QUIT = List.of("quit", "exit", "bye");
 
     @Parameters(index = "0", paramLabel = "AUCTION", description = "the sale's ID")
@@ -51,10 +64,14 @@ public final class ClerkCommand extends BidderCommand {
     List<String> arguments = new ArrayList<>();
 
     private String shown = "";
+    private ClerkLedger ledger;
+    /** Supplies commands and answers, or is null if the command was given as an argument. */
+    private CommandReader in;
 
     @Override
     public int run(AuctionHouse house) {
         SaleInfo info = await(house.sale(sale));
+        ledger = new ClerkLedger(house);
         if (!arguments.isEmpty()) {
             return send(house, info, String.join(" ", arguments)) ? ExitCode.DONE : ExitCode.REFUSED;
         }
@@ -81,12 +98,12 @@ public final class ClerkCommand extends BidderCommand {
 
                 @Override
                 public void onSale(SaleInfo now) {
-                    show(currentLot(now));
+                    show(currentLot(now.withGuestNames(ledger.names())));
                 }
             });
         }
         try {
-            CommandReader in = new CommandReader(context.in());
+            in = new CommandReader(context.in());
             for (String line = in.readLine(); line != null && !QUIT.contains(line.strip()); line = in.readLine()) {
                 if (CommandReader.isTooLong(line)) {
                     context.lines().err(CommandReader.TOO_LONG);
@@ -96,49 +113,152 @@ public final class ClerkCommand extends BidderCommand {
                 }
             }
         } catch (IOException e) {
-            throw new CliException(ExitCode.UNEXPECTED, "standard input cannot be read (" + e.getMessage() + ")", e);
+            throw unreadable(e);
         }
         return allDone ? ExitCode.DONE : ExitCode.REFUSED;
     }
 
+    private static CliException unreadable(IOException e) {
+        return new CliException(ExitCode.UNEXPECTED, "standard input cannot be read (" + e.getMessage() + ")", e);
+    }
+
     private boolean send(AuctionHouse house, SaleInfo info, String typed) {
         if (typed.strip().equalsIgnoreCase("help")) {
-            String.format(Locale.ROOT, ClerkInput.HELP).lines().forEach(this::out);
+            String.format(Locale.ROOT, HELP).lines().forEach(this::out);
             return true;
         }
-        SaleWord command;
         try {
-            command = ClerkInput.read(typed, info);
+            if (ClerkCorrection.isOne(typed)) {
+                return report(ledger.correct(ClerkCorrection.read(typed, info.saleId())));
+            }
+            SaleWord command = ClerkInput.read(typed, info);
+            if (command.type().equals("paddle") && info.state().equals("finished")) {
+                return report(ledger.name(info, command.paddle(), command.text()));
+            }
+            return maySend(command, info) && sendIfConfirmed(house, info, command);
+        } catch (LedgerException | RefusedException e) {
+            return refuse(e.getMessage());
         } catch (IllegalArgumentException e) {
             if (arguments.isEmpty()) {
-                context.lines().err(e.getMessage());
-                return false;
+                return refuse(e.getMessage());
             }
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }
-        if (!info.clerks().contains(info.you()) && !command.type().equals("clerk")) {
-            context.lines()
-                    .err(options.as() + " is not a clerk of " + sale + "; become one with 'clerk " + sale
-                            + " desk', which all participants can see, or give a clerk's name with --as");
-            return false;
+    }
+
+    private boolean refuse(String why) {
+        context.lines().err(why);
+        return false;
+    }
+
+    private boolean maySend(SaleWord command, SaleInfo info) {
+        if (info.clerks().contains(info.you()) || command.type().equals("clerk")) {
+            return true;
         }
+        String remedy = info.deskClosed()
+                ? "run 'join " + sale + "' and ask a clerk to enter 'admit " + options.as() + "'"
+                : "become one with 'clerk " + sale + " desk', which all participants can see";
+        return refuse(options.as() + " is not a clerk of " + sale + "; " + remedy + ", or give a clerk's name with --as");
+    }
+
+    private boolean sendIfConfirmed(AuctionHouse house, SaleInfo info, SaleWord command) {
+        if (!(in == null ? Question.isWelcome(context) : context.interactive())) {
+            return say(house, command);
+        }
+        if (command.type().equals("bid")) {
+            ledger.lookUp(command.paddle(), info);
+        }
+        Map<Integer, String> guests = ledger.names();
+        Optional<ClerkQuestion> question = ClerkQuestion.before(command, info.withGuestNames(guests), guests.keySet());
+        if (question.isPresent() && !isConfirmed(question.get())) {
+            ledger.forget(command.paddle());
+            return refuse("nothing was sent, because you did not answer yes");
+        }
+        return say(house, question.map(ClerkQuestion::confirmed).orElse(command));
+    }
+
+    private boolean isConfirmed(ClerkQuestion question) {
+        String text = Tables.plain(question.text()) + " (yes/no)";
+        String answer;
+        if (context.shell() != null) {
+            answer = context.shell().ask(text + " ");
+        } else {
+            context.lines().err(text);
+            try {
+                answer = in == null ? StandardInput.readLine(context.in()) : in.readLine();
+            } catch (IOException e) {
+                throw unreadable(e);
+            }
+        }
+        return answer != null && answer.strip().matches("(?i)y|yes");
+    }
+
+    private boolean say(AuctionHouse house, SaleWord command) {
         BidResult result = await(house.say(sale, command));
-        if (!result.accepted()) {
-            context.lines().err(result.reason() == null ? "the command was refused" : result.reason());
-        }
         SaleInfo now = await(house.sale(sale));
+        if (!result.accepted()) {
+            refuse(result.reason() == null ? "the command was refused" : result.reason());
+            lateRemedy(command, now).ifPresent(this::refuse);
+        } else if (command.type().equals("paddle")) {
+            ledger.repeatName(now, command.paddle(), command.text());
+        }
         if (json()) {
             out(result.outcome().json());
         } else if (result.accepted()) {
-            LotInfo lot = command.lot().isEmpty() ? null : now.lot(command.lot());
-            String line = lot == null ? currentLot(now) : line(lot);
-            if (arguments.isEmpty() && context.interactive()) {
-                show(line);
-            } else {
-                out(Tables.plain(line));
-            }
+            LotInfo lot = lotOf(command, now);
+            ledger.lookUp(lot == null ? 0 : lot.paddle(), now);
+            print(describe(command, result, now.withGuestNames(ledger.names())));
         }
         return result.accepted();
+    }
+
+    private static LotInfo lotOf(SaleWord command, SaleInfo sale) {
+        return command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot());
+    }
+
+    /** Says how a lot can still be changed after the sale has refused to change it because it is sold. */
+    private static Optional<String> lateRemedy(SaleWord command, SaleInfo sale) {
+        LotInfo lot = lotOf(command, sale);
+        if (lot == null || !lot.isSold() || !List.of("undo", "withdraw", "next").contains(command.type())
+                || command.type().equals("next") && command.lot().isEmpty()) {
+            return Optional.empty();
+        }
+        String correct = "'correct " + sale.saleId() + "/" + lot.lot();
+        return Optional.of(correct + " --paddle N --price AMOUNT' changes the buyer or the price, and " + correct
+                + " --void' cancels the sale"
+                + (sale.state().equals("finished") ? "" : "; 'reoffer " + lot.lot() + "' puts the lot up again"));
+    }
+
+    private boolean report(ClerkLedger.Recorded recorded) {
+        out(json() ? EntryJson.toJson(recorded.change()).toString() : Tables.plain(recorded.description()));
+        return true;
+    }
+
+    private static String describe(SaleWord command, BidResult result, SaleInfo now) {
+        LotInfo lot = command.lot().isEmpty() ? null : now.lot(command.lot());
+        return switch (command.type()) {
+            case "admit" -> result.outcome().name() + " is a clerk of " + now.saleId();
+            case "close-desk" -> "the desk is closed, and you are the only clerk; 'admit NAME' adds another";
+            case "open-desk" -> "the desk is open; 'desk' makes others clerks again";
+            case "move-end" -> describeEnd(lot, now);
+            default -> lot == null ? currentLot(now) : line(lot);
+        };
+    }
+
+    private static String describeEnd(LotInfo lot, SaleInfo sale) {
+        if (lot != null) {
+            return "lot " + lot.lot() + " " + lot.title() + " ends in " + Durations.clock(sale.leftMs(lot));
+        }
+        long lastMs = sale.lots().stream().mapToLong(sale::leftMs).max().orElse(0);
+        return "the last open lot ends in " + Durations.clock(lastMs);
+    }
+
+    private void print(String line) {
+        if (arguments.isEmpty() && context.interactive()) {
+            show(line);
+        } else {
+            out(Tables.plain(line));
+        }
     }
 
     /**

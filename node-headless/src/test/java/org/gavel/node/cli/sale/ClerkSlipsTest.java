@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,5 +45,70 @@ class ClerkSlipsTest {
         assertThat(String.join("\n", program.err)).contains("lot 1 is sold", "correct sale-1/1");
         clerk("once");
         assertThat(program.out).containsExactly("lot 2 Sofa, 100.00 by paddle 48: asking 110.00, going once");
+    }
+
+    @Test
+    void aWordThatCouldMeanSomethingElseIsRefused() {
+        sellTheLampAndBidOnTheSofa();
+        for (String slip : List.of(
+                "end 2", "pause 2", "begin 3", "resume 2", "once 3", "desk Ben", "undo wrong paddle", "undo 2 48",
+                "withdraw 2 3", "withdraw 2 and 3", "49 120 130", "name 49 130", "extend 2 10", "correct 1 48", "void 1 2")) {
+            assertThat(clerk(slip)).as(slip).isEqualTo(2);
+        }
+        assertThat(clerk("undo because 48 only waved")).isZero();
+        assertThat(program.out).containsExactly("lot 2 Sofa: asking 100.00");
+    }
+
+    private void prompt(boolean atTerminal, String... lines) {
+        program.out.clear();
+        program.err.clear();
+        program.interactive = atTerminal;
+        program.input = String.join("\n", lines);
+        program.run("clerk", "sale-1", "--as", "clara");
+        program.interactive = false;
+    }
+
+    @Test
+    void aClerkAtATerminalIsAskedBeforeALikelySlip() {
+        sellTheLampAndBidOnTheSofa();
+        prompt(true, "49 1101", "no", "name 47 Anna", "74", "sold", "47", "sold", "yes", "end", "");
+        assertThat(program.err)
+                .filteredOn(line -> line.endsWith("(yes/no)"))
+                .containsExactly(
+                        "1101.00 is more than ten times the asking price of 110.00. "
+                                + "Record 1101.00 by paddle 49 on lot 2? (yes/no)",
+                        "Paddle 74 was never handed out. Record 110.00 by paddle 74 on lot 2? (yes/no)",
+                        "The reserve of lot 2 has not been reached. Sell it to Anna (47) for 110.00 anyway? (yes/no)",
+                        "1 lot is still waiting, and a sale that has ended cannot continue. End the sale? (yes/no)");
+        assertThat(program.out).contains("lot 2 Sofa, 110.00 by Anna (47): sold");
+        assertThat(clerk("next")).isZero();
+    }
+
+    @Test
+    void aScriptIsNeverAskedAndSellsBelowTheReserveOnlyWithAccept() {
+        sellTheLampAndBidOnTheSofa();
+        prompt(false, "sold", "accept", "next", "49 900", "sold", "reoffer 1", "end");
+        assertThat(program.err).singleElement().asString().contains("'accept' sells it below the reserve");
+        assertThat(program.out).endsWith("sale-1 is finished, 2 of 3 lots sold");
+    }
+
+    @Test
+    void thePromptCorrectsVoidsAndNamesThroughTheLedger() {
+        sellTheLampAndBidOnTheSofa();
+        prompt(false, "correct sale-1/1 --paddle 48 --price 45", "void 3", "accept", "void 2 because she left", "end", "name 48 Ben");
+        assertThat(program.err).singleElement().asString().contains("sale-1/3 is not sold yet");
+        program.out.clear();
+        program.run("checkout", "48", "--json");
+        assertThat(String.join("", program.out)).contains("\"owedCents\":4500", "Ben");
+    }
+
+    @Test
+    void aPaddleKeepsItsNameInTheNextSale() {
+        sellTheLampAndBidOnTheSofa();
+        clerk("name 47 Anna");
+        program.run("sell", folder.resolve("lots.csv").toString(), "--way", "silent", "--each", "1h", "--name", "tables", "--as", "clara");
+        program.out.clear();
+        program.run("clerk", "tables-1", "bid 3 47 5", "--as", "clara");
+        assertThat(program.out).containsExactly("lot 3 Jam, 5.00 by Anna (47): asking 5.50");
     }
 }

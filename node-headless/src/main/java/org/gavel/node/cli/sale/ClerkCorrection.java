@@ -1,0 +1,66 @@
+package org.gavel.node.cli.sale;
+
+import java.util.List;
+import java.util.Locale;
+import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
+
+/**
+ * A {@code correct} or {@code void} that a clerk typed. It may also be written like the command {@code correct}, with
+ * {@code SALE/LOT} and options.
+ *
+ * @param paddle the right paddle, or null to keep the buyer
+ * @param priceCents the right price, or null to keep the price
+ */
+record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle, Long priceCents, String reason) {
+    /** Lists one command per line. {@code %n} ends a line. */
+    static final String HELP = "  correct 12 paddle 47 changes who bought lot 12; 'price 130' changes its price%n"
+            + "  void 12              cancels the sale of lot 12";
+
+    private static final String USAGE =
+            "write it like 'correct 12 paddle 47 price 130' or 'void 12'; a reason follows the word 'because'";
+
+    static boolean isOne(String typed) {
+        return typed.strip().matches("(?is)(correct|void)(\\s.*)?");
+    }
+
+    /** @throws IllegalArgumentException with a message for the user, if the text is not a correction */
+    static ClerkCorrection read(String typed, String currentSale) {
+        String[] parts = typed.strip().split("(?i)\\s+(because|--reason)\\s+", 2);
+        List<String> words = List.of(parts[0].split("\\s+"));
+        if (words.size() < 2) {
+            throw new IllegalArgumentException(USAGE);
+        }
+        boolean voids = words.get(0).equalsIgnoreCase("void");
+        Integer paddle = null;
+        Long priceCents = null;
+        for (int i = 2; i < words.size(); i++) {
+            String option = words.get(i).toLowerCase(Locale.ROOT).replaceFirst("^--", "");
+            String value = i + 1 < words.size() ? words.get(i + 1) : "";
+            if (option.equals("void")) {
+                voids = true;
+            } else if (option.equals("paddle") && paddle == null && value.matches("\\d{1,9}")) {
+                paddle = Integer.valueOf(words.get(++i));
+            } else if (option.equals("price") && priceCents == null && !value.isEmpty()) {
+                priceCents = Money.parse(words.get(++i));
+            } else {
+                throw new IllegalArgumentException(USAGE);
+            }
+        }
+        if (voids == (paddle != null || priceCents != null)) {
+            throw new IllegalArgumentException(USAGE);
+        }
+        String address = words.get(1);
+        int slash = address.indexOf('/');
+        String saleId = slash < 0 ? currentSale : address.substring(0, slash);
+        String reason = parts.length > 1 ? parts[1] : "";
+        return new ClerkCorrection(saleId, address.substring(slash + 1), voids, paddle, priceCents, reason);
+    }
+
+    Change changeIn(Ledger ledger) {
+        return voids
+                ? ledger.changes().voidSale(saleId, lot)
+                : ledger.changes().correct(saleId, lot, paddle, null, priceCents);
+    }
+}

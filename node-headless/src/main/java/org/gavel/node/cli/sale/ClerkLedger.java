@@ -1,0 +1,99 @@
+package org.gavel.node.cli.sale;
+
+import static org.gavel.node.cli.command.ClientCommand.await;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.RoomPaddles;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Ledger;
+
+/** Connects a clerk to the event's ledger, which knows the guests of other sales and takes late corrections. */
+final class ClerkLedger {
+    /** A sale runs without the ring, so a clerk waits no longer than this for a guest's name. */
+    private static final long LOOKUP_MS_MAX = 1_500;
+
+    /** A change that is in the ledger, and the sentence that describes it. */
+    record Recorded(Change change, String description) {}
+
+    private final AuctionHouse house;
+    private final Set<Integer> lookedUp = new HashSet<>();
+    private volatile Map<Integer, String> names = Map.of();
+
+    ClerkLedger(AuctionHouse house) {
+        this.house = house;
+    }
+
+    /** Returns the guests' names by paddle, as of the last look-up. Any thread may call it. */
+    Map<Integer, String> names() {
+        return names;
+    }
+
+    /** Reads the guests again the first time that a paddle without a name turns up. */
+    void lookUp(int paddle, SaleInfo sale) {
+        boolean named = names.containsKey(paddle)
+                || sale.bidders().stream().anyMatch(one -> one.paddle() == paddle && !one.name().isEmpty());
+        if (paddle != 0 && !named && lookedUp.add(paddle)) {
+            readInPassing();
+        }
+    }
+
+    /** Makes the next {@link #lookUp} of this paddle read the guests again, since it may be handed out meanwhile. */
+    void forget(int paddle) {
+        lookedUp.remove(paddle);
+    }
+
+    private Optional<Ledger> readInPassing() {
+        CompletableFuture<Ledger> read = house.ledger().thenApply(this::remember).exceptionally(failure -> null);
+        return Optional.ofNullable(await(read.completeOnTimeout(null, LOOKUP_MS_MAX, TimeUnit.MILLISECONDS)));
+    }
+
+    private Ledger remember(Ledger ledger) {
+        names = RoomPaddles.names(ledger);
+        return ledger;
+    }
+
+    /** Records a correction or a void, and returns what was recorded. */
+    Recorded correct(ClerkCorrection correction) {
+        return record(correction.changeIn(await(house.ledger())), correction.reason());
+    }
+
+    /** Names a paddle of a sale that has finished, and returns what was recorded. */
+    Recorded name(SaleInfo sale, int paddle, String name) {
+        Ledger ledger = await(house.ledger());
+        Change change = holder(ledger, sale, paddle)
+                .map(guest -> ledger.changes().rename(guest, name))
+                .orElseGet(() -> ledger.changes().name(paddle, name));
+        return record(change, "");
+    }
+
+    /** Repeats a name from the sale's log in the ledger, if an earlier entry there would override it on the bill. */
+    void repeatName(SaleInfo sale, int paddle, String name) {
+        readInPassing()
+                .filter(ledger -> ledger.entries().stream().anyMatch(entry -> entry.change() instanceof Change.Naming))
+                .flatMap(ledger -> holder(ledger, sale, paddle)
+                        .filter(guest -> !guest.name().equals(name))
+                        .map(guest -> ledger.changes().rename(guest, name)))
+                .ifPresent(change -> record(change, ""));
+    }
+
+    private static Optional<Guest> holder(Ledger ledger, SaleInfo sale, int paddle) {
+        return sale.bidders().stream()
+                .filter(one -> one.paddle() == paddle)
+                .findFirst()
+                .flatMap(one -> ledger.guest(new Bidder(sale.saleId(), Uid.parseHex(one.uid()), paddle, one.name())));
+    }
+
+    private Recorded record(Change change, String reason) {
+        return new Recorded(change, remember(await(house.record(change, reason))).describe(change));
+    }
+}
