@@ -30,7 +30,7 @@ public final class ItemsFile {
     static final int TOLD_MAX = 20;
     private static final String SHAPE = "write an array like [{\"id\":\"lamp\",\"title\":\"Banker's lamp\",\"startPriceCents\":4000,\"incrementCents\":500}]";
 
-    private static final List<String> LISTS = List.of(".csv", ".tsv", ".xlsx", ".xls");
+    private static final List<String> LISTS = List.of(".csv", ".tsv", ".xlsx", ".xlsm", ".xlsb", ".xls", ".ods", ".numbers");
 
     private ItemsFile() { }
 
