@@ -196,6 +196,10 @@ public final class Changes {
                 .filter(one -> one.balanceCents() != 0)
                 .map(one -> new Amount(one.balanceCents(), one.currency()))
                 .toList();
+        if (!ledger.gaps().isEmpty() && due.stream().anyMatch(one -> one.cents() < 0)) {
+            throw new LedgerException(Kind.INVALID, guest.label() + " may have paid for lots that are missing from the "
+                    + "bill, so give no refund yet. " + ledger.gaps().get(0));
+        }
         if (due.isEmpty()) {
             boolean paid = bills.stream().anyMatch(one -> !one.payments().isEmpty());
             throw new LedgerException(

@@ -18,10 +18,12 @@ public final class Ledger {
 
     private final List<SaleResult> sales;
     private final List<LedgerEntry> entries;
+    private final List<String> gaps;
     private final Effects effects;
     private final Billing billing;
 
-    private Ledger(List<SaleResult> sales, List<LedgerEntry> entries) {
+    private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<String> gaps) {
+        this.gaps = List.copyOf(gaps);
         this.sales = List.copyOf(sales);
         this.entries = List.copyOf(entries);
         effects = new Effects(this.entries);
@@ -35,19 +37,30 @@ public final class Ledger {
      * @param entries all entries, in the order of their numbers
      */
     public static Ledger of(List<SaleResult> sales, List<LedgerEntry> entries) {
-        return new Ledger(sales, entries);
+        return new Ledger(sales, entries, List.of());
+    }
+
+    /** Returns this ledger with sentences about sales whose purchases could not be read. */
+    public Ledger withGaps(List<String> sentences) {
+        return sentences.equals(gaps) ? this : new Ledger(sales, entries, sentences);
+    }
+
+    /** Returns a sentence for each sale whose purchases are missing from the bills. */
+    public List<String> gaps() {
+        return gaps;
     }
 
     /** Returns this ledger with a buyer's premium on single auctions, which have none of their own. */
     public Ledger withSinglePremium(int premiumPermille) {
-        return of(
+        return new Ledger(
                 sales.stream()
                         .map(one -> one.single()
                                 ? new SaleResult(one.saleId(), one.title(), one.currency(), premiumPermille, true,
                                         one.finished(), one.bidders(), one.lots())
                                 : one)
                         .toList(),
-                entries);
+                entries,
+                gaps);
     }
 
     /** Prepares new entries, and checks them against this ledger. */
@@ -202,9 +215,9 @@ public final class Ledger {
         return bills().stream().filter(one -> !one.isPaid()).toList();
     }
 
-    /** Returns the bills on which more was paid than is due. */
+    /** Returns the bills on which more was paid than is due, or none while purchases are missing. */
     public List<Bill> refundsDue() {
-        return bills().stream().filter(one -> one.balanceCents() < 0).toList();
+        return bills().stream().filter(one -> gaps.isEmpty() && one.balanceCents() < 0).toList();
     }
 
     /** Adds up one figure of these bills per currency, such as {@code totals(unpaid(), Bill::balanceCents)}. */
@@ -230,7 +243,7 @@ public final class Ledger {
 
     /** Returns sentences about what the organiser should check before guests pay. */
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(gaps);
         for (int paddle : billing.guests.sharedPaddles()) {
             warnings.add("Paddle " + paddle + " belongs to " + guests(paddle).size() + " guests, who are billed "
                     + "separately: " + join(guests(paddle), Guest::label)
@@ -265,11 +278,14 @@ public final class Ledger {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Ledger that && sales.equals(that.sales) && entries.equals(that.entries);
+        return other instanceof Ledger that
+                && sales.equals(that.sales)
+                && entries.equals(that.entries)
+                && gaps.equals(that.gaps);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(sales, entries);
+        return Objects.hash(sales, entries, gaps);
     }
 }

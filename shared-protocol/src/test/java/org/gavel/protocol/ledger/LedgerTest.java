@@ -151,6 +151,16 @@ class LedgerTest {
     }
 
     @Test
+    void shouldNotRefundLotsOfASaleThatCannotBeRead() {
+        evening.record(evening.changes().pay(evening.guest("13"), CASH));
+        Ledger partial = Ledger.of(List.of(), evening.ledger().entries())
+                .withGaps(List.of("live cannot be reached."))
+                .withSinglePremium(100);
+        assertThat(partial.warnings()).containsExactly("live cannot be reached.");
+        assertRefused(() -> partial.changes().pay(partial.guest("13"), CASH), Kind.INVALID);
+    }
+
+    @Test
     void shouldNeverAddEurosAndYen() {
         evening.sale("tokyo", "¥", 100).sell("tokyo", "1", 13, "", 1005_00);
         assertThat(evening.balances()).containsExactly("Anna (13) €110.00", "Anna (13) ¥1106");
