@@ -1,0 +1,80 @@
+package org.gavel.node.catalogue.merge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.gavel.node.catalogue.lots.Lot;
+import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.merge.LotChange.Kind;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plans merges in which a bid could end up on a different thing. */
+class MergePlanTest {
+    private static LotInfo lot(String number, String title, String seller, String state, int bids) {
+        return new LotInfo(number, title, null, state, null, 500, 0, bids, null, null, 0, 0, 0, seller, null);
+    }
+
+    private static Lot row(String number, String title, String seller) {
+        return new Lot(number, title, null, 500L, null, null, seller, null, 2);
+    }
+
+    private static MergePlan plan(Lot row, LotInfo... lots) {
+        SaleInfo sale = new SaleInfo(
+                "sale-1", "Sale", "silent", "running", 1, 0, null, 0, "", List.of(), "", List.of(lots), List.of());
+        return MergePlan.of(sale, new LotList(List.of(row), List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Bicycle, Jar of jam, MOVES_BID",
+        "Bicycle, Bicycle helmet, MOVES_BID",
+        "Voucher A, Voucher B, MOVES_BID",
+        "Voucher 100000, Voucher 10000, MOVES_BID",
+        "Horse, House, MOVES_BID",
+        "Bicylce, Bicycle, CHANGE",
+        "Bicyle, Bicycle, CHANGE",
+        "childs  bike, Child's bike!, CHANGE",
+        "Bicycle, Bicycle, KEEP"
+    })
+    void shouldTellATypingErrorFromADifferentThing(String before, String after, Kind kind) {
+        MergePlan plan = plan(row("1", after, null), lot("1", before, null, "open", 1));
+
+        assertThat(plan.changes().get(0).kind()).isEqualTo(kind);
+        assertThat(plan.risk().isPresent()).isEqualTo(kind == Kind.MOVES_BID);
+    }
+
+    @Test
+    void shouldWarnOfAnotherSellerAndLeaveASoldLotAlone() {
+        assertThat(plan(row("1", "Voucher", "Bakery"), lot("1", "Voucher", "Cinema", "open", 1))
+                        .risk())
+                .hasValueSatisfying(risk -> assertThat(risk).contains("Bakery"));
+        assertThat(plan(row("1", "Jam", null), lot("1", "Bicycle", null, "sold", 1))
+                        .lines())
+                .contains("keep lot 1 Bicycle: it is sold");
+    }
+
+    @Test
+    void shouldMatchEqualTitlesBySellerAndNumberNewRowsAfterTheLastLot() {
+        List<SaleLot> rows = List.of(
+                row("1", "voucher", "Florist").toSell(),
+                row("2", "Voucher", "Bakery").toSell(),
+                row("3", "Voucher", "Cinema").toSell());
+        List<LotInfo> lots = List.of(lot("7", "Voucher", "Cinema", "open", 1), lot("12a", "Voucher", "Bakery", "open", 1));
+
+        assertThat(TitleMatching.numbered(rows, lots)).extracting(SaleLot::number).containsExactly("13", "12a", "7");
+    }
+
+    @Test
+    void shouldNotCoverABidThatArrivedAfterThePlanWasShown() {
+        Lot jam = row("1", "Jam", null);
+        MergePlan shown = plan(jam, lot("1", "Bicycle", null, "open", 0));
+
+        assertThat(shown.covers(plan(jam, lot("1", "Bicycle", null, "open", 0)))).isTrue();
+        assertThat(shown.covers(plan(jam, lot("1", "Bicycle", null, "open", 1)))).isFalse();
+    }
+}
