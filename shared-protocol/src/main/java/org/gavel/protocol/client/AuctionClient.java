@@ -65,7 +65,7 @@ public final class AuctionClient {
         calls = new ServerCalls(host, links, settings);
         faults = new FaultCalls(host, links, settings);
         name = new NameClaim(host, calls, settings.name());
-        ledgerReader = new LedgerReader(host, calls, this::sale);
+        ledgerReader = new LedgerReader(host, calls, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting());
         ledgerWriter = new LedgerWriter(calls, ledgerReader, settings.name());
     }
 

@@ -60,6 +60,11 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
         return attachment.isEnded();
     }
 
+    /** Returns true while the session has lost its auctioneer, so that its replica may be out of date. */
+    boolean isReconnecting() {
+        return reconnecting;
+    }
+
     /** Ended, and not because the auction has just closed: a further call deserves a fresh session. */
     boolean isReplaceable() {
         return isEnded() && (audience.closing() == null || context.host().nowMs() - endedAtMs >= OVER_MS);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
@@ -41,16 +42,22 @@ final class LedgerReader {
     private final Host host;
     private final ServerCalls calls;
     private final Function<String, CompletableFuture<SaleInfo>> sales;
+    private final Predicate<String> isReconnecting;
     /** The last known state of each sale, by the number of its group, because another ring may reuse a sale's ID. */
     private final Map<Long, SaleResult> known = new HashMap<>();
 
     private Copy copy = new Copy(List.of(), LedgerPage.Position.START);
     private Ledger last = Ledger.EMPTY;
 
-    LedgerReader(Host host, ServerCalls calls, Function<String, CompletableFuture<SaleInfo>> sales) {
+    LedgerReader(
+            Host host,
+            ServerCalls calls,
+            Function<String, CompletableFuture<SaleInfo>> sales,
+            Predicate<String> isReconnecting) {
         this.host = host;
         this.calls = calls;
         this.sales = sales;
+        this.isReconnecting = isReconnecting;
     }
 
     CompletableFuture<Ledger> read() {
@@ -126,7 +133,9 @@ final class LedgerReader {
             return done(SaleResults.of(auction), null);
         }
         // A sale that is known to be waiting for its nodes would delay every reading by the whole timeout.
-        return auction.standsStill() ? CompletableFuture.completedFuture(unreachable(auction)) : fetch(auction);
+        return auction.standsStill() && auction.active() == null
+                ? CompletableFuture.completedFuture(unreachable(auction))
+                : fetch(auction);
     }
 
     private CompletableFuture<Part> fetch(AuctionInfo auction) {
@@ -138,7 +147,8 @@ final class LedgerReader {
                 known.put(auction.group(), SaleResults.of(sale));
             }
             SaleResult result = known.get(auction.group());
-            boolean current = failure == null && (result.finished() || !SaleResults.isOver(auction));
+            boolean mayLag = SaleResults.isOver(auction) || isReconnecting.test(auction.auctionId());
+            boolean current = failure == null && (result.finished() || !mayLag);
             part.complete(current ? new Part(result, null) : unreachable(auction));
         });
         return part;

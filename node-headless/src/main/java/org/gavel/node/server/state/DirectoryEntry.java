@@ -88,7 +88,8 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
 
     /** Returns true for a sale that was opened and is over, but whose lots were lost with its nodes or dropped to save space. */
     public boolean lacksLots() {
-        return assignment.item().sale() != null && stage.isOver() && stage != AuctionStage.LAPSED && record.isEmpty();
+        return assignment.item().sale() != null
+                && (stage == AuctionStage.CANCELLED || stage == AuctionStage.FINISHED && record.isEmpty());
     }
 
     DirectoryEntry withGroup(Group other) {
