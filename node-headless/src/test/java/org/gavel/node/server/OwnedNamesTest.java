@@ -19,6 +19,7 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
@@ -163,11 +164,16 @@ class OwnedNamesTest {
 
         SimulatedClient bert = client("bert", PHONE);
         answer(bert.join(sale));
+        Change title = new Change.Title("Spring fair");
+        assertThatThrownBy(() -> answer(bert.client().record(title, ""))).hasMessageContaining("operator (anna)");
         assertThat(answer(anna.say(sale, SaleWord.admit(bert.uid().toString()))).accepted()).isTrue();
         assertThat(answer(bert.say(sale, SaleWord.pause())).accepted()).isTrue();
+        assertThat(answer(bert.client().record(title, "")).title()).isEqualTo("Spring fair");
 
         answer(anna.say(sale, SaleWord.closeDesk()));
         assertThatThrownBy(() -> answer(bert.say(sale, SaleWord.resume()))).hasMessageContaining("operator (anna)");
+        assertThatThrownBy(() -> answer(bert.client().record(title, ""))).hasMessageContaining("operator (anna)");
+        assertThat(answer(anna.client().record(title, "")).entries()).hasSize(2);
     }
 
     /** Another person sets up a new machine under the same name. */

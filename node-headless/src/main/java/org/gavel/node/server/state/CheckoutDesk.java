@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,12 @@ public final class CheckoutDesk {
     public enum Action implements Worded {
         ADMIT,
         CLOSE_DESK,
-        OPEN_DESK
+        OPEN_DESK;
+
+        @Override
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     private final Map<String, Set<Uid>> clerks = new LinkedHashMap<>();

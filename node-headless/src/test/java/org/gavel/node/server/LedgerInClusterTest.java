@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Bill;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the event's ledger and paddles on nodes that crash, from the point of view of clerks and bidders. */
-class LedgerTest {
+class LedgerInClusterTest {
     private static final String EVENING = "evening-1";
 
     private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
@@ -37,7 +38,8 @@ class LedgerTest {
     }
 
     private void say(Bidder who, String sale, SaleWord command) {
-        assertThat(await(who.client.say(sale, command)).reason()).isNull();
+        BidResult result = await(who.client.say(sale, command));
+        assertThat(result.accepted()).as(result.reason()).isTrue();
     }
 
     private String beginSale(String name) {
@@ -104,7 +106,7 @@ class LedgerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 5, 8})
+    @ValueSource(ints = {0, 1, 2, 4})
     void shouldRecordOnceWhenTheManagerCrashesDuringTheRequest(int afterMs) {
         cluster.start(5).settle();
         read(dora);

@@ -1,0 +1,122 @@
+package org.gavel.node.server.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+import org.junit.jupiter.api.Test;
+
+/** Tests how the ring's state stores the ledger, the clerks and the paddles. */
+class LedgerOfRingTest {
+    private static final Uid CLARA = new Uid(0xC1);
+    private static final Uid DORA = new Uid(0xD0);
+
+    private final RingLab lab = RingLab.of(5);
+    private final RingState ring = lab.state;
+
+    private RingOutcome enter(String requestId, Change change) {
+        return lab.say(new RingCommand.Enter(requestId, CLARA, "clara", 1_000, "", change));
+    }
+
+    private void desk(String requestId, String saleId, CheckoutDesk.Action action, Uid clerk) {
+        assertThat(lab.say(new RingCommand.Desk(requestId, saleId, action, clerk)).accepted()).isTrue();
+    }
+
+    @Test
+    void shouldRecogniseARepeatedEntryAfterItsAnswerWasForgotten() {
+        enter("r1", new Change.Title("Fair"));
+        for (int i = 0; i < RequestAnswers.KEPT_MAX; i++) {
+            lab.say(new RingCommand.Refuse("other" + i, "no"));
+        }
+        RingOutcome again = enter("r1", new Change.Title("Fair"));
+        assertThat(again.accepted() && again.repeat()).isTrue();
+        assertThat(ring.ledger().size()).isOne();
+    }
+
+    @Test
+    void shouldRestoreEverythingFromASnapshot() throws MalformedException {
+        enter("r1", new Change.Title("Fair"));
+        desk("r2", "evening-1", CheckoutDesk.Action.CLOSE_DESK, CLARA);
+        lab.say(new RingCommand.Paddle("r3", CLARA));
+        lab.say(new RingCommand.Paddle("r4", DORA));
+        lab.say(new RingCommand.Paddle("r5", CLARA));
+
+        RingState restored = new RingState();
+        restored.restore(ring.snapshot());
+        assertThat(restored.snapshot()).isEqualTo(ring.snapshot());
+        assertThat(restored.ledger().requestOf(1)).isEqualTo("r1");
+        assertThat(restored.checkoutDesk().isClosed()).isTrue();
+        assertThat(restored.paddles().of(CLARA)).hasValue(501);
+        assertThat(restored.paddles().of(DORA)).hasValue(502);
+    }
+
+    @Test
+    void shouldRestoreASnapshotOfFormat5() throws MalformedException {
+        lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
+        JsonObject old = JsonFields.element(new String(ring.snapshot(), StandardCharsets.UTF_8), "the snapshot")
+                .getAsJsonObject();
+        List.of("ledger", "desks", "paddles").forEach(field -> assertThat(old.remove(field)).isNotNull());
+
+        RingState restored = new RingState();
+        restored.restore(JsonFields.bytes(old));
+        assertThat(restored.snapshot()).isEqualTo(ring.snapshot());
+    }
+
+    @Test
+    void shouldNotDissolveWithAnEntry() {
+        enter("r1", new Change.Title("Fair"));
+        assertThat(lab.say(new RingCommand.Dissolve("")).accepted()).isFalse();
+    }
+
+    @Test
+    void shouldTakeNoEntryAfterItsDissolution() {
+        lab.say(new RingCommand.Dissolve(""));
+        assertThat(enter("r1", new Change.Title("Fair")).reason()).contains("merging");
+    }
+
+    @Test
+    void shouldDismissTheClerksOfOpenDesksWhenADeskCloses() {
+        desk("r1", "rehearsal-1", CheckoutDesk.Action.ADMIT, DORA);
+        desk("r2", "evening-2", CheckoutDesk.Action.CLOSE_DESK, CLARA);
+        assertThat(ring.checkoutDesk().isClerk(DORA)).isFalse();
+        desk("r3", "evening-2", CheckoutDesk.Action.ADMIT, DORA);
+        desk("r4", "silent-3", CheckoutDesk.Action.CLOSE_DESK, CLARA);
+        desk("r5", "silent-3", CheckoutDesk.Action.OPEN_DESK, CLARA);
+        assertThat(ring.checkoutDesk().isClerk(DORA)).isTrue();
+        assertThat(ring.checkoutDesk().isClosed()).isTrue();
+    }
+
+    @Test
+    void shouldRefuseEntriesOnceTheLedgerIsFull() {
+        Change large = new Change.Collection(
+                Bidder.inTheRoom("evening-1", 13, ""),
+                IntStream.range(0, 1_000)
+                        .mapToObj(lot -> "a-sale-with-a-rather-long-name-1/" + lot)
+                        .toList());
+        LedgerEntries entries = new LedgerEntries();
+        String refusal = null;
+        for (int i = 0; refusal == null; i++) {
+            refusal = entries.append(new RingCommand.Enter("r" + i, CLARA, "clara", 0, "", large))
+                    .orElse(null);
+        }
+        assertThat(refusal).contains("the ledger is full");
+        assertThat(entries.size()).isBetween(400, 450);
+    }
+
+    @Test
+    void shouldCountTheAuctionsThatItHasForgotten() {
+        for (int i = 1; i <= AuctionDirectory.OVER_MAX + 2; i++) {
+            String auctionId = lab.say(RingLab.claim("lamp", "r" + i, 2, 3, 4, 5)).auctionId();
+            lab.say(new RingCommand.Settle(auctionId, RingLab.closed(false)));
+            lab.say(new RingCommand.Freed(auctionId));
+        }
+        assertThat(ring.auctionsForgotten()).isEqualTo(2);
+    }
+}
