@@ -30,6 +30,12 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.ShellSyntax;
 import org.gavel.node.cli.command.Surroundings;
+import org.gavel.node.cli.ledger.CardsCommand;
+import org.gavel.node.cli.ledger.ChargeCommand;
+import org.gavel.node.cli.ledger.CheckoutCommand;
+import org.gavel.node.cli.ledger.CorrectCommand;
+import org.gavel.node.cli.ledger.LedgerCommand;
+import org.gavel.node.cli.ledger.ResultsCommand;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.options.Mistakes;
 import org.gavel.node.cli.options.Settings;
@@ -37,7 +43,6 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ClerkCommand;
 import org.gavel.node.cli.sale.LotsCommand;
-import org.gavel.node.cli.sale.ResultsCommand;
 import org.gavel.node.cli.sale.SaleCommand;
 import org.gavel.node.cli.sale.SellCommand;
 import org.gavel.node.cli.shell.QuitCommand;
@@ -56,6 +61,8 @@ import org.gavel.node.tools.demo.DemoCommand;
 import org.gavel.node.tools.processes.NodeFailedException;
 import org.gavel.node.tools.processes.RepeatedCommand;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.text.PlainText;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.HelpCommand;
@@ -140,7 +147,8 @@ public final class GavelNode {
     private static List<Object> clientCommands() {
         return List.of(new StatusCommand(), new ListCommand(), new StartCommand(), new JoinCommand(), new BidCommand(), new LeaveCommand(), new KillCommand(),
                 new PauseCommand(), new IsolateCommand(), new ForgetCommand(), new ReleaseCommand(), new MoveNameCommand(), new SellCommand(), new SaleCommand(),
-                new ClerkCommand(), new ResultsCommand(), new ExplainCommand());
+                new ClerkCommand(), new ResultsCommand(), new CorrectCommand(), new CheckoutCommand(), new ChargeCommand(),
+                new LedgerCommand(), new CardsCommand(), new ExplainCommand());
     }
 
     /** The client's words, without the program's name. */
@@ -196,6 +204,10 @@ public final class GavelNode {
     }
 
     private static int onFailure(CommandContext context, Exception failure, ParseResult parsed) {
+        if (failure instanceof LedgerException) {
+            context.lines().err(PlainText.line(failure.getMessage()));
+            return ExitCode.REFUSED;
+        }
         if (failure instanceof ClientException || failure instanceof CliException || failure instanceof IdentityException
                 || failure instanceof NodeFailedException) {
             context.lines().err(failure.getMessage());

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.UUID;
 import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.disk.Fsync;
 
@@ -22,12 +24,37 @@ public final class AtomicFile {
     }
 
     static void write(Path named, String text, Fsync disk) throws IOException {
-        Path file = Files.exists(named) ? named.toRealPath() : named.toAbsolutePath();
+        Path file = target(named);
         Path temporary =
                 Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new");
+        replace(file, temporary, text.getBytes(StandardCharsets.UTF_8), disk);
+    }
+
+    /** Writes a file that people share. It keeps its permissions, or gets those of any new file. */
+    public static void writeDocument(Path named, byte[] content) throws IOException {
+        Path file = target(named);
+        if (Files.exists(file) && !Files.isWritable(file)) {
+            throw new AccessDeniedException(file.toString());
+        }
+        Path temporary = Files.createFile(file.resolveSibling(".gavel-" + UUID.randomUUID() + ".new"));
+        try {
+            if (Files.exists(file)) {
+                Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(file));
+            }
+        } catch (UnsupportedOperationException | IOException e) {
+            // Windows and memory sticks have no such permissions.
+        }
+        replace(file, temporary, content, Fsync.SYSTEM);
+    }
+
+    private static Path target(Path named) throws IOException {
+        return Files.exists(named) ? named.toRealPath() : named.toAbsolutePath();
+    }
+
+    private static void replace(Path file, Path temporary, byte[] content, Fsync disk) throws IOException {
         try {
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+                ByteBuffer bytes = ByteBuffer.wrap(content);
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
                 }

@@ -1,113 +1,157 @@
 package org.gavel.node.catalogue.results;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.RegionalCsv;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.Proceeds;
+import org.gavel.protocol.ledger.ResultRow;
 
-/** Exports results as a workbook, or as CSV in the regional format that the local spreadsheet program expects. */
+/**
+ * Exports results as a workbook, or as CSV in the regional format that the local spreadsheet program expects. A cell is
+ * a string, an {@link Amount}, a count or null.
+ */
 public final class ResultsFile {
-    private static final List<String> HEADERS =
-            List.of("item", "title", "bidder", "price", "premium", "to pay", "seller");
-    private static final double CENTS = 100;
+    static final String APPLICATION = "Gavel";
+
+    private static final List<String> HEADERS = List.of(
+            "item", "title", "bidder", "price", "premium", "to pay", "seller",
+            "currency", "sale", "status", "hammer price", "hammer bidder");
+    /** Files of earlier versions have only this many of the columns. */
+    private static final int FIRST_COLUMNS = 7;
+
+    private static final List<String> BIDDERS = List.of("bidder", "items", "to pay", "currency", "paid", "still due");
+    private static final List<String> SELLERS = List.of("seller", "sold", "not sold", "prices together", "currency");
 
     private ResultsFile() {}
 
-    /** Writes a workbook if the file name ends in .xlsx, and CSV otherwise. */
     public static void write(Path file, Results results, Locale region) throws IOException {
-        if (file.toString().toLowerCase(Locale.ROOT).endsWith(".xlsx")) {
-            try (OutputStream out = Files.newOutputStream(file)) {
-                workbook(out, results);
-            }
-        } else {
-            Files.writeString(file, csv(results, region));
-        }
+        SaleResultsFile.write(file, results, region);
     }
 
-    private static String csv(Results results, Locale region) {
+    /** Writes the results of the whole event. The name must end in .xlsx or .csv. */
+    public static void write(Path file, Ledger ledger, Locale region) throws IOException {
+        write(file, Report.ofEvent(ledger), region);
+    }
+
+    /** Writes a report. The name must end in .xlsx or .csv. A failure leaves an earlier file as it was. */
+    public static void write(Path file, Report report, Locale region) throws IOException {
+        ExportFile.Kind.SPREADSHEET.check(file);
+        AtomicFile.writeDocument(file, ExportFile.endsWith(file, ".xlsx") ? workbook(report) : csv(report, region));
+    }
+
+    static boolean isStartOfCsv(String head) {
+        return Stream.of(HEADERS, HEADERS.subList(0, FIRST_COLUMNS))
+                .flatMap(headers -> Stream.of(",", ";").map(separator -> String.join(separator, headers)))
+                .anyMatch(line -> head.startsWith(RegionalCsv.BYTE_ORDER_MARK + line + "\r\n"));
+    }
+
+    private static byte[] csv(Report report, Locale region) {
         RegionalCsv csv = new RegionalCsv(region);
         StringBuilder text = new StringBuilder(RegionalCsv.BYTE_ORDER_MARK).append(csv.row(HEADERS));
-        items(results)
-                .forEach(row -> text.append(csv.row(Stream.of(row)
-                        .map(cell -> cell == null
-                                ? ""
-                                : cell instanceof Long cents ? csv.amount(cents) : RegionalCsv.text((String) cell))
-                        .toList())));
-        return text.toString();
+        items(report).forEach(row -> text.append(csv.row(row.stream().map(cell -> field(csv, cell)).toList())));
+        return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /**
-     * Returns one row for each item, in the order of {@link #HEADERS}. A cell is a string, an amount in cents or null.
-     */
-    private static List<Object[]> items(Results results) {
-        List<Object[]> items = new ArrayList<>();
-        results.sold()
-                .forEach(one -> items.add(new Object[] {
-                    one.itemId(),
-                    one.title(),
-                    one.bidder(),
-                    one.priceCents(),
-                    one.premiumCents(),
-                    one.owedCents(),
-                    one.seller()
-                }));
-        results.unsold()
-                .forEach(one -> items.add(
-                        new Object[] {one.itemId(), one.title(), unsold(one), null, null, null, one.seller()}));
+    private static String field(RegionalCsv csv, Object cell) {
+        if (cell instanceof Amount amount) {
+            return isWhole(amount) ? Amount.number(amount.cents(), amount.currency()) : csv.amount(amount.cents());
+        }
+        return cell == null ? "" : RegionalCsv.text((String) cell);
+    }
+
+    private static boolean isWhole(Amount amount) {
+        return !Amount.number(amount.cents(), amount.currency()).contains(".");
+    }
+
+    /** Returns the lots and then the extra charges, so that the column "to pay" adds up to the bills. */
+    private static List<List<Object>> items(Report report) {
+        List<List<Object>> items = new ArrayList<>();
+        report.rows().forEach(row -> items.add(item(row)));
+        for (Bill bill : report.bills()) {
+            for (Bill.Extra extra : bill.extras()) {
+                items.add(cells(null, extra.title(), bill.guest().label(), null, null,
+                        new Amount(extra.cents(), bill.currency()), null, bill.currency(), null, "extra charge", null, null));
+            }
+        }
         return items;
     }
 
-    private static String unsold(Results.Unsold one) {
-        return one.reason().isEmpty() ? "not sold" : "not sold: " + one.reason();
+    private static List<Object> item(ResultRow row) {
+        boolean sold = row.isSold();
+        boolean hammer = ResultWords.differsFromHammer(row);
+        return cells(
+                row.lot(),
+                row.title(),
+                sold ? row.buyer().label() : null,
+                sold ? new Amount(row.priceCents(), row.currency()) : null,
+                sold ? new Amount(row.premiumCents(), row.currency()) : null,
+                sold ? new Amount(row.totalCents(), row.currency()) : null,
+                row.seller(),
+                row.currency(),
+                row.saleId(),
+                ResultWords.status(row),
+                hammer ? new Amount(row.hammer().priceCents(), row.currency()) : null,
+                hammer ? row.hammerBuyer().label() : null);
     }
 
-    private static void workbook(OutputStream out, Results results) throws IOException {
-        try (Workbook workbook = new Workbook(out, "Gavel", null)) {
-            sheet(workbook.newWorksheet("Items"), HEADERS, items(results));
-            List<Object[]> bidders = new ArrayList<>();
-            results.bills()
-                    .forEach(bill -> bidders.add(
-                            new Object[] {bill.bidder(), bill.purchases().size(), bill.owedCents()}));
-            sheet(workbook.newWorksheet("Bidders"), List.of("bidder", "items", "to pay"), bidders);
-            List<Object[]> sellers = new ArrayList<>();
-            results.proceeds()
-                    .forEach(one ->
-                            sellers.add(new Object[] {one.seller(), one.sold(), one.unsold(), one.priceCents()}));
+    private static List<Object> bidder(Bill bill) {
+        String currency = bill.currency();
+        return cells(bill.guest().label(), bill.purchases().size(), new Amount(bill.totalCents(), currency), currency,
+                new Amount(bill.paidCents(), currency), new Amount(bill.balanceCents(), currency));
+    }
+
+    private static List<Object> seller(Proceeds one) {
+        return cells(one.seller(), one.sold(), one.unsold(), new Amount(one.priceCents(), one.currency()), one.currency());
+    }
+
+    private static List<Object> cells(Object... cells) {
+        return Arrays.asList(cells);
+    }
+
+    private static byte[] workbook(Report report) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (Workbook workbook = new Workbook(out, APPLICATION, null)) {
+            sheet(workbook.newWorksheet("Items"), HEADERS, items(report));
+            sheet(
+                    workbook.newWorksheet("Bidders"),
+                    report.withPayments() ? BIDDERS : BIDDERS.subList(0, BIDDERS.indexOf("paid")),
+                    report.bills().stream().map(ResultsFile::bidder).toList());
+            List<Proceeds> sellers = Proceeds.of(report.rows());
             if (!sellers.isEmpty()) {
-                sheet(
-                        workbook.newWorksheet("Sellers"),
-                        List.of("seller", "sold", "not sold", "prices together"),
-                        sellers);
+                sheet(workbook.newWorksheet("Sellers"), SELLERS, sellers.stream().map(ResultsFile::seller).toList());
             }
         }
+        return out.toByteArray();
     }
 
-    /**
-     * Fills a sheet. Strings become text cells, so they are never evaluated as formulas.
-     *
-     * @param rows strings, amounts in cents (Long) and counts (Integer)
-     */
-    private static void sheet(Worksheet sheet, List<String> names, List<Object[]> rows) {
-        for (int column = 0; column < names.size(); column++) {
-            sheet.value(0, column, names.get(column));
+    /** Fills the columns that have a header. Strings become text cells, so they are never evaluated as formulas. */
+    private static void sheet(Worksheet sheet, List<String> headers, List<List<Object>> rows) {
+        for (int column = 0; column < headers.size(); column++) {
+            sheet.value(0, column, headers.get(column));
             sheet.style(0, column).bold().set();
-        }
-        for (int row = 0; row < rows.size(); row++) {
-            for (int column = 0; column < rows.get(row).length; column++) {
-                if (rows.get(row)[column] instanceof Long cents) {
-                    sheet.value(row + 1, column, cents / CENTS);
-                    sheet.style(row + 1, column).format("#,##0.00").set();
-                } else if (rows.get(row)[column] instanceof Integer count) {
-                    sheet.value(row + 1, column, count);
-                } else if (rows.get(row)[column] != null) {
-                    sheet.value(row + 1, column, (String) rows.get(row)[column]);
+            for (int row = 1; row <= rows.size(); row++) {
+                Object cell = rows.get(row - 1).get(column);
+                if (cell instanceof Amount amount) {
+                    sheet.value(row, column, BigDecimal.valueOf(amount.cents(), 2));
+                    sheet.style(row, column).format(isWhole(amount) ? "#,##0" : "#,##0.00").set();
+                } else if (cell instanceof Integer count) {
+                    sheet.value(row, column, count);
+                } else if (cell != null) {
+                    sheet.value(row, column, (String) cell);
                 }
             }
         }

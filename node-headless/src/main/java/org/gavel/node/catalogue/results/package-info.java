@@ -1,14 +1,8 @@
 /**
- * Reports who bought what and what each bidder owes. Any running machine can produce the results, during the sale or
- * afterwards.
+ * Turns the ledger into files: results for a spreadsheet, and bills, paddle cards and lot cards to print. The terminal
+ * and the desktop app share these classes. All amounts come from {@link org.gavel.protocol.ledger.Ledger}.
  *
- * <p>{@link org.gavel.node.catalogue.results.Results} is built from the ring's list of finished auctions or from a
- * multi-lot sale. {@code ResultsFile} exports it for a spreadsheet, and {@code BillsPage} renders one printable page
- * for each bidder.
- *
- * <p>Bidders are distinguished by ID, never by name. The premium is rounded half up for each item, and totals add the
- * rounded amounts. Untrusted text is escaped in every spreadsheet and page.
- *
- * <p>The limits are those of the ring's directory. {@code ResultsTest} tests this package.
+ * <p>Users' text is escaped in every spreadsheet and page. Files are replaced atomically, and {@code ExportFile} says
+ * whether the user must be asked first.
  */
 package org.gavel.node.catalogue.results;

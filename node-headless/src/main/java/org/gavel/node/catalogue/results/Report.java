@@ -1,0 +1,42 @@
+package org.gavel.node.catalogue.results;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
+
+/**
+ * The part of the ledger that a table or a spreadsheet of results shows.
+ *
+ * @param rows the lots that have a result
+ * @param pending the number of lots that are still waiting or open
+ * @param withPayments false for one sale, because payments and extra charges belong to the whole event
+ */
+public record Report(List<ResultRow> rows, int pending, List<Bill> bills, boolean withPayments) {
+    public static Report ofEvent(Ledger ledger) {
+        return of(ledger.rows(), ledger.bills(), true);
+    }
+
+    /** Returns the lots of one sale, and each buyer's share of them. */
+    public static Report ofSale(Ledger ledger, String saleId) {
+        List<ResultRow> rows = ledger.rows(saleId);
+        List<Bill> shares = rows.stream()
+                .filter(ResultRow::isSold)
+                .collect(Collectors.groupingBy(row -> row.buyer().label()))
+                .values()
+                .stream()
+                .map(bought -> new Bill(bought.get(0).buyer(), bought.get(0).currency(), bought, List.of(), List.of()))
+                .sorted(Comparator.comparing(bill -> bill.guest().label(), String.CASE_INSENSITIVE_ORDER))
+                .toList();
+        return of(rows, shares, false);
+    }
+
+    private static Report of(List<ResultRow> all, List<Bill> bills, boolean withPayments) {
+        List<ResultRow> ended = all.stream()
+                .filter(row -> row.status() != ResultRow.Status.PENDING)
+                .toList();
+        return new Report(ended, all.size() - ended.size(), bills, withPayments);
+    }
+}

@@ -1,0 +1,38 @@
+package org.gavel.node.catalogue.results;
+
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.ResultRow;
+
+/** Describes the status of lots and bills in the same words for tables and files. */
+public final class ResultWords {
+    private ResultWords() {}
+
+    /** Returns {@code sold}, {@code corrected}, {@code voided}, {@code not sold} with its reason, or {@code pending}. */
+    public static String status(ResultRow row) {
+        return switch (row.status()) {
+            case SOLD -> row.isCorrected() ? "corrected" : "sold";
+            case VOIDED -> "voided";
+            case PENDING -> "pending";
+            case UNSOLD, NEVER_OFFERED -> row.reason().isEmpty() ? "not sold" : "not sold: " + row.reason();
+        };
+    }
+
+    /** Says whether the bill is paid, and what is left to pay or to refund after a payment. */
+    public static String status(Bill bill) {
+        long balanceCents = bill.balanceCents();
+        String money;
+        if (balanceCents < 0) {
+            money = "refund of " + bill.format(-balanceCents) + " due";
+        } else if (bill.payments().isEmpty()) {
+            money = balanceCents == 0 ? "nothing to pay" : "unpaid";
+        } else {
+            money = balanceCents == 0 ? "paid" : bill.format(balanceCents) + " still due";
+        }
+        return bill.isCollected() ? money + ", collected" : money;
+    }
+
+    /** Returns true if the hammer's buyer or price does not apply, so that it is worth showing beside the result. */
+    public static boolean differsFromHammer(ResultRow row) {
+        return row.isCorrected() || row.status() == ResultRow.Status.VOIDED;
+    }
+}

@@ -1,0 +1,38 @@
+package org.gavel.node.cli.ledger;
+
+import java.util.List;
+import org.gavel.node.cli.options.AmountConverter;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Adds an extra line to a guest's bill. */
+@Command(
+        name = "charge",
+        description = "Adds a donation, tickets or another extra to a guest's bill, without premium.",
+        footer = {"", "Examples:", "  gavel-node charge 47 20 Raffle tickets", "  gavel-node charge 47 100 Donation"})
+public final class ChargeCommand extends EntryCommand {
+    @Parameters(index = "0", paramLabel = "PADDLE", description = "the guest's paddle or name, or both in quotes")
+    String who;
+
+    @Parameters(index = "1", paramLabel = "AMOUNT", converter = AmountConverter.class, description = "the amount to add")
+    long amountCents;
+
+    @Parameters(index = "2..*", arity = "1..*", paramLabel = "TEXT", description = "the line's text on the bill")
+    List<String> words;
+
+    @Option(names = "--currency", paramLabel = "SYMBOL", description = "the currency, if the event uses several")
+    String currency;
+
+    @Override
+    public int run(AuctionHouse house) {
+        Ledger ledger = await(house.ledger());
+        Change charge = ledger.changes().charge(ledger.guest(who), String.join(" ", words), amountCents, currency);
+        warnOfChanges(ledger, recordAndShow(house, charge));
+        return ExitCode.DONE;
+    }
+}

@@ -1,0 +1,175 @@
+package org.gavel.node.cli.ledger;
+
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.gavel.node.catalogue.results.BillsPage;
+import org.gavel.node.catalogue.results.ExportFile;
+import org.gavel.node.cli.options.AmountConverter;
+import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.PaymentMethod;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows a guest's bill and records its payment, or lists the unpaid bills. */
+@Command(
+        name = "checkout",
+        description = "Shows a guest's bill, and marks it paid or collected. Without a paddle, lists who is unpaid.",
+        footer = {
+            "",
+            "Examples:",
+            "  gavel-node checkout 47",
+            "  gavel-node checkout 47 --paid cash --collected",
+            "  gavel-node checkout 13 Anna Berger      (if two guests share paddle 13)"
+        })
+public final class CheckoutCommand extends EntryCommand {
+    @Parameters(paramLabel = "PADDLE", arity = "0..*", description = "the guest's paddle, name, or both")
+    List<String> who = List.of();
+
+    @Option(
+            names = "--paid",
+            paramLabel = "METHOD",
+            description = "record that what is due was paid or refunded: cash, card or other")
+    PaymentMethod method;
+
+    @Option(
+            names = "--amount",
+            paramLabel = "AMOUNT",
+            converter = AmountConverter.class,
+            preprocessor = AmountConverter.class,
+            description = "with --paid: the amount, if the guest pays only a part")
+    Long amountCents;
+
+    @Option(names = "--currency", paramLabel = "SYMBOL", description = "with --paid: pay only the bill in this currency")
+    String currency;
+
+    @Option(names = "--collected", description = "record that the guest has taken the lots")
+    boolean collected;
+
+    @Option(names = "--undo-payment", description = "reverse the guest's last payment")
+    boolean undoPayment;
+
+    @Option(names = "--bills", paramLabel = "FILE", description = "also save the bills shown as an .html file to print")
+    Path page;
+
+    @Mixin
+    FileSaver files;
+
+    @Override
+    public int run(AuctionHouse house) {
+        checkOptions();
+        files.check(context, page, ExportFile.Kind.PAGE);
+        Ledger ledger = await(house.ledger());
+        if (who.isEmpty()) {
+            showUnpaid(ledger);
+            save(ledger, ledger.unpaid());
+            return ExitCode.DONE;
+        }
+        Guest guest = ledger.guest(String.join(" ", who));
+        // Both changes are prepared first, so that a refusal of either one records nothing.
+        List<Change> changes = Stream.concat(
+                        Stream.ofNullable(undoPayment ? reversal(ledger, guest) : payment(ledger, guest)),
+                        Stream.ofNullable(collection(ledger, guest)))
+                .toList();
+        for (Change change : changes) {
+            ledger = record(house, change);
+        }
+        show(ledger, guest);
+        save(ledger, ledger.bills(guest));
+        return ExitCode.DONE;
+    }
+
+    private void checkOptions() {
+        if (who.isEmpty() && (method != null || collected || undoPayment)) {
+            throw CliException.usage("give the guest's paddle, as in 'checkout 47 --paid cash'");
+        }
+        if (method == null && (amountCents != null || currency != null)) {
+            throw CliException.usage("--amount and --currency describe a payment; add --paid cash, card or other");
+        }
+        if (method != null && undoPayment) {
+            throw CliException.usage("use --undo-payment first, and then --paid in a second command");
+        }
+    }
+
+    private Change payment(Ledger ledger, Guest guest) {
+        if (method == null) {
+            return null;
+        }
+        Bill bill = currency == null ? null : billInCurrency(ledger, guest);
+        if (amountCents != null) {
+            return ledger.changes().pay(guest, method, amountCents, currency);
+        }
+        return bill == null ? ledger.changes().pay(guest, method) : ledger.changes().pay(bill, method);
+    }
+
+    private Bill billInCurrency(Ledger ledger, Guest guest) {
+        return ledger.bills(guest).stream()
+                .filter(bill -> Amount.currencyKey(bill.currency()).equals(Amount.currencyKey(currency)))
+                .findFirst()
+                .orElseThrow(() -> new CliException(
+                        ExitCode.REFUSED, guest.label() + " has no bill in " + currency + "; leave out --currency"));
+    }
+
+    /** A guest who has nothing to collect can still pay with {@code --paid cash --collected}. */
+    private Change collection(Ledger ledger, Guest guest) {
+        boolean nothingLeft = ledger.bills(guest).stream().allMatch(bill -> bill.purchases().isEmpty() || bill.isCollected());
+        return !collected || method != null && nothingLeft ? null : ledger.changes().collect(guest);
+    }
+
+    private static Change reversal(Ledger ledger, Guest guest) {
+        return ledger.bills(guest).stream()
+                .flatMap(bill -> bill.payments().stream())
+                .max(Comparator.comparingInt(Bill.Paid::entry))
+                .map(paid -> ledger.changes().reverse(paid.entry()))
+                .orElseThrow(() -> new CliException(ExitCode.REFUSED, guest.label() + " has no payment to undo"));
+    }
+
+    private void show(Ledger ledger, Guest guest) {
+        List<Bill> bills = ledger.bills(guest);
+        if (bills.isEmpty()) {
+            out(LedgerJson.bill(new Bill(guest, "", List.of(), List.of(), List.of())), guest.label() + " owes nothing");
+        }
+        for (Bill bill : bills) {
+            if (json()) {
+                out(GSON.toJson(LedgerJson.bill(bill)));
+            } else {
+                if (!bill.equals(bills.get(0))) {
+                    out("");
+                }
+                LedgerTables.bill(ledger, bill).forEach(this::out);
+            }
+        }
+    }
+
+    private void showUnpaid(Ledger ledger) {
+        List<Bill> unpaid = ledger.unpaid();
+        if (json()) {
+            unpaid.forEach(bill -> out(GSON.toJson(LedgerJson.bill(bill))));
+        } else if (unpaid.isEmpty()) {
+            out(ledger.bills().isEmpty() ? "there are no bills yet" : "all bills are paid");
+        } else {
+            LedgerTables.bills(unpaid, true).forEach(this::out);
+            out(LedgerTables.count(unpaid.size(), "unpaid bill") + ", "
+                    + LedgerTables.amounts(Ledger.totals(unpaid, Bill::balanceCents)) + " due");
+        }
+        ledger.warnings().forEach(this::notice);
+    }
+
+    private void save(Ledger ledger, List<Bill> bills) {
+        if (page != null) {
+            String html = BillsPage.html(ledger, bills, BillsPage.fallbackTitle(ledger), LocalDate.now());
+            files.save(context, page, () -> ExportFile.writePage(page, html));
+        }
+    }
+}

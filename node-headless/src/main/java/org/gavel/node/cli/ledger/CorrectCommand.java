@@ -1,0 +1,145 @@
+package org.gavel.node.cli.ledger;
+
+import java.util.stream.Stream;
+import org.gavel.node.cli.command.Question;
+import org.gavel.node.cli.options.AmountConverter;
+import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.text.PlainText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Corrects or voids the sale of one lot. */
+@Command(
+        name = "correct",
+        description = {
+            "Changes who bought a lot or for how much, also after the sale has ended.",
+            "The original result stays on record."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  gavel-node correct evening-1/12 --paddle 74 --reason misheard",
+            "  gavel-node correct evening-1/12 --price 150",
+            "  gavel-node correct evening-1/12 --void"
+        })
+public final class CorrectCommand extends EntryCommand {
+    /** A price above this multiple of the hammer price is probably a typing mistake. */
+    private static final int SUSPICIOUS_FACTOR = 10;
+
+    @Parameters(paramLabel = "SALE/LOT", description = "the lot, such as evening-1/12, or a single auction")
+    String address;
+
+    @Option(names = "--paddle", paramLabel = "N", description = "the buyer's paddle")
+    Integer paddle;
+
+    @Option(
+            names = "--guest",
+            paramLabel = "NAME",
+            description = "the buyer's name, if the buyer has no paddle or two guests share it")
+    String guest;
+
+    @Option(
+            names = "--price",
+            paramLabel = "AMOUNT",
+            converter = AmountConverter.class,
+            preprocessor = AmountConverter.class,
+            description = "the price, without the buyer's premium")
+    Long priceCents;
+
+    @Option(names = "--void", description = "take the lot off its buyer's bill")
+    boolean voided;
+
+    @Option(names = "--runner-up", description = "sell the lot to the runner-up, at the runner-up's bid")
+    boolean runnerUp;
+
+    @Option(names = "--again", description = "void the lot and put it up again in its running sale")
+    boolean again;
+
+    @Option(names = "--yes", description = "do not ask about an unknown paddle or a very high price")
+    boolean yes;
+
+    @Override
+    public int run(AuctionHouse house) {
+        requireOneAction();
+        Ledger ledger = await(house.ledger());
+        ResultRow row = row(ledger);
+        warnOfChanges(ledger, again ? offerAgain(house, ledger, row) : recordAndShow(house, change(ledger, row)));
+        return ExitCode.DONE;
+    }
+
+    private void requireOneAction() {
+        boolean edited = paddle != null || guest != null || priceCents != null;
+        if (Stream.of(edited, runnerUp, voided || again).filter(chosen -> chosen).count() != 1) {
+            throw CliException.usage(
+                    "choose one correction: --paddle N and/or --price AMOUNT, --void, --runner-up or --again");
+        }
+    }
+
+    private ResultRow row(Ledger ledger) {
+        String[] parts = address.split("/", 2);
+        if (parts.length == 1 && !ledger.sale(address).single()) {
+            throw CliException.usage("add the lot number, as in " + address + "/12");
+        }
+        return ledger.row(parts[0], parts.length == 1 ? "" : parts[1]);
+    }
+
+    private Change change(Ledger ledger, ResultRow row) {
+        if (voided) {
+            return ledger.changes().voidSale(row.saleId(), row.lot());
+        }
+        if (runnerUp) {
+            return ledger.changes().sellToRunnerUp(row.saleId(), row.lot());
+        }
+        Change correction = ledger.changes().correct(row.saleId(), row.lot(), paddle, guest, priceCents);
+        if (paddle != null && ledger.guests(paddle).isEmpty()) {
+            confirm("Paddle " + paddle + " has neither a name nor a bid so far.");
+        }
+        if (priceCents != null && priceCents > SUSPICIOUS_FACTOR * row.hammer().priceCents()) {
+            confirm(Amount.format(priceCents, row.currency()) + " is more than ten times the hammer price of "
+                    + Amount.format(row.hammer().priceCents(), row.currency()) + ".");
+        }
+        return correction;
+    }
+
+    private void confirm(String doubt) {
+        if (!yes && Question.isWelcome(context)) {
+            Question.ask(context, PlainText.line(doubt), "Correct the lot anyway?");
+        } else if (!yes) {
+            notice(doubt);
+        }
+    }
+
+    /** Voids the lot first, because that entry keeps the hammer on record after the sale has cleared the bids. */
+    private Ledger offerAgain(AuctionHouse house, Ledger ledger, ResultRow row) {
+        if (ledger.sale(row.saleId()).finished()) {
+            throw new CliException(
+                    ExitCode.REFUSED,
+                    row.saleId() + " has ended; void the lot with --void, and offer it in a new sale");
+        }
+        SaleInfo sale = await(house.sale(row.saleId()));
+        if (!sale.clerks().contains(sale.you())) {
+            throw new CliException(
+                    ExitCode.REFUSED,
+                    options.as() + " is not a clerk of " + row.saleId() + "; ask a clerk to put the lot up again");
+        }
+        if (row.isSold()) {
+            recordAndShow(house, ledger.changes().voidSale(row.saleId(), row.lot()));
+        }
+        BidResult result = await(house.say(row.saleId(), SaleWord.reoffer(row.lot(), reason.strip())));
+        if (!result.accepted()) {
+            throw new CliException(ExitCode.REFUSED, row.address() + " was not put up again: " + result.reason());
+        }
+        notice(row.address() + " is up for sale again");
+        return await(house.ledger());
+    }
+}

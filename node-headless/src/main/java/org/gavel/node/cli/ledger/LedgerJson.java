@@ -1,0 +1,94 @@
+package org.gavel.node.cli.ledger;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.wire.Json;
+
+/** Builds the objects that the ledger's commands print with {@code --json} (docs/reference/json.md). */
+final class LedgerJson {
+    private LedgerJson() {}
+
+    static JsonObject purchase(ResultRow row) {
+        return Json.object(
+                "auctionId", row.saleId(),
+                "itemId", row.lot(),
+                "title", row.title(),
+                "winner", row.buyer().id(),
+                "winnerName", row.buyer().label(),
+                "priceCents", row.priceCents(),
+                "premiumCents", row.premiumCents(),
+                "owedCents", row.totalCents(),
+                "seller", orNull(row.seller()),
+                "paddle", paddle(row.buyer()),
+                "currency", orNull(row.currency()),
+                "hammerPriceCents", row.isCorrected() ? row.hammer().priceCents() : null,
+                "hammerWinnerName", row.isCorrected() ? row.hammerBuyer().label() : null);
+    }
+
+    static JsonObject bill(Bill bill) {
+        JsonObject json = Json.object(
+                "paddle", paddle(bill.guest()),
+                "name", orNull(bill.guest().name()),
+                "guest", bill.guest().label(),
+                "currency", orNull(bill.currency()),
+                "owedCents", bill.totalCents(),
+                "paid", bill.isPaid(),
+                "paidCents", bill.paidCents(),
+                "dueCents", bill.balanceCents(),
+                "collected", bill.isCollected());
+        json.add("lots", array(bill.purchases(), row -> Json.object(
+                "auctionId", row.saleId(),
+                "itemId", row.lot(),
+                "title", row.title(),
+                "priceCents", row.priceCents(),
+                "premiumCents", row.premiumCents(),
+                "collected", row.collected())));
+        json.add("charges", array(bill.extras(), extra -> Json.object(
+                "entry", extra.entry(), "title", extra.title(), "amountCents", extra.cents())));
+        json.add("payments", array(bill.payments(), paid -> Json.object(
+                "entry", paid.entry(), "method", paid.method().word(), "amountCents", paid.cents(), "atMs", paid.atMs())));
+        return json;
+    }
+
+    static JsonObject guest(Guest guest) {
+        JsonObject json = Json.object("paddle", paddle(guest), "name", orNull(guest.name()), "guest", guest.label());
+        JsonArray paddles = new JsonArray();
+        guest.paddles().forEach(paddles::add);
+        json.add("paddles", paddles);
+        return json;
+    }
+
+    static JsonObject entry(Ledger ledger, LedgerEntry entry) {
+        return Json.object(
+                "entry", entry.number(),
+                "kind", entry.change().getClass().getSimpleName().toLowerCase(Locale.ROOT),
+                "sentence", ledger.describe(entry.change()),
+                "by", entry.by().toString(),
+                "byName", orNull(entry.byName()),
+                "atMs", entry.atMs(),
+                "reason", orNull(entry.reason()),
+                "reversed", ledger.isReversed(entry.number()));
+    }
+
+    private static <T> JsonArray array(List<T> all, Function<T, JsonObject> json) {
+        JsonArray array = new JsonArray();
+        all.forEach(one -> array.add(json.apply(one)));
+        return array;
+    }
+
+    private static Integer paddle(Guest guest) {
+        return guest.paddles().isEmpty() ? null : guest.paddle();
+    }
+
+    private static String orNull(String text) {
+        return text.isEmpty() ? null : text;
+    }
+}

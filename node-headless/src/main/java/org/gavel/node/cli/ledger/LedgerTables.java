@@ -1,0 +1,97 @@
+package org.gavel.node.cli.ledger;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.gavel.node.catalogue.results.ResultWords;
+import org.gavel.node.cli.output.Columns;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.text.PlainText;
+
+/** Lays out results and bills for a terminal. */
+final class LedgerTables {
+    private LedgerTables() {}
+
+    /** A column, which is left out if it is empty in every row. */
+    record Column<T>(String header, Function<T, String> cell) {}
+
+    static <T> List<String> table(List<T> items, List<Column<T>> columns) {
+        List<Column<T>> shown = columns.stream()
+                .filter(column -> items.stream().anyMatch(item -> !column.cell().apply(item).isEmpty()))
+                .toList();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(shown.stream().map(Column::header).toList());
+        items.forEach(item -> rows.add(shown.stream().map(column -> column.cell().apply(item)).toList()));
+        return Columns.aligned(rows);
+    }
+
+    static List<String> results(Ledger ledger, List<ResultRow> rows) {
+        boolean severalSales = rows.stream().map(ResultRow::saleId).distinct().count() > 1
+                && rows.stream().anyMatch(row -> !ledger.sale(row.saleId()).single());
+        return table(rows, List.of(
+                new Column<>("ITEM", row -> severalSales ? address(ledger, row) : row.lot()),
+                new Column<>("TITLE", ResultRow::title),
+                new Column<>("PRICE", row -> row.isSold() ? Amount.format(row.priceCents(), row.currency()) : ""),
+                new Column<>("BIDDER", row -> row.isSold() ? row.buyer().label() : ""),
+                new Column<>("STATUS", ResultWords::status),
+                new Column<>("AT THE HAMMER", row -> ResultWords.differsFromHammer(row)
+                        ? Amount.format(row.hammer().priceCents(), row.currency()) + " by " + row.hammerBuyer().label()
+                        : "")));
+    }
+
+    /** Returns the lot as {@code correct} accepts it. */
+    private static String address(Ledger ledger, ResultRow row) {
+        return ledger.sale(row.saleId()).single() ? row.saleId() : row.address();
+    }
+
+    static List<String> bills(List<Bill> bills, boolean withStatus) {
+        return table(bills, List.of(
+                new Column<>("BIDDER", bill -> bill.guest().label()),
+                new Column<>("ITEMS", bill -> Integer.toString(bill.purchases().size())),
+                new Column<>("TO PAY", bill -> bill.format(bill.totalCents())),
+                new Column<>("STATUS", bill -> withStatus ? ResultWords.status(bill) : "")));
+    }
+
+    /** Returns one guest's bill, whose last line says what the cashier must take or give back. */
+    static List<String> bill(Ledger ledger, Bill bill) {
+        List<List<String>> items = new ArrayList<>();
+        for (ResultRow row : bill.purchases()) {
+            boolean premium = row.premiumCents() > 0;
+            items.add(List.of(
+                    address(ledger, row),
+                    row.title(),
+                    premium ? bill.format(row.priceCents()) : "",
+                    premium ? bill.format(row.premiumCents()) : "",
+                    bill.format(row.totalCents()),
+                    row.collected() ? "yes" : ""));
+        }
+        bill.extras().forEach(extra -> items.add(
+                List.of("entry " + extra.entry(), extra.title(), "", "", bill.format(extra.cents()), "")));
+        List<String> headers = List.of("ITEM", "TITLE", "PRICE", "PREMIUM", "AMOUNT", "COLLECTED");
+        List<String> lines = new ArrayList<>(List.of("Bill for " + bill.guest().label()));
+        if (!items.isEmpty()) {
+            lines.addAll(table(items, headers.stream()
+                    .map(header -> new Column<List<String>>(header, item -> item.get(headers.indexOf(header))))
+                    .toList()));
+        }
+        for (Bill.Paid paid : bill.payments()) {
+            lines.add((paid.cents() < 0 ? "Refunded " : "Paid ") + bill.format(Math.abs(paid.cents())) + " ("
+                    + paid.method().word() + ", entry " + paid.entry() + ")");
+        }
+        lines.add("Total " + bill.format(bill.totalCents()) + ": " + ResultWords.status(bill));
+        return lines.stream().map(PlainText::line).toList();
+    }
+
+    /** Lists one amount per currency. */
+    static String amounts(List<Amount> amounts) {
+        return PlainText.line(amounts.stream().map(Amount::text).collect(Collectors.joining(" and ")));
+    }
+
+    static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,124 @@
+package org.gavel.node.cli.ledger;
+
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import org.gavel.node.catalogue.results.BillsPage;
+import org.gavel.node.catalogue.results.ExportFile;
+import org.gavel.node.catalogue.results.Report;
+import org.gavel.node.catalogue.results.ResultsFile;
+import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.options.PremiumConverter;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.text.PlainText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows and saves the results of the event, or of one sale. */
+@Command(
+        name = "results",
+        description = {
+            "Shows what was sold, to whom, and what each bidder has to pay, with all corrections.",
+            "Running sales are included. One running node is enough, even days after the sale."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  gavel-node results",
+            "  gavel-node results --premium 10 --save results.xlsx --bills bills.html"
+        })
+public final class ResultsCommand extends ClientCommand {
+    @Parameters(
+            paramLabel = "AUCTION",
+            arity = "0..1",
+            description = "show only this sale")
+    String sale;
+
+    @Option(
+            names = "--premium",
+            paramLabel = "PERCENT",
+            converter = PremiumConverter.class,
+            defaultValue = "0",
+            description =
+                    "the buyer's premium on single items, 0 to 100 with up to one decimal; a sale of many lots has its own (default: ${DEFAULT-VALUE})")
+    int premiumPermille;
+
+    @Option(
+            names = "--save",
+            paramLabel = "FILE",
+            description = "also save the results as a spreadsheet: .xlsx, or .csv in this computer's regional format")
+    Path save;
+
+    @Option(
+            names = "--bills",
+            paramLabel = "FILE",
+            description = "also save the bills as an .html file to print from a browser, one page per bidder")
+    Path bills;
+
+    @Mixin
+    FileSaver files;
+
+    @Override
+    public int run(AuctionHouse house) {
+        Ledger ledger = await(house.ledger()).withSinglePremium(premiumPermille);
+        if (sale != null && ledger.sales().stream().noneMatch(one -> one.saleId().equals(sale))) {
+            await(house.sale(sale)); // The cluster's refusal lets the caller resolve a title or suggest an ID.
+        }
+        Report report = sale == null ? Report.ofEvent(ledger) : Report.ofSale(ledger, sale);
+        files.check(context, save, ExportFile.Kind.SPREADSHEET);
+        files.check(context, bills, ExportFile.Kind.PAGE);
+        if (json()) {
+            report.rows().stream().filter(ResultRow::isSold).forEach(row -> out(GSON.toJson(LedgerJson.purchase(row))));
+        } else {
+            print(ledger, report);
+        }
+        warn(ledger);
+        if (save != null) {
+            files.save(context, save, () -> ResultsFile.write(save, report, Locale.getDefault(Locale.Category.FORMAT)));
+        }
+        if (bills != null) {
+            String page = BillsPage.html(ledger, billsToPrint(ledger), BillsPage.fallbackTitle(ledger), LocalDate.now());
+            files.save(context, bills, () -> ExportFile.writePage(bills, page));
+        }
+        return ExitCode.DONE;
+    }
+
+    /** A guest gets one bill for the event, so a sale only selects whose bills are printed. */
+    private List<Bill> billsToPrint(Ledger ledger) {
+        return ledger.bills().stream()
+                .filter(bill -> sale == null || bill.purchases().stream().anyMatch(row -> row.saleId().equals(sale)))
+                .toList();
+    }
+
+    private void print(Ledger ledger, Report report) {
+        if (report.rows().isEmpty()) {
+            out(sale == null ? "no auction has ended yet" : "no lot of " + sale + " has ended yet");
+        } else {
+            LedgerTables.results(ledger, report.rows()).forEach(this::out);
+            if (report.pending() > 0) {
+                out(LedgerTables.count(report.pending(), "lot") + " still waiting or open");
+            }
+        }
+        if (!report.bills().isEmpty()) {
+            out("");
+            LedgerTables.bills(report.bills(), report.withPayments()).forEach(this::out);
+        }
+    }
+
+    private void warn(Ledger ledger) {
+        ledger.sales().stream()
+                .map(SaleResult::saleId)
+                .filter(id -> ledger.isExcluded(id) && (sale == null || sale.equals(id)))
+                .forEach(id -> context.lines()
+                        .err(id + " is left out of the bills; 'ledger --include " + id + "' takes it back in"));
+        ledger.warnings().forEach(warning -> context.lines().err(PlainText.line(warning)));
+    }
+}
