@@ -10,6 +10,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Invariants;
+import org.gavel.node.verification.simulation.check.LedgerCheck;
 import org.gavel.node.verification.simulation.check.ResultsCheck;
 import org.gavel.node.verification.simulation.check.ResumeCheck;
 import org.gavel.node.verification.simulation.check.SpreadCheck;
@@ -37,6 +38,7 @@ public final class Run {
     private final RunHistory history;
     private final ResumeCheck goesOn;
     private final ResultsCheck results;
+    private final LedgerCheck ledger;
 
     private Run(RunSpec spec, int recentEvents, Consumer<World> beforehand) {
         this.spec = spec;
@@ -53,6 +55,8 @@ public final class Run {
         healing = new Healing(world, invariants, tolerance, customers);
         goesOn = new ResumeCheck(world);
         results = new ResultsCheck(world);
+        ledger = new LedgerCheck(world);
+        new CheckoutDesks(world, spec, ledger, coverage);
         Restarts comebacks = new Restarts(world, spec, tolerance, coverage);
         Killer killer = new Killer(world, plan, tolerance, comebacks, invariants, coverage);
         new FaultDriver(world, spec, plan, customers, killer, new PowerCuts(world, spec, comebacks, killer, goesOn, coverage), coverage);
@@ -153,6 +157,7 @@ public final class Run {
         coverage.count("auctions that went on after a power cut of all", goesOn.judge(invariants::isOver));
         coverage.count("results that were told and kept", results.judge());
         coverage.count("sales over and kept", invariants.judgeSales());
+        coverage.count("ledger entries acknowledged and kept", ledger.judge());
         setFree();
     }
 

@@ -50,6 +50,10 @@ public final class InvariantNames {
     public static final String ALL_GOES_ON = "all-back-all-goes-on";
     /** A result that was told is found by the machines that are there. */
     public static final String RESULTS_KEPT = "results-kept";
+    /** 11. An acknowledged entry of the ledger is kept exactly once. */
+    public static final String ENTRY_KEPT = "ledger-entry-kept-once";
+    /** 11. Every bill equals the reference model's, and two desks never pay the same bill. */
+    public static final String BILLS_RIGHT = "bills-match-the-model";
     /** Nothing unexpected is thrown on a host's thread. */
     public static final String NO_EXCEPTION = "no-exception";
     /** One seed, run twice, is the same run. */
