@@ -1,151 +1,306 @@
 package org.gavel.node.catalogue.lots;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.gavel.node.catalogue.lots.table.Row;
 
-/** Maps columns to their meanings by the header row. {@code columns.txt} lists the recognised headers. */
+/**
+ * Gives the columns of a table their meanings. The user's choices come first. Every other pair of column and meaning
+ * gets a score from the header's words and the column's content, and the pairs are taken from the highest score down.
+ * Where that leaves real doubt, there is a question for the user.
+ */
 final class Columns {
-    /** The possible meanings of a column. {@code columns.txt} uses the same names. */
-    enum Meaning {
-        LOT,
-        TITLE,
-        DESCRIPTION,
-        START_PRICE,
-        STEP,
-        RESERVE,
-        SELLER,
-        PHOTO;
+    /** A header with this score says what its column holds. */
+    static final int DEFINITE = 70;
 
-        /** Returns the name for use in messages. */
-        String words() {
-            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    private static final int SCORE_MIN = 40;
+    /** Two scores that differ by less than this are too close to choose between. */
+    private static final int MARGIN = 15;
+
+    /** A wrong guess about these changes what is sold or who pays. A doubt about the others is only noted. */
+    private static final Set<Meaning> ESSENTIAL = Set.of(
+            Meaning.LOT, Meaning.TITLE, Meaning.START_PRICE, Meaning.STEP, Meaning.RESERVE, Meaning.PADDLE, Meaning.NAME);
+
+    private record Column(int index, String header, Vocabulary.Match match, Content content) {
+        int score(Meaning meaning) {
+            return match.score(meaning) == 0 ? 0 : match.score(meaning) - content.penalty(meaning);
+        }
+
+        String letter() {
+            return Row.columnName(index);
+        }
+
+        String key() {
+            return "column " + letter();
+        }
+
+        String label() {
+            return header.isEmpty() ? key() : header;
         }
     }
 
-    private static final Map<Meaning, Set<String>> NAMES = names();
-    /** The header must be within this many rows. Only a title, an address or a greeting is expected above it. */
-    private static final int SEARCHED_ROWS = 50;
+    private record Pair(Column column, Meaning meaning, int score) {}
 
-    private static final int KNOWN_COLUMNS_MIN = 2;
+    private final Table table;
+    private final ListKind kind;
+    private final Header header;
+    private final List<Row> rows;
+    private final List<Column> all;
+    private final Map<Meaning, Column> assigned = new EnumMap<>(Meaning.class);
+    private final Set<Column> chosenByUser = new HashSet<>();
+    private final List<Question> questions = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
 
-    private final Map<Meaning, Integer> columns = new EnumMap<>(Meaning.class);
-    private final List<String> unknown = new ArrayList<>();
-    private final Row header;
-
-    private Columns(Row header) {
-        this.header = header;
-        // Assign unambiguous headers first. 'minimum' then means the reserve if there is a start price, and the start
-        // price otherwise.
-        for (boolean unambiguous : new boolean[] {true, false}) {
-            for (int column = 0; column < header.cells().size(); column++) {
-                List<Meaning> meanings = meanings(header.cell(column).text());
-                if (!columns.containsValue(column) && meanings.size() == 1 == unambiguous) {
-                    int at = column;
-                    meanings.stream()
-                            .filter(meaning -> !columns.containsKey(meaning))
-                            .findFirst()
-                            .ifPresent(meaning -> columns.put(meaning, at));
-                }
-            }
-        }
-        if (!columns.containsKey(Meaning.TITLE) && columns.containsKey(Meaning.DESCRIPTION)) {
-            columns.put(Meaning.TITLE, columns.remove(Meaning.DESCRIPTION));
-        }
-        for (int column = 0; column < header.cells().size(); column++) {
-            if (!header.cell(column).isEmpty() && !columns.containsValue(column)) {
-                unknown.add(header.cell(column).text());
+    Columns(Table table, ListKind kind, Map<String, Meaning> choices) {
+        this.table = table;
+        this.kind = kind;
+        header = Header.find(table.rows(), kind.vocabulary(), choices.keySet());
+        rows = table.rows().stream().filter(row -> row.number() > header.lastRow()).toList();
+        List<Row> full = rows.stream().filter(row -> row.filled() > 1).toList();
+        int width = table.rows().stream().mapToInt(row -> row.cells().size()).max().orElse(0);
+        all = IntStream.range(0, width)
+                .filter(i -> !header.name(i).isEmpty() || rows.stream().anyMatch(row -> !row.cell(i).isEmpty()))
+                .mapToObj(i -> new Column(
+                        i,
+                        header.name(i),
+                        kind.vocabulary().match(header.name(i)),
+                        new Content(full.isEmpty() ? rows : full, i)))
+                .toList();
+        choices.forEach(this::choose);
+        if (questions.isEmpty()) {
+            assignByScore();
+            if (kind == ListKind.LOTS) {
+                completeLots();
+            } else {
+                completeGuests();
             }
         }
     }
 
-    /** Returns the columns of the first row that names a title and at least one other known column. */
-    static Optional<Columns> find(List<Row> rows) {
-        return rows.stream()
-                .limit(SEARCHED_ROWS)
-                .filter(row -> row.filled() >= KNOWN_COLUMNS_MIN)
-                .map(Columns::new)
-                .filter(columns -> columns.has(Meaning.TITLE) && columns.known() >= KNOWN_COLUMNS_MIN)
-                .findFirst();
+    private void choose(String key, Meaning meaning) {
+        List<Column> named = all.stream().filter(column -> Header.isSame(column.header(), key)).toList();
+        List<Column> lettered = all.stream()
+                .filter(column -> column.key().equalsIgnoreCase(key) || column.key().equalsIgnoreCase("column " + key))
+                .toList();
+        List<Column> found = named.isEmpty() || key.startsWith("column ") && !lettered.isEmpty() ? lettered : named;
+        if (found.isEmpty()) {
+            ask("has no column '" + key + "'", "its columns are " + labels(all, ", "), List.of());
+        } else if (found.size() > 1) {
+            ask("has several columns '" + key + "'", "name one by its letter, such as "
+                    + option(found.get(0), meaning), found);
+        } else if (!kind.meanings().contains(meaning)) {
+            ask("cannot have a column for the " + meaning.words(), "choose another meaning", found);
+        } else if (has(meaning) && assigned.get(meaning) != found.get(0)) {
+            ask("can have only one " + meaning.words() + ", but "
+                    + labels(List.of(assigned.get(meaning), found.get(0)), " and ") + " were chosen", "ignore one of them", List.of(assigned.get(meaning), found.get(0)));
+        } else {
+            chosenByUser.add(found.get(0));
+            assigned.values().remove(found.get(0));
+            if (meaning != Meaning.IGNORE) {
+                assigned.put(meaning, found.get(0));
+            }
+        }
+    }
+
+    private void assignByScore() {
+        List<Pair> pairs = free().stream()
+                .flatMap(column -> kind.meanings().stream().map(each -> new Pair(column, each, column.score(each))))
+                .filter(pair -> pair.score() >= SCORE_MIN)
+                .sorted(Comparator.comparingInt(Pair::score).reversed())
+                .toList();
+        for (Pair pair : pairs) {
+            if (!has(pair.meaning()) && isFree(pair.column())) {
+                assigned.put(pair.meaning(), pair.column());
+                pairs.stream()
+                        .filter(other -> other.meaning() == pair.meaning()
+                                && isFree(other.column())
+                                && pair.score() - other.score() < MARGIN)
+                        .findFirst()
+                        .ifPresent(rival -> doubt(pair.meaning(), pair.column(), rival.column()));
+            }
+        }
+    }
+
+    private void doubt(Meaning meaning, Column first, Column second) {
+        if (ESSENTIAL.contains(meaning)) {
+            ask("has two columns that could be the " + meaning.words() + ", "
+                    + labels(List.of(first, second), " and "), "choose one, for example with " + option(first, meaning), List.of(first, second));
+        } else if (!second.content().isEmpty()) {
+            notes.add("'" + second.label() + "' could also be the " + meaning.words() + "; to use it, add "
+                    + option(second, meaning));
+        }
+    }
+
+    /** Settles by content what the headers of a list of lots leave open. */
+    private void completeLots() {
+        if (!has(Meaning.LOT) && header.score() > 0) {
+            unknown().stream()
+                    .filter(column -> column == all.get(0) && column.content().isNumbering())
+                    .findFirst()
+                    .ifPresent(column -> assigned.put(Meaning.LOT, column));
+        }
+        Column description = assigned.get(Meaning.DESCRIPTION);
+        List<Column> texts = unknown().stream().filter(column -> column.content().isText()).toList();
+        if (has(Meaning.TITLE)) {
+            askWhetherTitleIsSeller();
+        } else if (description != null && !chosenByUser.contains(description)) {
+            assigned.put(Meaning.TITLE, assigned.remove(Meaning.DESCRIPTION));
+        } else if (texts.size() == 1 && header.score() > 0) {
+            assigned.put(Meaning.TITLE, texts.get(0));
+        } else {
+            askFor(Meaning.TITLE, texts);
+            return;
+        }
+        if (!has(Meaning.START_PRICE)) {
+            free().stream()
+                    .filter(column -> column.match().score(Meaning.START_PRICE) > 0
+                            ? column.content().isNumbers()
+                            : !column.match().known() && column.content().isMoney())
+                    .findFirst()
+                    .ifPresent(column -> ask("has amounts in '" + column.label()
+                            + "' that could be the start prices", "choose what they are, for example with "
+                            + option(column, Meaning.START_PRICE) + " or " + option(column, Meaning.IGNORE), List.of(column)));
+            free().stream()
+                    .filter(column -> column.content().isNumbers())
+                    .findFirst()
+                    .ifPresent(column -> notes.add("no column gives start prices; to take them from '" + column.label()
+                            + "', add " + option(column, Meaning.START_PRICE)));
+        }
+    }
+
+    /** On a donation form, 'Name' is the donor's name. It stands beside an address or an 'Item description'. */
+    private void askWhetherTitleIsSeller() {
+        Column title = assigned.get(Meaning.TITLE);
+        boolean form = all.stream()
+                .anyMatch(column -> column.match().contact()
+                        || column == assigned.get(Meaning.DESCRIPTION) && column.match().score(Meaning.TITLE) > 0);
+        if (form && !has(Meaning.SELLER) && !chosenByUser.contains(title) && title.match().score(Meaning.SELLER) > 0) {
+            ask("has a column '" + title.label() + "' that could name the lots or their sellers", "choose with "
+                    + option(title, Meaning.TITLE) + " or " + option(title, Meaning.SELLER), List.of(title));
+        }
+    }
+
+    private void completeGuests() {
+        if (!has(Meaning.PADDLE)) {
+            askFor(Meaning.PADDLE, free().stream().filter(column -> column.content().isNumbers()).toList());
+        } else if (!has(Meaning.NAME) && !has(Meaning.FIRST_NAME) && !has(Meaning.LAST_NAME)) {
+            askFor(Meaning.NAME, free().stream().filter(column -> column.content().isText()).toList());
+        }
+    }
+
+    private void askFor(Meaning meaning, List<Column> candidates) {
+        String example = candidates.isEmpty() ? "--column \"A=" + meaning.words() + "\"" : option(candidates.get(0), meaning);
+        String advice = "choose what each column holds, for example with " + example;
+        List<Column> asked = candidates.isEmpty() ? all : candidates;
+        if (header.firstRow() == 0) {
+            ask("has no header row", "add one, such as: " + kind.exampleHeader() + "; or " + advice, asked);
+        } else {
+            ask("has no column that is recognised as the " + meaning.words() + " among " + labels(all, ", "), advice, asked);
+        }
+    }
+
+    private void ask(String doubt, String advice, List<Column> about) {
+        questions.add(new Question(doubt, advice, about.stream().map(Column::letter).toList()));
+    }
+
+    private String option(Column column, Meaning meaning) {
+        boolean unique = all.stream().filter(other -> Header.isSame(other.header(), column.header())).count() == 1;
+        return "--column \"" + (unique ? column.header() : column.letter()) + "=" + meaning.words() + "\"";
+    }
+
+    private static String labels(List<Column> columns, String separator) {
+        return columns.stream().map(column -> "'" + column.label() + "'").collect(Collectors.joining(separator));
+    }
+
+    private boolean isFree(Column column) {
+        return !chosenByUser.contains(column) && !assigned.containsValue(column);
+    }
+
+    private List<Column> free() {
+        return all.stream().filter(this::isFree).toList();
+    }
+
+    private List<Column> unknown() {
+        return free().stream().filter(column -> !column.match().known()).toList();
     }
 
     boolean has(Meaning meaning) {
-        return columns.containsKey(meaning);
+        return assigned.containsKey(meaning);
     }
 
-    int known() {
-        return columns.size();
+    /** Returns whether a column has this meaning beyond doubt. */
+    boolean isDefinite(Meaning meaning) {
+        return has(meaning)
+                && (chosenByUser.contains(assigned.get(meaning)) || assigned.get(meaning).match().best() >= DEFINITE);
     }
 
-    /** Returns the headers that were not recognised. */
-    List<String> unknown() {
-        return unknown;
+    /** Returns whether another header gives each used column the same meaning. */
+    boolean agreesWith(Header other) {
+        return assigned.entrySet().stream().allMatch(entry -> {
+            String name = other.name(entry.getValue().index());
+            return name.isEmpty()
+                    || Header.isSame(name, entry.getValue().header())
+                    || kind.vocabulary().match(name).score(entry.getKey()) >= SCORE_MIN;
+        });
     }
 
-    Row header() {
+    Table table() {
+        return table;
+    }
+
+    ListKind kind() {
+        return kind;
+    }
+
+    Header header() {
         return header;
     }
 
+    /** Returns the rows below the header. */
+    List<Row> rows() {
+        return rows;
+    }
+
+    /** Returns what the user must settle. */
+    List<Question> questions() {
+        return questions;
+    }
+
+    List<String> notes() {
+        return notes;
+    }
+
     Row.Cell in(Row row, Meaning meaning) {
-        return row.cell(columns.getOrDefault(meaning, -1));
+        return has(meaning) ? row.cell(assigned.get(meaning).index()) : Row.EMPTY;
+    }
+
+    String letter(Meaning meaning) {
+        return has(meaning) ? assigned.get(meaning).letter() : "";
     }
 
     /** Returns the column's header as it is written in the list. */
     String name(Meaning meaning) {
-        return has(meaning) ? header.cell(columns.get(meaning)).text() : meaning.words();
+        return has(meaning) ? assigned.get(meaning).label() : meaning.words();
     }
 
-    private static List<Meaning> meanings(String name) {
-        String known = normal(name);
-        return known.isEmpty()
-                ? List.of()
-                : Arrays.stream(Meaning.values())
-                        .filter(meaning -> NAMES.get(meaning).contains(known))
-                        .toList();
-    }
-
-    /** Normalises a header, so that 'Los-Nr.' equals 'LOS NR', and 'Start price (€)' equals 'start price'. */
-    private static String normal(String name) {
-        String plain = Normalizer.normalize(name, Normalizer.Form.NFC)
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("\\(.*?\\)|\\[.*?]", " ");
-        return plain.replaceAll("[^\\p{L}\\p{N}]+", " ")
-                .replaceAll("\\b(?:in )?(?:eur|euro|euros|usd|dollars?|gbp|chf)\\b", " ")
-                .replaceAll(" +", " ")
-                .strip();
-    }
-
-    private static Map<Meaning, Set<String>> names() {
-        Map<Meaning, Set<String>> names = new EnumMap<>(Meaning.class);
-        try (BufferedReader in = new BufferedReader(
-                new InputStreamReader(Columns.class.getResourceAsStream("columns.txt"), StandardCharsets.UTF_8))) {
-            for (String line :
-                    in.lines().filter(l -> !l.isBlank() && !l.startsWith("#")).toList()) {
-                int colon = line.indexOf(':');
-                names.put(
-                        Meaning.valueOf(line.substring(0, colon)
-                                .toUpperCase(Locale.ROOT)
-                                .replace(' ', '_')),
-                        Set.copyOf(Arrays.stream(line.substring(colon + 1).split(","))
-                                .map(String::strip)
-                                .distinct()
-                                .toList()));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return names;
+    /** Describes this reading, given the names of all sheets. */
+    Reading reading(List<String> sheets) {
+        List<Reading.Column> columns = all.stream()
+                .map(column -> new Reading.Column(
+                        column.letter(),
+                        column.header(),
+                        assigned.keySet().stream()
+                                .filter(meaning -> assigned.get(meaning) == column)
+                                .findFirst()
+                                .orElse(Meaning.IGNORE)))
+                .toList();
+        return new Reading(sheets, table.sheet(), header.firstRow(), columns, rows);
     }
 }

@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.gavel.node.catalogue.lots.Columns.Meaning;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.text.Amounts;
 import org.gavel.protocol.text.PlainText;
@@ -21,163 +21,109 @@ final class LotRows {
     static final int TITLE_CHARS_MAX = 250;
     static final int DESCRIPTION_CHARS_MAX = 4_000;
     private static final int LOT_CHARS_MAX = 12;
-    private static final char DAMAGED = '\ufffd';
-    /** At most this many mistakes are listed. The rest are only counted. */
-    private static final int REPORTED_MISTAKES_MAX = 20;
-
-    private static final Set<String> TOTALS = Set.of(
-            "total",
-            "totals",
-            "sum",
-            "summe",
-            "gesamt",
-            "gesamtsumme",
-            "totale",
-            "totaal",
-            "suma",
-            "somme",
-            "summa",
-            "subtotal",
-            "zwischensumme");
-    private static final List<Meaning> AMOUNTS = List.of(Meaning.START_PRICE, Meaning.STEP, Meaning.RESERVE);
+    private static final Pattern CURRENCY = Pattern.compile("\\p{Sc}");
 
     private final Columns columns;
-    private final List<Row> rows;
+    private final Findings findings;
     private final Prices prices;
-    /** True if the list has its own lot numbers. */
-    private final boolean hasLotNumbers;
 
     private final List<Lot> lots = new ArrayList<>();
-    private final List<String> mistakes = new ArrayList<>();
-    private final List<Integer> skippedRows = new ArrayList<>();
+    private final List<String> quantities = new ArrayList<>();
     private final Map<String, Integer> rowOfLot = new LinkedHashMap<>();
+    /** The first currency symbol in the amounts, or null. */
+    private String currency;
 
-    LotRows(Columns columns, List<Row> all, char decimalMark) {
+    LotRows(Columns columns, char decimalMark) {
         this.columns = columns;
-        rows = all.stream()
-                .filter(row -> row.number() > columns.header().number()
-                        && row.filled() > 0
-                        && !row.cells().equals(columns.header().cells()))
+        findings = new Findings(columns);
+        List<String> amounts = findings.rows().stream()
+                .flatMap(row -> Stream.concat(
+                        Meaning.OF_LOTS.stream().filter(Meaning::isAmount).map(meaning -> columns.in(row, meaning)),
+                        row.cells().stream().filter(cell -> Content.isNumber(cell) && CURRENCY.matcher(cell.text()).find())))
+                .filter(cell -> cell.number() == null)
+                .map(Row.Cell::text)
                 .toList();
-        hasLotNumbers = rows.stream()
-                .anyMatch(row -> !columns.in(row, Meaning.LOT).isEmpty()
-                        && !columns.in(row, Meaning.TITLE).isEmpty());
-        prices = new Prices(
-                rows.stream()
-                        .flatMap(row -> AMOUNTS.stream().map(meaning -> columns.in(row, meaning)))
-                        .filter(cell -> cell.number() == null)
-                        .map(Row.Cell::text)
-                        .toList(),
-                decimalMark);
+        prices = new Prices(amounts, decimalMark, columns.table().separator());
     }
 
     /**
      * Parses all rows.
      *
-     * @param name the file name for error messages
+     * @param name names the file and its sheet
      */
-    LotList list(String name, List<String> notes) throws LotsFileException {
-        for (Row row : rows) {
-            if (isNoLot(row) || isSum(row)) {
-                skippedRows.add(row.number());
+    LotList list(String name, Reading reading) throws LotsFileException {
+        List<Row> rows = findings.rows();
+        Layout layout = new Layout(columns, rows, prices);
+        for (int index = 0; index < rows.size(); index++) {
+            if (!layout.isLot(index, lots)) {
+                findings.skip(rows.get(index));
             } else if (lots.size() == LotList.LOTS_MAX) {
                 throw new LotsFileException(name + " has more than " + LotList.LOTS_MAX
-                        + " lots, the limit for one sale; split it into several lists");
+                        + " lots, the limit for one sale; split it into several lists", reading);
             } else {
-                lots.add(lot(row));
+                lots.add(lot(rows.get(index)));
             }
         }
-        if (!mistakes.isEmpty()) {
-            throw new LotsFileException(name + describeMistakes());
-        }
+        findings.requireNoMistakes(name, reading);
         if (lots.isEmpty()) {
-            throw new LotsFileException(name + " has no lots below its header row");
+            throw new LotsFileException(name + " has no lots below its header row", reading);
         }
-        return new LotList(lots, Stream.of(notes, notes()).flatMap(List::stream).toList());
-    }
-
-    /** Returns whether the row is a section heading, a lone number, a row of units or a total. */
-    private boolean isNoLot(Row row) {
-        boolean titled = !columns.in(row, Meaning.TITLE).isEmpty();
-        boolean numbered = hasLotNumbers && !columns.in(row, Meaning.LOT).isEmpty();
-        boolean total = !(titled && numbered)
-                && row.cells().stream()
-                        .anyMatch(cell -> TOTALS.contains(
-                                cell.text().toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}]", "")));
-        long filled = Stream.of(Meaning.values())
-                .filter(meaning -> !columns.in(row, meaning).isEmpty())
-                .count();
-        return total
-                || filled == 0
-                || filled == 1 && !(titled && !hasLotNumbers)
-                || !titled && AMOUNTS.stream().allMatch(meaning -> Prices.isEmpty(columns.in(row, meaning)));
-    }
-
-    /** Returns whether the row is an unlabelled total of the start prices above it. */
-    private boolean isSum(Row row) {
-        boolean named = !columns.in(row, Meaning.TITLE).isEmpty()
-                || !columns.in(row, Meaning.LOT).isEmpty();
-        try {
-            Long start = named ? null : prices.cents(columns.in(row, Meaning.START_PRICE));
-            return start != null
-                    && start
-                            == lots.stream()
-                                    .filter(lot -> lot.startPriceCents() != null)
-                                    .mapToLong(Lot::startPriceCents)
-                                    .sum();
-        } catch (IllegalArgumentException e) {
-            return false; // The invalid price is reported when the row is parsed as a lot.
-        }
+        return new LotList(lots, notes(), reading);
     }
 
     private Lot lot(Row row) {
-        String title = line(row, Meaning.TITLE);
+        String title = findings.line(row, Meaning.TITLE);
         if (title.isEmpty()) {
-            addMistake(row, Meaning.TITLE, "is empty; give the lot a title");
+            findings.mistake(row, Meaning.TITLE, "is empty; give the lot a title");
         } else if (title.length() > TITLE_CHARS_MAX) {
-            addMistake(
+            findings.mistake(
                     row,
                     Meaning.TITLE,
                     "has " + title.length() + " characters, but the limit is " + TITLE_CHARS_MAX + "; shorten it");
         }
-        String description = PlainText.lines(text(row, Meaning.DESCRIPTION));
+        String description = PlainText.lines(findings.text(row, Meaning.DESCRIPTION));
         if (description.length() > DESCRIPTION_CHARS_MAX) {
-            addMistake(
+            findings.mistake(
                     row,
                     Meaning.DESCRIPTION,
                     "has " + description.length() + " characters, but the limit is " + DESCRIPTION_CHARS_MAX
                             + "; shorten it");
         }
         Long increment = cents(row, Meaning.STEP);
+        String number = number(row);
+        String quantity = Header.oneLine(columns.in(row, Meaning.QUANTITY).text());
+        if (!quantity.matches("(?:1(?:[.,]0+)?(?: ?\\p{L}+\\.?)?|-)?")) {
+            quantities.add(number + " (" + quantity + ")");
+        }
         return new Lot(
-                number(row),
+                number,
                 title,
                 orNull(description),
                 cents(row, Meaning.START_PRICE),
                 increment != null && increment == 0 ? null : increment,
                 cents(row, Meaning.RESERVE),
-                orNull(line(row, Meaning.SELLER)),
-                orNull(line(row, Meaning.PHOTO)),
+                orNull(findings.line(row, Meaning.SELLER)),
+                orNull(findings.line(row, Meaning.PHOTO)),
                 row.number());
     }
 
     /** Returns the lot number from the list, or the lot's position if the list has no numbers. */
     private String number(Row row) {
-        String number = hasLotNumbers
-                ? Normalizer.normalize(line(row, Meaning.LOT), Normalizer.Form.NFKC)
+        String number = columns.has(Meaning.LOT)
+                ? Normalizer.normalize(findings.line(row, Meaning.LOT), Normalizer.Form.NFKC)
                         .replaceFirst("^(\\d+)[.,]0+$", "$1")
                 : Integer.toString(lots.size() + 1);
         Integer before = number.isEmpty() ? null : rowOfLot.putIfAbsent(number.toLowerCase(Locale.ROOT), row.number());
         if (number.isEmpty()) {
-            addMistake(row, Meaning.LOT, "is empty; give the lot a number");
+            findings.mistake(row, Meaning.LOT, "is empty; give the lot a number");
         } else if (number.length() > LOT_CHARS_MAX) {
-            addMistake(
+            findings.mistake(
                     row,
                     Meaning.LOT,
                     "'" + number + "' is not a valid lot number; use up to " + LOT_CHARS_MAX
                             + " characters, such as 12 or 12a");
         } else if (before != null) {
-            addMistake(
+            findings.mistake(
                     row,
                     Meaning.LOT,
                     "'" + number + "' is already used in row " + before + "; give each lot its own number");
@@ -186,67 +132,40 @@ final class LotRows {
     }
 
     private Long cents(Row row, Meaning meaning) {
+        Row.Cell cell = columns.in(row, meaning);
         try {
-            return prices.cents(columns.in(row, meaning));
+            Long cents = findings.isUsable(row, meaning) ? prices.cents(cell) : null;
+            Matcher symbol = CURRENCY.matcher(cell.text());
+            if (cents != null && symbol.find()) {
+                String found = Normalizer.normalize(symbol.group(), Normalizer.Form.NFKC);
+                currency = currency == null ? found : currency;
+                if (!found.equals(currency)) {
+                    findings.mistake(row, meaning, "'" + cell.text() + "' is not in " + currency
+                            + " like the amounts before it; a sale has one currency");
+                }
+            }
+            return cents;
         } catch (IllegalArgumentException e) {
-            addMistake(row, meaning, e.getMessage());
+            findings.mistake(row, meaning, e.getMessage());
             return null;
         }
-    }
-
-    private String line(Row row, Meaning meaning) {
-        return PlainText.line(text(row, meaning).replaceAll("\\s+", " "));
-    }
-
-    private String text(Row row, Meaning meaning) {
-        String text = Normalizer.normalize(columns.in(row, meaning).text(), Normalizer.Form.NFC)
-                .replaceAll("[\\u00a0\\u2007\\u202f]", " ");
-        if (text.indexOf(DAMAGED) >= 0) {
-            addMistake(row, meaning, "contains a corrupted character; retype it");
-        }
-        return text;
     }
 
     private static String orNull(String text) {
         return text.isEmpty() ? null : text;
     }
 
-    private void addMistake(Row row, Meaning meaning, String what) {
-        mistakes.add("row " + row.number() + ", " + PlainText.line(columns.name(meaning)) + ": " + what);
-    }
-
-    private String describeMistakes() {
-        if (mistakes.size() == 1) {
-            return ", " + mistakes.get(0);
-        }
-        StringBuilder text = new StringBuilder(" has " + mistakes.size() + " mistakes:");
-        mistakes.stream().limit(REPORTED_MISTAKES_MAX).forEach(one -> text.append("\n  ")
-                .append(one));
-        return mistakes.size() <= REPORTED_MISTAKES_MAX
-                ? text.toString()
-                : text.append("\n  and ")
-                        .append(mistakes.size() - REPORTED_MISTAKES_MAX)
-                        .append(" more")
-                        .toString();
-    }
-
     private List<String> notes() {
-        List<String> notes = new ArrayList<>();
+        List<String> notes = new ArrayList<>(findings.notes("lot"));
+        prices.note().ifPresent(notes::add);
         long unpriced =
                 lots.stream().filter(lot -> lot.startPriceCents() == null).count();
         if (unpriced > 0) {
             notes.add(unpriced + (unpriced == 1 ? " lot has" : " lots have") + " no start price");
         }
-        if (!columns.unknown().isEmpty()) {
-            notes.add("ignored columns: "
-                    + String.join(
-                            ", ",
-                            columns.unknown().stream().map(PlainText::line).toList()));
-        }
-        if (!skippedRows.isEmpty()) {
-            notes.add("skipped (no lot found): row" + (skippedRows.size() == 1 ? " " : "s ")
-                    + String.join(
-                            ", ", skippedRows.stream().map(String::valueOf).toList()));
+        if (!quantities.isEmpty()) {
+            notes.add("each row is sold once, whatever its quantity: lot " + Findings.listed(quantities, ", ")
+                    + "; to sell the pieces separately, give each its own row");
         }
         List<Lot> below = lots.stream()
                 .filter(lot -> lot.reserveCents() != null

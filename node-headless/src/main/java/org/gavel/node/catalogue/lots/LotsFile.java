@@ -4,21 +4,19 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.gavel.node.catalogue.lots.table.Row;
-import org.gavel.node.catalogue.lots.table.Sheet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.workbook.Workbook;
 import org.gavel.node.catalogue.lots.workbook.WorkbookException;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 
-/** Reads a list of lots in the format in which its organiser saved it. */
+/** Reads a list of lots or guests in the format in which its organiser saved it. */
 public final class LotsFile {
     /** The limit is generous because a workbook may contain pictures. */
     static final long FILE_BYTES_MAX = 64L << 20;
@@ -46,7 +44,12 @@ public final class LotsFile {
         }
     }
 
-    private record Found(Columns columns, List<Row> rows) {}
+    /**
+     * The table that holds the list, with the meanings of its columns.
+     *
+     * @param name names the file and its sheet
+     */
+    private record Found(String name, Columns columns, Reading reading) {}
 
     private LotsFile() {}
 
@@ -56,6 +59,21 @@ public final class LotsFile {
      * @throws LotsFileException with every mistake, by row and column
      */
     public static LotList read(Path file, Hints hints) throws LotsFileException {
+        Found found = find(file, hints, ListKind.LOTS);
+        return new LotRows(found.columns(), hints.decimalMark()).list(found.name(), found.reading());
+    }
+
+    /**
+     * Reads a guest list, which has paddles and names.
+     *
+     * @throws LotsFileException with every mistake, by row and column
+     */
+    public static GuestList readGuests(Path file, Hints hints) throws LotsFileException {
+        Found found = find(file, hints, ListKind.GUESTS);
+        return new GuestRows(found.columns()).list(found.name(), found.reading());
+    }
+
+    private static Found find(Path file, Hints hints, ListKind kind) throws LotsFileException {
         String name = SystemText.name(file);
         try {
             if (Files.isDirectory(file)) {
@@ -65,7 +83,18 @@ public final class LotsFile {
                 throw new LotsFileException(name + " is " + (Files.size(file) >> 20) + " MB, but the limit is "
                         + (FILE_BYTES_MAX >> 20) + " MB; save the list without pictures");
             }
-            return read(file, name, hints);
+            Found found = Workbook.isWorkbook(file) ? inWorkbook(file, name, hints, kind) : inText(file, name, hints, kind);
+            if (found.columns().rows().isEmpty()) {
+                throw new LotsFileException(
+                        found.name() + (found.columns().header().firstRow() == 0 ? " is empty" : " has nothing below its header row"),
+                        found.reading());
+            }
+            if (!found.columns().questions().isEmpty()) {
+                throw new LotsFileException(found.name(), found.columns().questions(), found.reading());
+            }
+            return found;
+        } catch (WorkbookException e) {
+            throw new LotsFileException(name + " " + e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {
             throw new LotsFileException(
                     name + " cannot be read (" + (e instanceof IOException io ? FileTrouble.reason(io) : e.getMessage())
@@ -74,30 +103,61 @@ public final class LotsFile {
         }
     }
 
-    private static LotList read(Path file, String name, Hints hints) throws IOException, LotsFileException {
-        List<String> notes = new ArrayList<>();
-        List<List<Row>> tables;
-        if (Workbook.isWorkbook(file)) {
-            try {
-                tables = Workbook.read(file, hints.sheet()).sheets().stream().map(Sheet::rows).toList();
-            } catch (WorkbookException e) {
-                throw new LotsFileException(name + " " + e.getMessage(), e);
-            }
-        } else {
-            TextTable text = new TextTable(file, hints.encoding());
-            tables = text.readings();
-            notes.addAll(text.notes());
-        }
-        Found found = best(tables)
-                .orElseThrow(() -> new LotsFileException(name
-                        + " has no header row; add one above the lots, such as: lot, title, start price, reserve"));
-        return new LotRows(found.columns(), found.rows(), hints.decimalMark()).list(name, notes);
+    /** Picks the separator that gives the best header, or else the most regular rows. */
+    private static Found inText(Path file, String name, Hints hints, ListKind kind) throws IOException {
+        Columns best = new TextTable(file, hints.encoding())
+                .readings().stream()
+                        .map(table -> new Columns(table, kind, hints.columns()))
+                        .max(Comparator.comparingInt((Columns columns) -> columns.header().score())
+                                .thenComparingLong(columns -> columns.table().regularRows()))
+                        .orElseThrow();
+        return new Found(name, best, best.reading(List.of()));
     }
 
-    /** Picks the separator or sheet that yields the most recognised columns. */
-    private static Optional<Found> best(List<List<Row>> tables) {
-        return tables.stream()
-                .flatMap(rows -> Columns.find(rows).map(columns -> new Found(columns, rows)).stream())
-                .max(Comparator.comparingInt(found -> found.columns().known()));
+    /** Picks the sheet that is most clearly a list, and asks if another is as clearly one. */
+    private static Found inWorkbook(Path file, String name, Hints hints, ListKind kind)
+            throws IOException, WorkbookException, LotsFileException {
+        Workbook workbook = Workbook.read(file, hints.sheet());
+        List<Columns> sheets = workbook.sheets().stream()
+                .map(sheet -> new Table(sheet.name(), (char) 0, sheet.rows(),
+                        Stream.concat(workbook.notes().stream(), sheet.notes().stream()).toList(), 0))
+                .map(table -> new Columns(table, kind, hints.columns()))
+                .toList();
+        Columns best = sheets.stream()
+                .max(Comparator.comparing(LotsFile::likeness).thenComparing(columns -> !columns.rows().isEmpty())
+                        .thenComparingInt(columns -> columns.header().score()))
+                .orElseThrow(() -> new LotsFileException(name + " has no visible sheet"));
+        Reading reading = best.reading(workbook.names());
+        List<String> close = sheets.stream()
+                .filter(sheet -> likeness(sheet) == likeness(best) && likeness(sheet) != Likeness.NONE)
+                .map(sheet -> sheet.table().sheet())
+                .toList();
+        if (close.size() > 1) {
+            Question question = new Question(
+                    "has several sheets that could be the list: "
+                            + close.stream().map(sheet -> "'" + sheet + "'").collect(Collectors.joining(", ")),
+                    "choose one, for example with --sheet \"" + reading.sheet() + "\"",
+                    List.of());
+            throw new LotsFileException(name, List.of(question), reading);
+        }
+        return new Found(name + ", sheet '" + reading.sheet() + "'", best, reading);
+    }
+
+    /** Says how clearly a sheet is the wanted kind of list. */
+    private enum Likeness {
+        NONE,
+        POSSIBLE,
+        CLEAR
+    }
+
+    private static Likeness likeness(Columns sheet) {
+        if (sheet.rows().isEmpty() || !sheet.has(Meaning.TITLE) && !sheet.has(Meaning.PADDLE)) {
+            return Likeness.NONE;
+        }
+        boolean clear = sheet.has(Meaning.START_PRICE)
+                || sheet.has(Meaning.RESERVE)
+                || sheet.isDefinite(Meaning.TITLE) && sheet.isDefinite(Meaning.LOT)
+                || sheet.has(Meaning.PADDLE) && sheet.questions().isEmpty();
+        return clear ? Likeness.CLEAR : Likeness.POSSIBLE;
     }
 }

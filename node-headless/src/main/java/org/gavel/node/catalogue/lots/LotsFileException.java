@@ -1,27 +1,78 @@
 package org.gavel.node.catalogue.lots;
 
-/** A list cannot be used. The message gives every mistake with its row, column and remedy. */
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A list cannot be used. The message gives every mistake with its row, column and remedy, or asks a question. */
 public final class LotsFileException extends Exception {
     private static final long serialVersionUID = 1;
 
+    /**
+     * One mistake in a list.
+     *
+     * @param letter the column's letter, which is empty if the mistake concerns the whole row
+     * @param text the row, the column, the cause and the remedy
+     */
+    public record Mistake(int row, String letter, String text) {}
+
     private final transient Reading reading;
+    private final transient List<Mistake> mistakes;
+    private final transient List<String> askedLetters;
+    private final String question;
 
     public LotsFileException(String message) {
-        this(message, Reading.NONE);
+        this(message, Reading.NONE, List.of());
     }
 
     public LotsFileException(String message, Throwable cause) {
-        super(message, cause);
-        reading = Reading.NONE;
+        this(message);
+        initCause(cause);
     }
 
     public LotsFileException(String message, Reading reading) {
+        this(message, reading, List.of());
+    }
+
+    LotsFileException(String message, Reading reading, List<Mistake> mistakes) {
         super(message);
         this.reading = reading;
+        this.mistakes = List.copyOf(mistakes);
+        askedLetters = List.of();
+        question = "";
+    }
+
+    LotsFileException(String name, List<Question> questions, Reading reading) {
+        super(questions.stream()
+                .map(each -> name + " " + each.doubt() + "; " + each.advice())
+                .collect(Collectors.joining("\n")));
+        this.reading = reading;
+        mistakes = List.of();
+        askedLetters = questions.stream().flatMap(each -> each.letters().stream()).distinct().toList();
+        question = questions.stream().map(each -> name + " " + each.doubt()).collect(Collectors.joining(". "));
     }
 
     /** Returns the likeliest reading, which the user can correct, or {@link Reading#NONE} if the file has no table. */
     public Reading reading() {
         return reading;
+    }
+
+    /** Returns the mistakes in rows and cells. There are none if the file as a whole is the problem. */
+    public List<Mistake> mistakes() {
+        return mistakes;
+    }
+
+    /** Returns whether the user must choose a sheet or the meaning of a column. */
+    public boolean isQuestion() {
+        return !question.isEmpty();
+    }
+
+    /** Returns the doubt without the advice about options, or an empty text if this is not a question. */
+    public String question() {
+        return question;
+    }
+
+    /** Returns the letters of the columns in doubt. There are none if the sheet is in doubt. */
+    public List<String> askedLetters() {
+        return askedLetters;
     }
 }

@@ -3,6 +3,7 @@ package org.gavel.node.catalogue.lots;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.node.catalogue.lots.table.Row;
@@ -22,40 +23,75 @@ final class Prices {
 
     private static final char UNKNOWN = 0;
 
+    /** These amounts show their decimal mark, because nobody writes the currency with three decimals that way. */
+    private static final Pattern COMMA_GROUP =
+            Pattern.compile("[A-Z]{0,2}[$£¥￥₩₹€]\\h?[1-9]\\d{0,2},\\d{3}|[1-9]\\d{0,2},\\d{3}\\h?[円¥]");
+
+    private static final Pattern POINT_GROUP = Pattern.compile("€\\h?[1-9]\\d{0,2}\\.\\d{3}|[1-9]\\d{0,2}\\.\\d{3}(?:,-)?\\h?€");
+    private static final Pattern NOTHING = Pattern.compile(
+            "[-\u2013\u2014\\p{Sc}\\h]*|n/?a|n\\.a\\.|no|none|nil|n/?r|(?:no|without) (?:reserve|minimum|min|limit)\\.?"
+                    + "|keine?r?s?|nein|ohne|(?:kein|ohne) (?:limit|mindestpreis)|aucune?|sans(?: réserve)?|sin reserva"
+                    + "|ningun[oa]|geen|n\\.?v\\.?t\\.?|nessun[oa]|senza riserva",
+            Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+
     private final char decimalMark;
+    /** An amount that was read as thousands only because the list is separated by commas, or null. */
+    private final String assumed;
 
     /**
      * Creates a parser.
      *
      * @param decimalMark the mark that the user specified, or 0 to infer it from the amounts
+     * @param separator the separator of a text file; spreadsheets use commas where the decimal mark is a point
      */
-    Prices(List<String> amounts, char decimalMark) {
-        this.decimalMark = decimalMark != UNKNOWN ? decimalMark : markOf(amounts);
+    Prices(List<String> amounts, char decimalMark, char separator) {
+        boolean commas = amounts.stream().anyMatch(amount -> isDecimalBy(',', amount));
+        boolean points = amounts.stream().anyMatch(amount -> isDecimalBy('.', amount));
+        assumed = decimalMark != UNKNOWN || commas || points || separator != ','
+                ? null
+                : amounts.stream().filter(amount -> isGroupedBy(',', amount)).findFirst().orElse(null);
+        if (decimalMark != UNKNOWN) {
+            this.decimalMark = decimalMark;
+        } else if (commas != points) {
+            this.decimalMark = commas ? ',' : '.';
+        } else {
+            this.decimalMark = assumed == null ? UNKNOWN : '.';
+        }
     }
 
-    private static char markOf(List<String> amounts) {
-        long commas =
-                amounts.stream().filter(amount -> isDecimalBy(',', amount)).count();
-        long points =
-                amounts.stream().filter(amount -> isDecimalBy('.', amount)).count();
-        return commas > 0 == points > 0 ? UNKNOWN : commas > 0 ? ',' : '.';
+    /** Returns a note if the decimal mark is an assumption. */
+    Optional<String> note() {
+        return Optional.ofNullable(assumed).map(amount -> "the comma in '" + amount + "' was read as separating thousands");
+    }
+
+    private static boolean isGroupedBy(char mark, String amount) {
+        Matcher ambiguous = AMBIGUOUS.matcher(amount);
+        return ambiguous.matches() && ambiguous.group(2).charAt(0) == mark;
     }
 
     private static boolean isDecimalBy(char mark, String amount) {
         Matcher decimals = DECIMALS.matcher(amount);
         Matcher groups = GROUPS.matcher(amount);
         return decimals.matches() && decimals.group(1).charAt(0) == mark
-                || groups.matches() && groups.group(1).charAt(0) != mark;
+                || groups.matches() && groups.group(1).charAt(0) != mark
+                || (mark == '.' ? COMMA_GROUP : POINT_GROUP).matcher(amount).matches();
     }
 
     /**
-     * Returns the amount in cents, or null for an empty cell or a dash.
+     * Returns the amount in cents, or null if the cell gives none.
      *
      * @throws IllegalArgumentException with a clause that begins with the cell's text
      */
     Long cents(Row.Cell cell) {
         if (isEmpty(cell)) {
             return null;
+        }
+        if (cell.kind() == Row.Kind.DATE) {
+            throw new IllegalArgumentException("'" + cell.text()
+                    + "' is a date, not an amount; format the cell as a number and type the amount again");
+        }
+        if (cell.kind() == Row.Kind.PERCENT || cell.text().endsWith("%")) {
+            throw new IllegalArgumentException("'" + cell.text() + "' is a percentage; enter an amount");
         }
         if (cell.number() != null) {
             return cents(cell.number(), cell.text());
@@ -67,9 +103,9 @@ final class Prices {
         return Amounts.parse(grouped ? ambiguous.group(1) + ambiguous.group(3) : cell.text(), Money.AMOUNT_CENTS_MAX);
     }
 
-    /** Returns whether the cell is empty, a dash, or a currency symbol without an amount. */
+    /** Returns whether the cell is empty, a dash, a currency symbol alone, or words such as 'no reserve'. */
     static boolean isEmpty(Row.Cell cell) {
-        return cell.text().matches("[-\u2013\u2014\\p{Sc}]*");
+        return NOTHING.matcher(cell.text()).matches();
     }
 
     private static long cents(BigDecimal amount, String text) {

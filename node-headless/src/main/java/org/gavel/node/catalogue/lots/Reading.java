@@ -3,6 +3,7 @@ package org.gavel.node.catalogue.lots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.gavel.node.catalogue.lots.table.Row;
 
 /**
  * Describes how a list was read: which sheet, and which column became what.
@@ -11,10 +12,11 @@ import java.util.stream.Collectors;
  * @param sheet the name of the sheet that was read, or null for a text file
  * @param headerRow the number of the header row, or 0 if the list has none
  * @param columns the columns that have a header or any content, from left to right
+ * @param rows the rows below the header that are not empty
  */
-public record Reading(List<String> sheets, String sheet, int headerRow, List<Column> columns) {
+public record Reading(List<String> sheets, String sheet, int headerRow, List<Column> columns, List<Row> rows) {
     /** Stands for a list that did not come from a file, or a file that has no table. */
-    public static final Reading NONE = new Reading(List.of(), null, 0, List.of());
+    public static final Reading NONE = new Reading(List.of(), null, 0, List.of(), List.of());
 
     /**
      * One column of the list.
@@ -22,13 +24,8 @@ public record Reading(List<String> sheets, String sheet, int headerRow, List<Col
      * @param letter the column's letter in a spreadsheet
      * @param header the header on one line, which is empty if the column has none
      * @param meaning what the column became, or {@link Meaning#IGNORE}
-     * @param samples the cells of the first rows; all columns have the same rows
      */
-    public record Column(String letter, String header, Meaning meaning, List<String> samples) {
-        public Column {
-            samples = List.copyOf(samples);
-        }
-
+    public record Column(String letter, String header, Meaning meaning) {
         /** Returns the key that identifies this column in {@link LotsFile.Hints#columns()}, whatever its header. */
         public String key() {
             return "column " + letter;
@@ -43,6 +40,7 @@ public record Reading(List<String> sheets, String sheet, int headerRow, List<Col
     public Reading {
         sheets = List.copyOf(sheets);
         columns = List.copyOf(columns);
+        rows = List.copyOf(rows);
     }
 
     /** Returns whether a column has this meaning. */

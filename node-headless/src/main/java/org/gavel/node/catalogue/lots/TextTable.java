@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -19,8 +18,10 @@ import org.gavel.node.text.SavedText;
 
 /** Reads a list that was saved as text: CSV with any common separator, or TSV, in Unicode or a legacy code page. */
 final class TextTable {
-    private static final Map<Character, String> SEPARATORS =
-            Map.of(';', "semicolons", ',', "commas", '\t', "tabs", '|', "bars");
+    /** The first separator wins a tie. Commas come last, because they also occur in amounts and titles. */
+    private static final List<Character> SEPARATORS = List.of('\t', ';', '|', ',');
+    /** This line is added to the text. If it does not come back as a row, a quote was left open. */
+    private static final String END = "end of the list";
     /** Excel's optional first line declares the separator and is not a row of the list. */
     private static final String SEPARATOR_LINE = "sep=";
 
@@ -55,45 +56,50 @@ final class TextTable {
         }
     }
 
-    List<String> notes() {
-        return notes;
-    }
-
     /** Parses the text once for each possible separator. The caller picks the result whose header fits best. */
-    List<List<Row>> readings() throws IOException {
+    List<Table> readings() throws IOException {
         if (text.regionMatches(true, 0, SEPARATOR_LINE, 0, SEPARATOR_LINE.length())
                 && text.length() > SEPARATOR_LINE.length() + 1) {
             int end = text.indexOf('\n');
             return List.of(
-                    rows(text.substring(end < 0 ? text.length() : end + 1), text.charAt(SEPARATOR_LINE.length())));
+                    table(text.substring(end < 0 ? text.length() : end + 1), text.charAt(SEPARATOR_LINE.length())));
         }
-        List<List<Row>> readings = new ArrayList<>();
-        for (char separator : SEPARATORS.keySet()) {
+        List<Table> readings = new ArrayList<>();
+        for (char separator : SEPARATORS) {
             if (text.indexOf(separator) >= 0) {
-                readings.add(rows(text, separator));
+                readings.add(table(text, separator));
             }
         }
-        return readings.isEmpty() ? List.of(rows(text, ';')) : readings;
+        return readings.isEmpty() ? List.of(table(text, ';')) : readings;
     }
 
-    private static List<Row> rows(String csv, char separator) throws IOException {
+    private Table table(String csv, char separator) throws IOException {
         CSVFormat format = CSVFormat.DEFAULT
                 .builder()
                 .setDelimiter(separator)
                 .setIgnoreEmptyLines(false)
+                .setIgnoreSurroundingSpaces(true)
                 .setTrailingData(true)
                 .setLenientEof(true)
                 .get();
         List<Row> rows = new ArrayList<>();
-        try (CSVParser parser = CSVParser.parse(new StringReader(csv), format)) {
+        try (CSVParser parser = CSVParser.parse(new StringReader(csv + "\n" + END), format)) {
             for (CSVRecord record : parser) {
-                rows.add(new Row(
-                        rows.size() + 1,
+                Row row = new Row(
+                        (int) record.getRecordNumber(),
                         Arrays.stream(record.values())
-                                .map(value -> new Row.Cell(value.strip(), null))
-                                .toList()));
+                                .map(value -> value.isBlank() ? Row.EMPTY : new Row.Cell(value.strip(), null))
+                                .toList());
+                if (row.filled() > 0) {
+                    rows.add(row);
+                }
+                if (rows.size() > LotsFile.ROWS_MAX + 1) {
+                    throw new IOException("it has more than " + LotsFile.ROWS_MAX + " rows; is it the right file?");
+                }
             }
         }
-        return rows;
+        Row last = rows.get(rows.size() - 1);
+        boolean closed = last.cell(0).text().equals(END);
+        return new Table(null, separator, closed ? rows.subList(0, rows.size() - 1) : rows, notes, closed ? 0 : last.number());
     }
 }

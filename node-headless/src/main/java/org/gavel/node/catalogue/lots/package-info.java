@@ -2,9 +2,11 @@
  * Reads lists of lots as clubs and schools keep them in spreadsheets, so that they can be reviewed before anything is
  * sold.
  *
- * <p>{@link org.gavel.node.catalogue.lots.LotsFile} reads CSV, TSV and xlsx into rows ({@code TextTable},
- * {@code Workbook}), finds the header row ({@code Columns}, {@code columns.txt}), and converts the other rows to lots.
- * {@code Prices} parses the amounts and infers the decimal mark from the whole list.
+ * <p>{@link org.gavel.node.catalogue.lots.LotsFile} reads a text or a workbook into tables and chooses one.
+ * {@code Header} finds its header. {@code Columns} gives each column a meaning by its words ({@code Vocabulary},
+ * {@code columns.txt}) and its cells ({@code Content}), or asks. {@code Layout} tells lots from headings and totals,
+ * {@code LotRows} converts them, and {@code Prices} infers the decimal mark from the whole list. {@code GuestRows} reads
+ * a guest list through the same steps.
  *
  * <p>An ambiguous amount is an error and is never guessed. No row is skipped silently, and all mistakes are reported at
  * once.

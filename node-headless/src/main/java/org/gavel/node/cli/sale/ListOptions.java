@@ -4,15 +4,24 @@ import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.gavel.node.catalogue.lots.GuestList;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
+import org.gavel.node.catalogue.lots.Meaning;
+import org.gavel.node.catalogue.lots.SaleCheck;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.text.SystemText;
 import picocli.CommandLine.Option;
 
-/** Holds the options that say how to read a list of lots when the file itself is ambiguous. */
-final class ListOptions {
+/** Holds the options that say how to read a list when the file itself is ambiguous. */
+public final class ListOptions {
     /** Names the decimal separator. */
     enum Decimal {
         COMMA(','),
@@ -28,7 +37,7 @@ final class ListOptions {
     @Option(
             names = "--sheet",
             paramLabel = "NAME",
-            description = "the workbook sheet to read (default: the one that looks most like a list of lots)")
+            description = "the workbook sheet to read (default: the only one that looks like a list)")
     String sheet;
 
     @Option(
@@ -44,12 +53,59 @@ final class ListOptions {
             description = "the character encoding of a text file, such as windows-1250 (default: detected)")
     String encoding;
 
-    LotList read(Path file) {
+    @Option(
+            names = "--column",
+            paramLabel = "HEADER=MEANING",
+            description = "what a column holds, by its header or letter, such as \"Opening=start price\" or C=ignore; repeat it for each column")
+    List<String> columns = List.of();
+
+    /** Reads a list of lots, and refuses it if a sale would. */
+    public LotList read(Path file) {
         try {
-            return LotsFile.read(file, new LotsFile.Hints(sheet, charset(), decimal == null ? 0 : decimal.mark));
+            LotList list = LotsFile.read(file, hints(Meaning.OF_LOTS));
+            SaleCheck.complaint(list.lots()).ifPresent(complaint -> {
+                throw CliException.usage(SystemText.name(file) + ", " + complaint);
+            });
+            return list;
         } catch (LotsFileException e) {
-            throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+            throw refusal(e);
         }
+    }
+
+    /** Reads a guest list. */
+    public GuestList readGuests(Path file) {
+        try {
+            return LotsFile.readGuests(file, hints(Meaning.OF_GUESTS));
+        } catch (LotsFileException e) {
+            throw refusal(e);
+        }
+    }
+
+    /** Mistakes in cells come with the reading, because a column with the wrong meaning may be their cause. */
+    private static CliException refusal(LotsFileException e) {
+        List<String> lines = new ArrayList<>(List.of(e.getMessage()));
+        if (!e.mistakes().isEmpty()) {
+            lines.addAll(e.reading().report());
+        }
+        return new CliException(ExitCode.USAGE, String.join("\n", lines), e);
+    }
+
+    private LotsFile.Hints hints(List<Meaning> possible) {
+        Map<String, Meaning> meanings = new LinkedHashMap<>();
+        for (String column : columns) {
+            int equals = column.lastIndexOf('=');
+            String words = column.substring(equals + 1).strip().replaceAll("[-_]", " ");
+            Meaning meaning = possible.stream()
+                    .filter(each -> equals > 0 && each.words().equalsIgnoreCase(words))
+                    .findFirst()
+                    .orElseThrow(() -> CliException.usage("--column must be HEADER=MEANING, not '" + column
+                            + "'; the meanings are " + possible.stream().map(Meaning::words).collect(Collectors.joining(", "))));
+            String header = column.substring(0, equals).strip();
+            if (meanings.put(header, meaning) != null) {
+                throw CliException.usage("--column names '" + header + "' twice; give each column one meaning");
+            }
+        }
+        return new LotsFile.Hints(sheet, charset(), decimal == null ? 0 : decimal.mark, meanings);
     }
 
     private Charset charset() {

@@ -24,7 +24,7 @@ import picocli.CommandLine.ParentCommand;
             "Previews a list of lots as Gavel reads it. Needs no cluster and changes nothing.",
             "Reads CSV, TSV and xlsx files as spreadsheets save them. Columns are recognized by common headings, in any order."
         },
-        footer = {"", "Examples:", "  gavel-node lots \"Silent auction.xlsx\"", "  gavel-node lots list.csv --json"})
+        footer = {"", "Examples:", "  gavel-node lots \"Silent auction.xlsx\"", "  gavel-node lots list.csv --column \"Price=ignore\" --column \"D=start price\"", "  gavel-node lots list.csv --json"})
 public final class LotsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "the list of lots")
     Path file;
@@ -43,7 +43,7 @@ public final class LotsCommand implements Callable<Integer> {
         LotList list = reading.read(file);
         if (json) {
             list.lots().forEach(lot -> context.lines().out(ClientCommand.GSON.toJson(toJson(lot))));
-            list.notes().forEach(context.lines()::err);
+            list.report().forEach(context.lines()::err);
         } else {
             print(list);
         }
@@ -70,7 +70,7 @@ public final class LotsCommand implements Callable<Integer> {
         context.lines()
                 .out(list.lots().size() + (list.lots().size() == 1 ? " lot" : " lots") + ", start prices total "
                         + Money.format(sum));
-        list.notes().forEach(context.lines()::out);
+        list.report().forEach(context.lines()::out);
     }
 
     private static String amount(Long cents) {

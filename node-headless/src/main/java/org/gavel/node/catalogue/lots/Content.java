@@ -1,0 +1,94 @@
+package org.gavel.node.catalogue.lots;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.gavel.node.catalogue.lots.table.Row;
+
+/** Judges from the cells of a column which meanings it can have. */
+final class Content {
+    private static final Pattern NUMBER =
+            Pattern.compile("(?:[A-Z]{0,3} ?\\p{Sc}|[A-Z]{3} )?\\h?\\d[\\d.,'\\h]{0,20}-?\\h?(?:\\p{Sc}|[A-Z]{3}|円)?");
+    private static final Pattern MONEY = Pattern.compile(".*(?:\\p{Sc}|円|[A-Z]{3}|[.,]\\d\\d$).*");
+    private static final Pattern CODE =
+            Pattern.compile("(?i:(?:lot|los|no|nr)\\.? |[a-z]{1,3}[-.]?)?#?\\d{1,8}(?:[-./]\\d{1,4})?[-.]?[a-zA-Z]?");
+    private static final Pattern PLAIN_INTEGER = Pattern.compile("\\d{1,6}");
+    private static final int CONTRADICTED = 50;
+    private static final int DOUBTFUL = 20;
+    private static final int UNUSED = 30;
+    private static final int IMPOSSIBLE = 100;
+    /** Fewer cells than this say nothing about repetition. */
+    private static final int REPETITION_CELLS_MIN = 4;
+
+    private final List<Row.Cell> cells;
+
+    Content(List<Row> rows, int column) {
+        cells = rows.stream().map(row -> row.cell(column)).filter(cell -> !cell.isEmpty()).toList();
+    }
+
+    /** Returns whether a cell holds a number, with or without a currency. */
+    static boolean isNumber(Row.Cell cell) {
+        return cell.number() != null || NUMBER.matcher(cell.text()).matches();
+    }
+
+    /** Returns whether a cell looks like a lot number, such as 12, 12a or S-101. */
+    static boolean isCode(Row.Cell cell) {
+        return CODE.matcher(cell.text()).matches();
+    }
+
+    /** Returns by how much the cells lower the score that the header gives to a meaning. */
+    int penalty(Meaning meaning) {
+        if (cells.isEmpty()) {
+            return meaning.isAmount() || meaning == Meaning.SELLER || meaning == Meaning.DESCRIPTION
+                    ? UNUSED
+                    : IMPOSSIBLE;
+        }
+        return switch (meaning) {
+            case LOT, PADDLE -> (mostly(Content::isCode) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
+            case TITLE, NAME -> (isText() ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
+            case START_PRICE, STEP, RESERVE -> mostly(cell -> isNumber(cell) || Prices.isEmpty(cell)) ? 0 : DOUBTFUL / 2;
+            case SELLER, DESCRIPTION -> isText() ? 0 : DOUBTFUL;
+            default -> 0;
+        };
+    }
+
+    boolean isEmpty() {
+        return cells.isEmpty();
+    }
+
+    boolean isText() {
+        return mostly(cell -> !isNumber(cell) && !isCode(cell) && cell.kind() != Row.Kind.DATE);
+    }
+
+    boolean isNumbers() {
+        return mostly(Content::isNumber);
+    }
+
+    /** Returns whether the cells have a currency or two decimals. */
+    boolean isMoney() {
+        return mostly(cell -> isNumber(cell) && MONEY.matcher(cell.text()).matches());
+    }
+
+    /** Returns whether the cells mostly count up by one. */
+    boolean isNumbering() {
+        List<Integer> numbers = cells.stream()
+                .map(Row.Cell::text)
+                .filter(PLAIN_INTEGER.asMatchPredicate())
+                .map(Integer::valueOf)
+                .toList();
+        long steps = IntStream.range(1, numbers.size())
+                .filter(i -> numbers.get(i) == numbers.get(i - 1) + 1)
+                .count();
+        return steps > 0 && steps * 2 >= cells.size() - 1 && numbers.stream().distinct().count() == numbers.size();
+    }
+
+    private boolean repeats() {
+        return cells.size() >= REPETITION_CELLS_MIN
+                && cells.stream().map(Row.Cell::text).distinct().count() * 2 <= cells.size();
+    }
+
+    private boolean mostly(Predicate<Row.Cell> test) {
+        return cells.stream().filter(test).count() * 2 > cells.size();
+    }
+}

@@ -1,0 +1,74 @@
+package org.gavel.node.catalogue.lots;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.gavel.node.catalogue.lots.GuestList.Guest;
+import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.text.Names;
+
+/** Converts the rows below the header to guests. A row without a paddle or a name is skipped and reported in a note. */
+final class GuestRows {
+    private static final Pattern PADDLE = Pattern.compile("#?(\\d{1,9})(?:[.,]0{1,2})?");
+
+    private final Columns columns;
+    private final Findings findings;
+    private final Map<Integer, Guest> guests = new LinkedHashMap<>();
+
+    GuestRows(Columns columns) {
+        this.columns = columns;
+        findings = new Findings(columns);
+    }
+
+    /**
+     * Parses all rows.
+     *
+     * @param name names the file and its sheet
+     */
+    GuestList list(String name, Reading reading) throws LotsFileException {
+        findings.rows().forEach(this::add);
+        findings.requireNoMistakes(name, reading);
+        if (guests.isEmpty()) {
+            throw new LotsFileException(name + " has no row with both a paddle and a name", reading);
+        }
+        return new GuestList(List.copyOf(guests.values()), findings.notes("paddle with a name"), reading);
+    }
+
+    private void add(Row row) {
+        String paddle = findings.line(row, Meaning.PADDLE);
+        String name = name(row);
+        if (paddle.isEmpty() || name.isEmpty()) {
+            findings.skip(row);
+            return;
+        }
+        Matcher digits = PADDLE.matcher(paddle);
+        int number = digits.matches() ? Integer.parseInt(digits.group(1)) : 0;
+        if (number < 1 || number > SaleWord.PADDLE_MAX) {
+            findings.mistake(row, Meaning.PADDLE, "'" + paddle + "' is not a paddle; use a number from 1 to " + SaleWord.PADDLE_MAX);
+            return;
+        }
+        try {
+            Guest before = guests.putIfAbsent(number, new Guest(number, Names.parse(name), row.number()));
+            if (before != null && !Names.isSame(before.name(), name)) {
+                findings.mistake(row, Meaning.PADDLE, number + " is already " + before.name() + "'s in row " + before.row()
+                        + "; give each guest a paddle, or put both names in one row");
+            }
+        } catch (IllegalArgumentException e) {
+            findings.mistake(row, columns.has(Meaning.NAME) ? Meaning.NAME : Meaning.LAST_NAME, e.getMessage());
+        }
+    }
+
+    /** Joins the parts of a name. Beside 'Vorname' or 'Apellido', a column 'Name' or 'Nombre' holds the other part. */
+    private String name(Row row) {
+        String first = findings.line(row, Meaning.FIRST_NAME);
+        String name = findings.line(row, Meaning.NAME);
+        String last = findings.line(row, Meaning.LAST_NAME);
+        boolean bothParts = columns.has(Meaning.FIRST_NAME) && columns.has(Meaning.LAST_NAME);
+        boolean complete = !name.isEmpty()
+                && (bothParts || (" " + name + " ").contains(" " + first + last + " ") && !name.equals(first + last));
+        return complete ? name : Header.oneLine(first + " " + name + " " + last);
+    }
+}

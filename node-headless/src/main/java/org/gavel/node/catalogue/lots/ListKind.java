@@ -1,0 +1,31 @@
+package org.gavel.node.catalogue.lots;
+
+import java.util.List;
+
+/** Says what a list is about, and so which columns it can have. */
+enum ListKind {
+    LOTS("columns.txt", Meaning.OF_LOTS, "lot, title, start price, reserve"),
+    GUESTS("guests.txt", Meaning.OF_GUESTS, "paddle, name");
+
+    private final Vocabulary vocabulary;
+    private final List<Meaning> meanings;
+    private final String exampleHeader;
+
+    ListKind(String resource, List<Meaning> meanings, String exampleHeader) {
+        this.vocabulary = new Vocabulary(resource);
+        this.meanings = meanings;
+        this.exampleHeader = exampleHeader;
+    }
+
+    Vocabulary vocabulary() {
+        return vocabulary;
+    }
+
+    List<Meaning> meanings() {
+        return meanings;
+    }
+
+    String exampleHeader() {
+        return exampleHeader;
+    }
+}
