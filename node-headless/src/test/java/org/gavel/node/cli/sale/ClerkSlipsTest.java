@@ -21,7 +21,7 @@ class ClerkSlipsTest {
 
     @BeforeEach
     void startTheCluster() throws IOException {
-        program.opener = new SimulatedHouse(5)::open;
+        program.opener = new SimulatedHouse(9)::open;
         Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,reserve\n1,Lamp,40,\n2,Sofa,100,150\n3,Jam,2,\n");
     }
 
