@@ -81,10 +81,10 @@ class SaleCommandsTest {
             $ results --json
             {"auctionId":"evening-1","itemId":"1","title":"Lamp","winner":"706164646c650030","winnerName":"Anna Berger (48)","priceCents":6000,"premiumCents":750,"owedCents":6750,"seller":"Anna"}
             $ sale evening-1 --json
-            {"saleId":"evening-1","title":"Our lots","way":"live","state":"finished","seq":18,"timeMs":MOMENTS,"front":"2","premiumPermille":125,"currency":"EUR","clerks":["00000000000000a0"],"you":"00000000000000a1","bidders":[{"paddle":47,"uid":"706164646c65002f","name":"","bids":1},{"paddle":48,"uid":"706164646c650030","name":"Anna Berger","bids":1},{"paddle":501,"uid":"00000000000000a2","name":"mika","bids":2}]}
-            {"lot":"1","title":"Lamp","state":"sold","priceCents":6000,"minimumCents":0,"bids":2,"leader":"706164646c650030","leaderName":"Anna Berger","paddle":48,"calls":1,"endsAtMs":0,"seller":"Anna"}
-            {"lot":"2","title":"Sofa","state":"passed","reserveMet":false,"priceCents":12000,"minimumCents":0,"bids":1,"leader":"00000000000000a2","leaderName":"mika","paddle":501,"calls":0,"endsAtMs":0}
-            {"lot":"12a","title":"Bicycle","state":"withdrawn","priceCents":0,"minimumCents":0,"bids":0,"paddle":0,"calls":0,"endsAtMs":0}
+            {"saleId":"evening-1","title":"Our lots","way":"live","state":"finished","seq":18,"timeMs":MOMENTS,"front":"2","premiumPermille":125,"currency":"EUR","clerks":["00000000000000a0"],"you":"00000000000000a1","bidders":[{"paddle":47,"uid":"706164646c65002f","name":"","bids":1},{"paddle":48,"uid":"706164646c650030","name":"Anna Berger","bids":1},{"paddle":501,"uid":"00000000000000a2","name":"mika","bids":2}],"deskClosed":false}
+            {"lot":"1","title":"Lamp","state":"sold","priceCents":6000,"minimumCents":0,"bids":2,"leader":"706164646c650030","leaderName":"Anna Berger","paddle":48,"calls":1,"endsAtMs":0,"seller":"Anna","runnerUp":{"bidder":"706164646c65002f","name":"","paddle":47,"amountCents":4000},"soldAtMs":MOMENTS}
+            {"lot":"2","title":"Sofa","state":"passed","reserveMet":false,"priceCents":12000,"minimumCents":0,"bids":1,"leader":"00000000000000a2","leaderName":"mika","paddle":501,"calls":0,"endsAtMs":0,"soldAtMs":0}
+            {"lot":"12a","title":"Bicycle","state":"withdrawn","priceCents":0,"minimumCents":0,"bids":0,"paddle":0,"calls":0,"endsAtMs":0,"soldAtMs":0}
             $ join evening-1 --as mika
                18  so far: lots sold for 60.00 in total; 'sale evening-1' shows all lots
                18  closed: 1 of 3 lots sold

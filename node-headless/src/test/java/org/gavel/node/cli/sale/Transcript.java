@@ -9,12 +9,12 @@ import org.gavel.node.cli.Program;
 
 /**
  * Compares commands with a transcript. A command such as {@code $ bid lamp-1 50} is followed by its output, its error
- * lines prefixed with {@code !}, and its exit code as in {@code [4]} unless that is 0. A {@code timeMs} of under a
+ * lines prefixed with {@code !}, and its exit code as in {@code [4]} unless that is 0. A time of under a
  * second depends on the simulated network's delays, and is written as {@code MOMENTS}.
  */
 final class Transcript {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|\\S+");
-    private static final Pattern MOMENTS = Pattern.compile("(?<=\"timeMs\":)[1-9]\\d{0,2}\\b");
+    private static final Pattern MOMENTS = Pattern.compile("(?<=\"(timeMs|soldAtMs)\":)[1-9]\\d{0,2}\\b");
 
     private final Program program;
 
