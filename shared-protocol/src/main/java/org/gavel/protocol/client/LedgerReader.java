@@ -108,8 +108,8 @@ final class LedgerReader {
             gaps.add("The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
                     + ", so those purchases are missing from the bills. Use results that were saved earlier.");
         }
-        if (!results.equals(last.sales()) || !entries.equals(last.entries())) {
-            last = Ledger.of(results, entries);
+        if (!results.equals(last.sales()) || !entries.equals(last.entries()) || !gaps.equals(last.gaps())) {
+            last = Ledger.of(results, entries).withGaps(gaps);
         }
         return last;
     }
