@@ -47,6 +47,8 @@ class SimulationSeedsTest {
         Campaign campaign = run(new CampaignSettings(1, SALE_SEEDS, DURATION_MS, 6, 9, 0, 3, null, 2, true, 0, 1));
         assertThat(campaign.summary().coverage().of("lots sold")).isGreaterThan(SALE_SEEDS);
         assertThat(campaign.summary().coverage().of("sales over and kept")).isPositive();
+        assertThat(campaign.summary().coverage().of("ledger entries acknowledged and kept")).isGreaterThan(SALE_SEEDS);
+        assertThat(campaign.summary().coverage().of("bills compared with the model")).isPositive();
         assertThat(campaign.summary().coverage().of("answered SAY")).isGreaterThan(20 * SALE_SEEDS);
     }
 
