@@ -1,0 +1,143 @@
+package org.gavel.node.cli.sale;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.gavel.node.cli.Program;
+import org.gavel.node.cli.SimulatedHouse;
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SaleWord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sends lists to a simulated cluster: late lots and corrections for a running sale, and lists that are refused. */
+class SellIntoTest {
+    @TempDir
+    Path folder;
+
+    private final Program program = new Program();
+
+    @BeforeEach
+    void startTheCluster() {
+        program.opener = new SimulatedHouse(5)::open;
+    }
+
+    private void bidForTheBicycle() throws IOException {
+        assertThat(sell("title,start price\nBicycle,80\nLamp,40\n", "--way", "silent", "--each", "2h"))
+                .isZero();
+        assertThat(program.run("bid", "sale-1/1", "90", "--as", "mika")).isZero();
+    }
+
+    private int sell(String list, String... options) throws IOException {
+        Path file = Files.writeString(folder.resolve("list.csv"), list);
+        program.out.clear();
+        program.err.clear();
+        return program.run(Stream.concat(Stream.of("sell", file.toString(), "--as", "clara"), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    /** Returns the number, title and price of each lot. */
+    private List<String> lots() {
+        program.out.clear();
+        program.run("sale", "sale-1");
+        return program.out.stream()
+                .skip(2)
+                .map(line -> line.split(" {2,}"))
+                .map(cells -> cells[0] + " " + cells[1] + " " + cells[3])
+                .toList();
+    }
+
+    @Test
+    void shouldMatchRowsWithoutLotNumbersByTitleAndAppendTheOthers() throws IOException {
+        bidForTheBicycle();
+        assertThat(sell("title,start price\nJar of jam,3\nBicycle,80\nCake,5\nLamp,45\n", "--into", "sale-1"))
+                .isZero();
+        List<String> shown = List.copyOf(program.out);
+
+        assertThat(lots()).containsExactly("1 Bicycle 90.00", "2 Lamp 45.00", "3 Jar of jam 3.00", "4 Cake 5.00");
+        assertThat(shown)
+                .contains("add lot 3 Jar of jam", "change lot 2 Lamp: the start price 40.00 becomes 45.00");
+    }
+
+    @Test
+    void shouldGiveABidToAnotherTitleOnlyAfterConfirmation() throws IOException {
+        bidForTheBicycle();
+        String list = "lot,title,start price\n1,Jar of jam,3\n";
+
+        assertThat(sell(list, "--into", "sale-1")).isEqualTo(ExitCode.USAGE);
+        assertThat(String.join("\n", program.err)).contains("90.00", "Bicycle", "Jar of jam", "--yes");
+        assertThat(lots()).contains("1 Bicycle 90.00");
+
+        assertThat(sell(list, "--into", "sale-1", "--yes")).isZero();
+        assertThat(lots()).contains("1 Jar of jam 90.00");
+    }
+
+    @Test
+    void shouldChangeNothingInADryRunOrWhenThePersonDeclines() throws IOException {
+        bidForTheBicycle();
+        String list = "title,start price\nCake,5\n";
+        assertThat(sell(list, "--into", "sale-1", "--dry-run", "--json")).isZero();
+        assertThat(program.out).singleElement().asString().contains("\"applied\":false", "\"added\":1", "Cake");
+
+        program.interactive = true;
+        program.input = "no\n";
+        assertThat(sell(list, "--into", "sale-1")).isEqualTo(ExitCode.REFUSED);
+        assertThat(lots()).hasSize(2);
+
+        program.input = "yes\n";
+        assertThat(sell(list, "--into", "sale-1")).isZero();
+        assertThat(lots()).hasSize(3);
+    }
+
+    @Test
+    void shouldEndANewSaleThatRefusesItsLots() throws IOException {
+        CommandContext.Opener cluster = program.opener;
+        program.opener = options -> withEmptiedLists(cluster.open(options));
+        assertThat(sell("title,start price\nCake,5\n", "--way", "live", "--name", "second"))
+                .isEqualTo(ExitCode.REFUSED);
+
+        program.opener = cluster;
+        assertThat(program.err).containsExactly("the list has no lots");
+        assertThat(sell("title,start price\nCake,5\n", "--way", "live", "--name", "second"))
+                .as("%s", program.err)
+                .isZero();
+    }
+
+    /** Returns a house that empties each list of lots on its way, so that the sale refuses it. */
+    private static AuctionHouse withEmptiedLists(AuctionHouse house) {
+        return (AuctionHouse) Proxy.newProxyInstance(
+                AuctionHouse.class.getClassLoader(),
+                new Class<?>[] {AuctionHouse.class},
+                (proxy, method, arguments) -> method.getName().equals("say")
+                                && ((SaleWord) arguments[1]).type().equals("lots")
+                        ? house.say((String) arguments[0], SaleWord.lots(List.of()))
+                        : method.invoke(house, arguments));
+    }
+
+    @Test
+    void shouldRefuseTheSameListsInLotsAndSellWithoutStartingASale() throws IOException {
+        String tooLarge = IntStream.rangeClosed(1, 400)
+                .mapToObj(lot -> lot + ",Lamp " + lot + ",5," + "long ".repeat(700) + "\n")
+                .collect(Collectors.joining("", "lot,title,start price,description\n", ""));
+        for (String list : List.of("lot,title,start price\n1/2,Lamp,5\n", tooLarge)) {
+            assertThat(sell(list, "--way", "live", "--name", "second")).isEqualTo(ExitCode.USAGE);
+            List<String> refusal = List.copyOf(program.err);
+            program.err.clear();
+
+            assertThat(program.run("lots", folder.resolve("list.csv").toString())).isEqualTo(ExitCode.USAGE);
+            assertThat(program.err).isEqualTo(refusal);
+        }
+        program.run("list");
+        assertThat(program.out).isNotEmpty().noneMatch(line -> line.contains("second"));
+    }
+}
