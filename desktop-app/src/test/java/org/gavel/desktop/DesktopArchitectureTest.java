@@ -27,12 +27,13 @@ class DesktopArchitectureTest {
     private static final List<String> LAYERS = List.of(
         "feed", "model.election", "model", "model.preferences", "model.replay",
         "ui", "ui.glossary", "export",
-        "screens.bidform", "screens.sale", "screens.auctions", "screens.ring", "screens.election",
+        "screens.bidform", "screens.ledger", "screens.sale", "screens.auctions", "screens.checkout",
+        "screens.ring", "screens.election",
         "screens.power", "screens.cluster", "screens.timeline", "screens.charts",
         "screens.settings", "screens.learn.lesson", "screens.learn",
         "shell.bars", "shell.help", "shell.snapshot", "shell", "launch", "");
     /** The sale and the bid form are parts of the Auctions screen. */
-    private static final List<String> SCREENS = List.of("cluster", "auctions", "timeline", "charts", "settings", "learn");
+    private static final List<String> SCREENS = List.of("cluster", "auctions", "timeline", "charts", "settings", "learn", "checkout");
 
     private final JavaClasses window = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.gavel.desktop");
 

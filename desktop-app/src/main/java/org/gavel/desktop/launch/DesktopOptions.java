@@ -100,7 +100,7 @@ public final class DesktopOptions {
     public Path snapshot;
 
     @Option(names = "--screen", paramLabel = "NAME", converter = ScreenConverter.class, defaultValue = "cluster",
-        description = "which screen to open: cluster, auctions, timeline, charts, preferences or learn (default: ${DEFAULT-VALUE})")
+        description = "which screen to open: cluster, auctions, timeline, charts, preferences, learn or checkout (default: ${DEFAULT-VALUE})")
     ScreenId screen = ScreenId.CLUSTER;
 
     Boolean dark;
@@ -180,7 +180,7 @@ public final class DesktopOptions {
                     return screen;
                 }
             }
-            throw new TypeConversionException("--screen must be cluster, auctions, timeline, charts, preferences or learn, not '" + text + "'");
+            throw new TypeConversionException("--screen must be cluster, auctions, timeline, charts, preferences, learn or checkout, not '" + text + "'");
         }
     }
 

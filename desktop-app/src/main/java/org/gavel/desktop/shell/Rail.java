@@ -66,6 +66,7 @@ final class Rail extends VBox {
             case CHARTS -> new FontIcon(Feather.ACTIVITY);
             case PREFERENCES -> new FontIcon(Feather.SETTINGS);
             case LEARN -> new FontIcon(Feather.BOOK_OPEN);
+            case CHECKOUT -> new FontIcon(Feather.CREDIT_CARD);
         };
     }
 }

@@ -3,6 +3,7 @@ package org.gavel.desktop.shell;
 import java.util.List;
 import org.gavel.desktop.screens.auctions.AuctionsScreen;
 import org.gavel.desktop.screens.charts.ChartsScreen;
+import org.gavel.desktop.screens.checkout.CheckoutScreen;
 import org.gavel.desktop.screens.cluster.ClusterScreen;
 import org.gavel.desktop.screens.learn.LearnScreen;
 import org.gavel.desktop.screens.settings.PreferencesScreen;
@@ -21,6 +22,6 @@ final class Screens {
     static List<Screen> create() {
         AuctionsScreen auctions = new AuctionsScreen();
         return List.of(new ClusterScreen(auctions.bidPanel()), auctions, new TimelineScreen(), new ChartsScreen(),
-            new PreferencesScreen(), new LearnScreen());
+            new PreferencesScreen(), new LearnScreen(), new CheckoutScreen());
     }
 }

@@ -10,6 +10,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Spinner;
+import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -109,7 +110,9 @@ public final class Overlay extends VBox {
                 pressed.fire();
             }
             default -> {
-                return !(focus instanceof TextInputControl || focus instanceof Spinner<?>) && navigate(event.getCode());
+                return !(focus instanceof TextInputControl || focus instanceof Spinner<?>)
+                        && !(focus instanceof TableView<?>)
+                        && navigate(event.getCode());
             }
         }
         return true;

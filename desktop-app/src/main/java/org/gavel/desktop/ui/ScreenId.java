@@ -2,9 +2,10 @@ package org.gavel.desktop.ui;
 
 import java.util.Locale;
 
-/** The screens, in the order in which Ctrl+1 to Ctrl+6 open them. */
+/** The screens, in the order in which Ctrl+1 to Ctrl+7 open them. */
 public enum ScreenId {
-    CLUSTER("Cluster"), AUCTIONS("Auctions"), TIMELINE("Timeline"), CHARTS("Charts"), PREFERENCES("Preferences"), LEARN("Learn");
+    CLUSTER("Cluster"), AUCTIONS("Auctions"), TIMELINE("Timeline"), CHARTS("Charts"), PREFERENCES("Preferences"), LEARN("Learn"),
+    CHECKOUT("Checkout");
 
     private final String title;
 

@@ -1,159 +1,131 @@
 package org.gavel.desktop.screens.sale;
 
-import java.nio.file.Files;
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import javafx.beans.property.ReadOnlyStringWrapper;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.stage.FileChooser;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.ledger.LedgerFiles;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.screens.ledger.TextTable;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.desktop.ui.Notice;
-import org.gavel.node.catalogue.results.BillsPage;
-import org.gavel.node.catalogue.results.Results;
-import org.gavel.node.catalogue.results.ResultsFile;
-import org.gavel.protocol.client.BidderInfo;
-import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.text.PlainText;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
 
 /**
- * Shows a sale's results by lot, bidder or seller, including while it runs, and exports them as a spreadsheet or as
- * printable bills.
+ * Shows a sale's results by lot, bidder or seller, including while it runs. The clerk corrects a lot from here, and
+ * saves the results and the bills of the whole event.
  */
 final class ResultsPane extends VBox implements SaleTab {
+    static final String CORRECT = "results-correct-lot";
     /** The columns that are aligned to the right. */
     private static final Set<String> NUMBERS = Set.of("Price", "To pay", "Sold", "Not sold", "Total", "Bids");
 
-    /** The ways to group the results. */
-    enum By {
-        LOT("By lot", List.of("Lot", "Title", "Price", "To pay", "Bidder", "Seller")) {
-            @Override
-            List<List<String>> rows(Results results, SaleInfo sale) {
-                List<List<String>> rows = new ArrayList<>();
-                results.sold()
-                        .forEach(one -> rows.add(List.of(
-                                one.itemId(),
-                                one.title(),
-                                amount(sale, one.priceCents()),
-                                amount(sale, one.owedCents()),
-                                one.bidder(),
-                                one.seller())));
-                results.unsold()
-                        .forEach(one -> rows.add(List.of(
-                                one.itemId(),
-                                one.title(),
-                                "",
-                                "",
-                                "not sold" + (one.reason().isEmpty() ? "" : ": " + one.reason()),
-                                one.seller())));
-                return rows;
-            }
-        },
-        BIDDER("By bidder", List.of("Bidder", "Lots", "To pay")) {
-            @Override
-            List<List<String>> rows(Results results, SaleInfo sale) {
-                return results.bills().stream()
-                        .map(bill -> List.of(
-                                bill.bidder(),
-                                String.join(
-                                        ", ",
-                                        bill.purchases().stream()
-                                                .map(Results.Purchase::itemId)
-                                                .toList()),
-                                amount(sale, bill.owedCents())))
-                        .toList();
-            }
-        },
-        SELLER("By seller", List.of("Seller", "Sold", "Not sold", "Total")) {
-            @Override
-            List<List<String>> rows(Results results, SaleInfo sale) {
-                return results.proceeds().stream()
-                        .map(one -> List.of(
-                                one.seller(),
-                                Integer.toString(one.sold()),
-                                Integer.toString(one.unsold()),
-                                amount(sale, one.priceCents())))
-                        .toList();
-            }
-        },
-        /** Lists every paddle, including those that bought nothing, for the check-out desk. */
-        PADDLE("Paddles", List.of("Paddle", "Name", "Bids")) {
-            @Override
-            List<List<String>> rows(Results results, SaleInfo sale) {
-                return sale.bidders().stream()
-                        .sorted(Comparator.comparingInt(BidderInfo::paddle))
-                        .map(one -> List.of(
-                                Integer.toString(one.paddle()), PlainText.line(one.name()), Long.toString(one.bids())))
-                        .toList();
-            }
-        };
-
-        private final String title;
-        private final List<String> columns;
-
-        By(String title, List<String> columns) {
-            this.title = title;
-            this.columns = columns;
-        }
-
-        abstract List<List<String>> rows(Results results, SaleInfo sale);
-
-        @Override
-        public String toString() {
-            return title;
-        }
-    }
-
-    private static final String NOT_SAVED = "Not saved";
+    private static final Map<String, Integer> WIDTHS_PX = Map.of("Lot", 50, "Title", 200, "At the hammer", 190, "Seller", 90);
+    private static final int TEXT_PX = 160;
+    private static final int NUMBER_PX = 95;
+    private static final double GAP_PX = 8;
 
     private final Desk desk;
-    private final ChoiceBox<By> by = new ChoiceBox<>();
+    private final LedgerModel source;
+    private final ChoiceBox<ResultsView> by = new ChoiceBox<>();
     private final TableView<List<String>> table = new TableView<>();
     private final Label sum = new Label();
-    private final Label placeholder = new Label("Nothing has been sold yet.");
+    private final Label trouble = Labels.wrapping("", "callout", "warning");
+    private final Label placeholder = new Label();
+    private final HBox saving = new HBox(GAP_PX);
+    private final FlowPane actions = new FlowPane(GAP_PX, GAP_PX);
+    /** The buttons that correct the selected lot, each with the lots to which it applies. */
+    private final Map<Button, Predicate<ResultRow>> corrections = new LinkedHashMap<>();
+
     private SaleModel sale;
     private long shownSeq = -1;
 
     ResultsPane(Desk desk) {
         super();
         this.desk = desk;
+        source = new LedgerModel(desk::house, desk.ui(), this::refresh);
         getStyleClass().add("board-side");
+        trouble.setMaxWidth(Double.MAX_VALUE);
+        table.setId(Ids.Sale.RESULTS);
+        table.setPlaceholder(placeholder);
+        table.getSelectionModel().selectedItemProperty().addListener((property, was, now) -> enableCorrections());
+        VBox.setVgrow(table, Priority.ALWAYS);
+        buildCorrections();
+        getChildren().addAll(head(), trouble, table, actions);
+        columns(ResultsView.LOT);
+    }
+
+    private HBox head() {
         by.setId(Ids.Sale.RESULTS_BY);
-        by.getItems().setAll(By.values());
-        by.setValue(By.LOT);
+        by.getItems().setAll(ResultsView.values());
+        by.setValue(ResultsView.LOT);
         by.setAccessibleText("Group the results");
         by.valueProperty().addListener((property, was, now) -> columns(now));
         by.setMinWidth(USE_PREF_SIZE);
         sum.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(sum, Priority.ALWAYS);
-        table.setId(Ids.Sale.RESULTS);
-        table.setPlaceholder(placeholder);
-        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-        VBox.setVgrow(table, Priority.ALWAYS);
-        HBox row = new HBox(
-                by,
-                sum,
-                button("Save spreadsheet…", Ids.Sale.SAVE, this::spreadsheet),
-                button("Save bills…", Ids.Sale.BILLS, this::bills));
+        LedgerFiles files = new LedgerFiles(desk);
+        saving.getChildren()
+                .addAll(
+                        button("Save spreadsheet…", Ids.Sale.SAVE, () -> files.results(source.ledger())),
+                        button("Save bills…", Ids.Sale.BILLS, () -> files.allBills(source.ledger())));
+        HBox row = new HBox(by, sum, saving, button("Checkout", "results-checkout", () -> desk.open(ScreenId.CHECKOUT)));
         row.setAlignment(Pos.CENTER_LEFT);
         row.getStyleClass().add("row");
-        getChildren().addAll(row, table);
-        columns(By.LOT);
+        return row;
+    }
+
+    private void buildCorrections() {
+        LotCorrections dialogs = new LotCorrections(desk, source);
+        Button correct = correction("Correct paddle or price…", CORRECT, row -> true, dialogs::correct);
+        correction("Void…", "results-void-lot", ResultRow::isSold, dialogs::voidSale);
+        correction(
+                "Sell to the runner-up…",
+                "results-runner-up-lot",
+                row -> row.runnerUp() != null && !row.runnerUp().equals(row.buyer()),
+                dialogs::sellToRunnerUp);
+        correction("Put up again…", "results-reoffer-lot", row -> !sale.isOver(), dialogs::putUpAgain);
+        actions.getChildren().add(Labels.of("Select a sold lot to correct it.", "subtle"));
+        actions.setMinHeight(USE_PREF_SIZE);
+        table.setOnKeyPressed(pressed -> {
+            if (pressed.getCode() == KeyCode.ENTER) {
+                correct.fire();
+                pressed.consume();
+            }
+        });
+        table.setRowFactory(any -> {
+            TableRow<List<String>> row = new TableRow<>();
+            row.setOnMouseClicked(clicked -> {
+                if (clicked.getClickCount() == 2 && !row.isEmpty()) {
+                    correct.fire();
+                }
+            });
+            return row;
+        });
+    }
+
+    private Button correction(String text, String id, Predicate<ResultRow> applies, Consumer<ResultRow> ask) {
+        Button button = button(text, id, () -> ask.accept(selectedLot()));
+        corrections.put(button, applies);
+        actions.getChildren().add(button);
+        return button;
     }
 
     private static Button button(String text, String id, Runnable action) {
@@ -164,83 +136,69 @@ final class ResultsPane extends VBox implements SaleTab {
         return button;
     }
 
-    private void columns(By now) {
+    private void columns(ResultsView view) {
+        table.getItems().clear();
         table.getColumns().clear();
-        for (int i = 0; i < now.columns.size(); i++) {
-            table.getColumns().add(column(now.columns.get(i), i));
+        for (String name : view.columns()) {
+            int index = view.columns().indexOf(name);
+            if (NUMBERS.contains(name)) {
+                TextTable.numberColumn(table, name, NUMBER_PX, row -> row.get(index));
+            } else {
+                TextTable.column(table, name, WIDTHS_PX.getOrDefault(name, TEXT_PX), row -> row.get(index));
+            }
         }
-        shownSeq = -1;
         refresh();
-    }
-
-    private static TableColumn<List<String>, String> column(String name, int index) {
-        TableColumn<List<String>, String> column = new TableColumn<>(name);
-        Function<List<String>, String> text = row -> index < row.size() ? row.get(index) : "";
-        column.setCellValueFactory(cell -> new ReadOnlyStringWrapper(text.apply(cell.getValue())));
-        column.setSortable(false);
-        if (NUMBERS.contains(name)) {
-            column.getStyleClass().add("number");
-        }
-        column.setPrefWidth(name.equals("Title") ? 260 : 90);
-        return column;
     }
 
     @Override
     public void show(SaleModel now) {
-        sale = now;
-        refresh();
+        if (now != sale) {
+            sale = now;
+            source.reset();
+        } else if (now.info().seq() != shownSeq) {
+            source.reload();
+            refresh();
+        }
+        shownSeq = now.info().seq();
+        source.poll(desk.view().get().nowMs());
+    }
+
+    private boolean isKnown() {
+        return sale != null
+                && source.ledger().sales().stream()
+                        .anyMatch(one -> one.saleId().equals(sale.info().saleId()));
     }
 
     private void refresh() {
-        if (sale != null && sale.info().seq() != shownSeq) {
-            shownSeq = sale.info().seq();
-            Results results = Results.of(sale.info());
-            table.getItems().setAll(by.getValue().rows(results, sale.info()));
-            long owed = results.sold().stream()
-                    .mapToLong(Results.Purchase::owedCents)
-                    .sum();
-            sum.setText(sale.soldSummary()
-                    + (owed == sale.soldCents()
-                            ? ""
-                            : ", with premiums " + sale.money().format(owed)));
+        Ledger ledger = source.ledger();
+        boolean known = isKnown();
+        TextTable.fill(table, known ? by.getValue().rows(ledger, sale.info()) : List.of(), row -> row.get(0));
+        sum.setText(known ? ResultsView.summary(ledger, sale.info()) : "");
+        placeholder.setText(known ? "Nothing has been sold yet." : "Waiting for the results…");
+        saving.setDisable(!known);
+        trouble.setText(source.trouble());
+        Visibility.show(!source.trouble().isEmpty(), trouble);
+        Visibility.show(by.getValue() == ResultsView.LOT && !desk.readOnly(), actions);
+        enableCorrections();
+    }
+
+    /** Returns the selected lot if it was knocked down, and otherwise null. */
+    private ResultRow selectedLot() {
+        List<String> cells = table.getSelectionModel().getSelectedItem();
+        if (cells == null || by.getValue() != ResultsView.LOT || !isKnown()) {
+            return null;
         }
+        ResultRow row = source.ledger().row(sale.info().saleId(), cells.get(0));
+        return row.hammer() == null ? null : row;
     }
 
-    private void spreadsheet() {
-        FileSaver.ask(
-                desk,
-                "Save the results",
-                sale.info().saleId() + ".xlsx",
-                NOT_SAVED,
-                file -> {
-                    ResultsFile.write(file, Results.of(sale.info()), Locale.getDefault(Locale.Category.FORMAT));
-                    return Notice.of("Saved", file.toString());
-                },
-                new FileChooser.ExtensionFilter("Excel, LibreOffice, Google Sheets", "*.xlsx"),
-                new FileChooser.ExtensionFilter("CSV (this computer's regional format)", "*.csv"));
-    }
-
-    private void bills() {
-        FileSaver.ask(
-                desk,
-                "Save the bills",
-                sale.info().saleId() + ".html",
-                NOT_SAVED,
-                file -> {
-                    Files.writeString(
-                            file,
-                            BillsPage.html(Results.of(sale.info()), sale.info().title(), LocalDate.now()));
-                    return Notice.of("Saved", file + ". Open it in a browser to print one page per buyer.");
-                },
-                new FileChooser.ExtensionFilter("Web page", "*.html"));
+    private void enableCorrections() {
+        ResultRow row = selectedLot();
+        corrections.forEach((button, applies) -> button.setDisable(row == null || desk.readOnly() || !applies.test(row)));
     }
 
     @Override
     public void focus() {
         table.requestFocus();
-    }
-
-    private static String amount(SaleInfo sale, long cents) {
-        return new MoneyFormat(sale.currency()).format(cents);
     }
 }

@@ -200,7 +200,7 @@ public final class TopBar {
      * draws a cluster of its own, which figures about this one would contradict.
      */
     private void arrange(Content content) {
-        boolean bidding = content.screen() == ScreenId.AUCTIONS;
+        boolean bidding = content.screen() == ScreenId.AUCTIONS || content.screen() == ScreenId.CHECKOUT;
         boolean aboutNodes = !bidding
                 && content.screen() != ScreenId.LEARN
                 && !content.header().nodes().isEmpty();

@@ -1,14 +1,18 @@
 package org.gavel.desktop.screens.sale;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Notice;
-import org.gavel.node.catalogue.results.Results;
+import org.gavel.protocol.client.SaleResults;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,17 +27,37 @@ class ResultsPaneTest {
             .bid(3, SampleSale.NOA, 1_005)
             .end(3, "sold");
 
+    private final FakeLedger cluster = new FakeLedger(SaleResults.of(lots.info()));
+
     @Test
     void shouldListResultsByLotAndByBidder() {
-        Results results = Results.of(lots.info());
-        assertThat(ResultsPane.By.LOT.rows(results, lots.info()))
+        Ledger ledger = cluster.ledger();
+        assertThat(ResultsView.LOT.rows(ledger, lots.info()))
                 .containsExactly(
-                        List.of("1", "Thing 1", "20.00", "22.00", "noa (17)", ""),
-                        List.of("3", "Thing 3", "10.05", "11.06", "noa (17)", ""),
-                        List.of("2", "Thing 2", "", "", "not sold: nobody bid", ""));
-        assertThat(ResultsPane.By.BIDDER.rows(results, lots.info()))
-                .containsExactly(List.of("noa (17)", "1, 3", "33.06"));
-        assertThat(ResultsPane.By.PADDLE.rows(results, lots.info())).containsExactly(List.of("17", "noa", "1"));
+                        List.of("1", "Thing 1", "20.00", "22.00", "noa (17)", "", ""),
+                        List.of("2", "Thing 2", "", "", "not sold: nobody bid", "", ""),
+                        List.of("3", "Thing 3", "10.05", "11.06", "noa (17)", "", ""));
+        assertThat(ResultsView.BIDDER.rows(ledger, lots.info())).containsExactly(List.of("noa (17)", "1, 3", "33.06"));
+        assertThat(ResultsView.PADDLE.rows(ledger, lots.info())).containsExactly(List.of("17", "noa", "1"));
+    }
+
+    @Test
+    void shouldShowTheHammerBesideACorrection() {
+        Ledger ledger = cluster.append(correction("4", "30"), "misheard");
+        assertThat(ResultsView.LOT.rows(ledger, lots.info()).get(0))
+                .containsExactly("1", "Thing 1", "30.00", "33.00", "paddle 4", "20.00 to noa (17)", "");
+        assertThat(ResultsView.summary(ledger, lots.info())).isEqualTo("2 sold for 40.05, with premiums 44.06");
+    }
+
+    @Test
+    void shouldRefuseACorrectionThatChangesNothingOrNamesNobody() {
+        assertThatThrownBy(() -> correction("17", "20")).hasMessage("change the paddle or the price");
+        assertThatThrownBy(() -> correction("Ada", "20")).hasMessageContaining("no guest is known");
+    }
+
+    private Change correction(String buyer, String price) {
+        Ledger ledger = cluster.ledger();
+        return LotCorrections.correction(ledger, ledger.row(lots.info().saleId(), "1"), buyer, price);
     }
 
     @Test

@@ -1,0 +1,68 @@
+package org.gavel.desktop.screens.checkout;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.ResultRow;
+
+/**
+ * The words of one guest's bills.
+ *
+ * @param balances one for each currency
+ */
+record BillView(String guest, Message collection, List<Line> lines, List<Balance> balances) {
+    /** A lot, the premium or an extra charge. */
+    record Line(String lot, String item, String sale, String amount) {}
+
+    /** What is left to do about one currency. The style is that of a callout. */
+    record Balance(String heading, String detail, String amount, String style) {}
+
+    static BillView of(Guest guest, List<Bill> bills) {
+        List<Line> lines = new ArrayList<>();
+        for (Bill bill : bills) {
+            for (ResultRow row : bill.purchases()) {
+                String item = row.title() + (row.isCorrected() ? " (corrected)" : "");
+                lines.add(new Line(row.lot(), item, row.saleTitle(), bill.format(row.priceCents())));
+            }
+            if (bill.premiumCents() != 0) {
+                lines.add(new Line("", "Buyer's premium", "", bill.format(bill.premiumCents())));
+            }
+            bill.extras().forEach(extra -> lines.add(new Line("", extra.title(), "", bill.format(extra.cents()))));
+        }
+        return new BillView(
+                guest.label(), collection(bills), lines, bills.stream().map(BillView::balance).toList());
+    }
+
+    private static Message collection(List<Bill> bills) {
+        List<ResultRow> lots =
+                bills.stream().flatMap(bill -> bill.purchases().stream()).toList();
+        List<String> left = lots.stream().filter(row -> !row.collected()).map(ResultRow::lot).toList();
+        if (left.isEmpty()) {
+            return lots.isEmpty() ? Message.NONE : Message.good("Collected");
+        }
+        return left.size() == lots.size()
+                ? Message.plain(left.size() + (left.size() == 1 ? " lot" : " lots") + " to collect")
+                : Message.warning("Still to collect: lot " + left.get(0)
+                        + (left.size() == 1 ? "" : " and " + (left.size() - 1) + " more"));
+    }
+
+    private static Balance balance(Bill bill) {
+        long balanceCents = bill.balanceCents();
+        String payments = bill.payments().stream()
+                .map(one -> (one.cents() < 0 ? "refunded " : "paid ") + bill.format(Math.abs(one.cents())) + " ("
+                        + one.method().word() + ")")
+                .collect(Collectors.joining(", "));
+        String detail = payments.isEmpty() ? "" : "Total " + bill.format(bill.totalCents()) + ", " + payments;
+        if (balanceCents < 0) {
+            return new Balance("Refund due", detail, bill.format(-balanceCents), "bad");
+        }
+        if (balanceCents == 0) {
+            return new Balance("Paid", detail, bill.format(0) + " due", "good");
+        }
+        return payments.isEmpty()
+                ? new Balance("To pay", "", bill.format(balanceCents), "plain")
+                : new Balance("Remainder to pay", detail, bill.format(balanceCents), "warning");
+    }
+}

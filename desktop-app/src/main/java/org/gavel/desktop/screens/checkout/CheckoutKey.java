@@ -1,0 +1,50 @@
+package org.gavel.desktop.screens.checkout;
+
+import java.util.Locale;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
+import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyEvent;
+import org.gavel.desktop.ui.KeyNames;
+
+/** The checkout's commands. None has a plain letter for its key, so that typing a name can never pay a bill. */
+enum CheckoutKey {
+    CASH("Paid cash", KeyCode.F6),
+    CARD("Paid by card", KeyCode.F7),
+    OTHER("Other", KeyCode.F8),
+    COLLECTED("Collected", KeyCode.F9),
+    NAME("Name…", KeyCode.F2),
+    EXTRA("Extra line…", KeyCode.F3),
+    PRINT("Print…", KeyCode.P, KeyCombination.SHORTCUT_DOWN),
+    UNDO("Undo", KeyCode.Z, KeyCombination.SHORTCUT_DOWN);
+
+    private final String title;
+    private final KeyCodeCombination keys;
+
+    CheckoutKey(String title, KeyCode code, KeyCombination.Modifier... modifiers) {
+        this.title = title;
+        this.keys = new KeyCodeCombination(code, modifiers);
+    }
+
+    String title() {
+        return title;
+    }
+
+    String id() {
+        return "checkout-" + name().toLowerCase(Locale.ROOT) + "-key";
+    }
+
+    /** Returns the key's name as this operating system writes it. */
+    String keyName() {
+        return KeyNames.in((keys.getCode().isFunctionKey() ? "" : "Ctrl+") + keys.getCode().getName());
+    }
+
+    boolean matches(KeyEvent event) {
+        return keys.match(event);
+    }
+
+    /** Returns whether this is one of the steps of serving a guest, which have the large buttons. */
+    boolean isMain() {
+        return compareTo(COLLECTED) <= 0;
+    }
+}

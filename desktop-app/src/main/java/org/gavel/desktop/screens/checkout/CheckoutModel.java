@@ -1,0 +1,325 @@
+package org.gavel.desktop.screens.checkout;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.gavel.desktop.screens.ledger.LedgerFiles;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.ledger.PaymentMethod;
+
+/** The state of one checkout desk: the guest at the counter, the entries under way and those that can be undone. */
+final class CheckoutModel {
+    /** A guest in a list. */
+    record GuestRow(Bidder key, String paddle, String name, String due) {}
+
+    private final LedgerModel source;
+    private final BooleanSupplier readOnly;
+    private final Runnable onChange;
+    private final List<Change> pending = new ArrayList<>();
+    /** The numbers of this desk's entries, newest first. */
+    private final Deque<Integer> ownEntries = new ArrayDeque<>();
+
+    private String typed = "";
+    /** The guest who was picked from a list or served, or null. The choice outlasts a change of name. */
+    private Bidder chosen;
+
+    private int highlighted;
+    private Message outcome = Message.NONE;
+    /** Whether the outcome is a failure, which the answer to another entry under way must not replace. */
+    private boolean failed;
+
+    CheckoutModel(LedgerModel source, BooleanSupplier readOnly, Runnable onChange) {
+        this.source = source;
+        this.readOnly = readOnly;
+        this.onChange = onChange;
+    }
+
+    private Ledger ledger() {
+        return source.ledger();
+    }
+
+    /** Forgets everything, because the window shows another cluster. */
+    void reset() {
+        pending.clear();
+        ownEntries.clear();
+        outcome = Message.NONE;
+        type("");
+    }
+
+    // ---------------------------------------------------------------- finding the guest
+
+    void type(String text) {
+        typed = text;
+        chosen = null;
+        highlighted = 0;
+        onChange.run();
+    }
+
+    void move(int rows) {
+        highlighted = Math.max(0, Math.min(matches().size() - 1, highlighted + rows));
+        onChange.run();
+    }
+
+    int highlighted() {
+        return highlighted;
+    }
+
+    void chooseHighlighted() {
+        if (guest() == null && highlighted < matches().size()) {
+            choose(matches().get(highlighted));
+        }
+    }
+
+    void choose(GuestRow row) {
+        chosen = row.key();
+        onChange.run();
+    }
+
+    /** Returns the guest at the counter, or null if no guest or several guests match. */
+    Guest guest() {
+        if (chosen != null && ledger().guest(chosen).isPresent()) {
+            return ledger().guest(chosen).get();
+        }
+        List<Guest> found = GuestSearch.find(ledger(), typed);
+        return found.size() == 1 ? found.get(0) : null;
+    }
+
+    /** Returns the typed paddle if nobody holds it. */
+    OptionalInt unknownPaddle() {
+        return guest() == null && matches().isEmpty() ? GuestSearch.paddle(typed) : OptionalInt.empty();
+    }
+
+    List<GuestRow> matches() {
+        return rows(GuestSearch.find(ledger(), typed));
+    }
+
+    /** Returns the heading that stands in place of a bill. */
+    String prompt() {
+        int count = matches().size();
+        OptionalInt paddle = GuestSearch.paddle(typed);
+        if (typed.isBlank()) {
+            return "Who is next?";
+        } else if (count == 0) {
+            return paddle.isPresent() ? "Nobody has paddle " + paddle.getAsInt() : "No guest matches";
+        }
+        return paddle.isPresent()
+                ? "Paddle " + paddle.getAsInt() + " belongs to " + count + " guests. Which one is here?"
+                : count + " guests match";
+    }
+
+    String advice() {
+        return unknownPaddle().isPresent() && canWrite()
+                ? "Check the number, or press " + CheckoutKey.NAME.keyName() + " to give this paddle to a guest."
+                : "Type a paddle number or part of a name to see the bill.";
+    }
+
+    // ---------------------------------------------------------------- what is shown
+
+    String title() {
+        String title = LedgerFiles.title(ledger());
+        return title.isEmpty() ? "Bills" : title;
+    }
+
+    boolean isEmpty() {
+        return ledger().guests().isEmpty();
+    }
+
+    List<String> warnings() {
+        return ledger().warnings();
+    }
+
+    /** Returns the bill of the guest at the counter, or null. */
+    BillView bill() {
+        Guest guest = guest();
+        return guest == null ? null : BillView.of(guest, ledger().bills(guest));
+    }
+
+    /** Returns the bills of the guest at the counter, one for each currency. */
+    List<Bill> bills() {
+        Guest guest = guest();
+        return guest == null ? List.of() : ledger().bills(guest);
+    }
+
+    /** Returns the guests who owe something or are owed a refund, by paddle. */
+    List<GuestRow> unpaid() {
+        return rows(ledger().bills().stream()
+                .filter(bill -> bill.balanceCents() != 0)
+                .map(Bill::guest)
+                .distinct()
+                .sorted(Comparator.comparingInt(Guest::paddle))
+                .toList());
+    }
+
+    String unpaidHeading() {
+        long count = ledger().unpaid().stream().map(Bill::guest).distinct().count();
+        return count == 0 ? "Unpaid" : count + (count == 1 ? " guest has" : " guests have") + " not paid";
+    }
+
+    String unpaidTotals() {
+        List<String> parts = new ArrayList<>();
+        addTotal(parts, "Due", Ledger.totals(ledger().unpaid(), Bill::balanceCents));
+        addTotal(parts, "To refund", Ledger.totals(ledger().refundsDue(), bill -> -bill.balanceCents()));
+        for (PaymentMethod method : PaymentMethod.values()) {
+            addTotal(parts, "Taken (" + method.word() + ")", ledger().takings(method));
+        }
+        return String.join("\n", parts);
+    }
+
+    private static void addTotal(List<String> parts, String name, List<Amount> amounts) {
+        if (!amounts.isEmpty()) {
+            parts.add(name + ": " + LedgerModel.list(amounts));
+        }
+    }
+
+    private List<GuestRow> rows(List<Guest> guests) {
+        Map<Guest, String> due = ledger().bills().stream()
+                .filter(bill -> bill.balanceCents() != 0)
+                .collect(Collectors.groupingBy(
+                        Bill::guest,
+                        Collectors.mapping(bill -> bill.format(bill.balanceCents()), Collectors.joining(", "))));
+        return guests.stream()
+                .map(guest -> new GuestRow(
+                        guest.reference(),
+                        guest.paddles().isEmpty() ? "" : Integer.toString(guest.paddle()),
+                        guest.name(),
+                        due.getOrDefault(guest, "")))
+                .toList();
+    }
+
+    /** Returns what became of the last entry. */
+    Message outcome() {
+        return readOnly.getAsBoolean()
+                ? Message.plain("This window is read-only, so it cannot record payments.")
+                : outcome;
+    }
+
+    // ---------------------------------------------------------------- commands
+
+    boolean canWrite() {
+        return source.isLoaded() && !readOnly.getAsBoolean();
+    }
+
+    boolean allows(CheckoutKey key) {
+        List<Bill> bills = bills();
+        return switch (key) {
+            case CASH, CARD, OTHER ->
+                canWrite() && !isPaying() && bills.stream().anyMatch(bill -> bill.balanceCents() != 0);
+            case COLLECTED ->
+                canWrite() && bills.stream().anyMatch(bill -> !bill.purchases().isEmpty() && !bill.isCollected());
+            case NAME -> canWrite() && (guest() != null || unknownPaddle().isPresent());
+            case EXTRA -> canWrite() && guest() != null;
+            case PRINT -> !bills.isEmpty();
+            case UNDO -> canWrite() && pending.isEmpty() && lastOwnEntry().isPresent();
+        };
+    }
+
+    private boolean isPaying() {
+        Guest guest = guest();
+        return guest != null
+                && pending.stream()
+                        .anyMatch(change ->
+                                change instanceof Change.Payment payment && guest.bidders().contains(payment.guest()));
+    }
+
+    /** Returns the text of a command's button, which speaks of a refund when the money goes to the guest. */
+    String title(CheckoutKey key) {
+        List<Bill> bills = bills();
+        boolean refund = bills.stream().allMatch(Bill::isPaid)
+                && bills.stream().anyMatch(bill -> bill.balanceCents() < 0);
+        return refund ? key.title().replace("Paid", "Refund") : key.title();
+    }
+
+    /** Settles all bills of the guest at the counter. */
+    void pay(PaymentMethod method) {
+        submit(() -> ledger().changes().pay(guest(), method));
+    }
+
+    void collect() {
+        submit(() -> ledger().changes().collect(guest()));
+    }
+
+    /** Reverses this desk's newest entry that is still in effect. */
+    void undo() {
+        lastOwnEntry().ifPresent(number -> submit(() -> ledger().changes().reverse(number)));
+    }
+
+    private OptionalInt lastOwnEntry() {
+        return ownEntries.stream()
+                .mapToInt(Integer::intValue)
+                .filter(number -> !ledger().isReversed(number))
+                .findFirst();
+    }
+
+    private void submit(Supplier<Change> prepare) {
+        try {
+            record(prepare.get(), "");
+        } catch (LedgerException e) {
+            outcome = Message.bad(LedgerModel.sentence(e));
+            onChange.run();
+        }
+    }
+
+    /** Records several entries, each after the one before it, and stops at the first failure. */
+    void recordAll(List<Change> changes, String reason) {
+        if (!changes.isEmpty()) {
+            record(changes.get(0), reason).thenRun(() -> recordAll(changes.subList(1, changes.size()), reason));
+        }
+    }
+
+    /** Records an entry and reports what became of it. The cashier can serve the next guest in the meantime. */
+    CompletableFuture<Ledger> record(Change change, String reason) {
+        Guest guest = guest();
+        chosen = guest == null ? null : guest.reference();
+        String description = describe(change);
+        pending.add(change);
+        failed = false;
+        outcome = Message.plain("Recording: " + description + "…");
+        onChange.run();
+        return source.record(change, reason).whenComplete((written, failure) -> {
+            if (pending.remove(change)) {
+                report(change, description, written, failure);
+                onChange.run();
+            }
+        });
+    }
+
+    private void report(Change change, String description, Ledger written, Throwable failure) {
+        if (failure != null) {
+            failed = true;
+            outcome = Message.bad("Not confirmed: " + description + ". " + LedgerModel.sentence(failure));
+            return;
+        }
+        if (!(change instanceof Change.Reversal)) {
+            written.entries().stream()
+                    .filter(entry -> entry.change().equals(change))
+                    .mapToInt(LedgerEntry::number)
+                    .max()
+                    .ifPresent(ownEntries::push);
+        }
+        if (!failed) {
+            outcome = Message.good("Recorded: " + description + ".");
+        }
+    }
+
+    private String describe(Change change) {
+        return change instanceof Change.Reversal reversal
+                ? "took back “" + ledger().describe(ledger().entries().get(reversal.number() - 1).change()) + "”"
+                : ledger().describe(change);
+    }
+}

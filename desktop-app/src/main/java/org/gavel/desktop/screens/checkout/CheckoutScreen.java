@@ -1,0 +1,358 @@
+package org.gavel.desktop.screens.checkout;
+
+import java.util.EnumMap;
+import java.util.Map;
+import javafx.fxml.FXML;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TableRow;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+import javafx.scene.control.TextFormatter;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
+import org.gavel.desktop.screens.ledger.LedgerFiles;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.screens.ledger.TextTable;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.Screen;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.ledger.PaymentMethod;
+
+/** Shows one guest's bill beside the list of unpaid guests, and takes the cashier's keys. */
+public final class CheckoutScreen implements Screen {
+    @FXML private Label title;
+    @FXML private Button warnings;
+    @FXML private Button history;
+    @FXML private MenuButton print;
+    @FXML private MenuButton event;
+    @FXML private Label trouble;
+    @FXML private Node empty;
+    @FXML private Label emptyHeading;
+    @FXML private Label emptyText;
+    @FXML private Node emptyActions;
+    @FXML private Button toAuctions;
+    @FXML private Button importGuests;
+    @FXML private Node work;
+    @FXML private TextField search;
+    @FXML private Node hint;
+    @FXML private Label hintHeading;
+    @FXML private Label hintText;
+    @FXML private Node choice;
+    @FXML private Label choiceHeading;
+    @FXML private TableView<GuestRow> matches;
+    @FXML private Node bill;
+    @FXML private Label guest;
+    @FXML private Label collected;
+    @FXML private TableView<BillView.Line> lines;
+    @FXML private Pane balances;
+    @FXML private Pane mainKeys;
+    @FXML private Pane otherKeys;
+    @FXML private Label outcome;
+    @FXML private Label unpaidHeading;
+    @FXML private Label unpaidTotals;
+    @FXML private TableView<GuestRow> unpaid;
+
+    private final Map<CheckoutKey, Button> buttons = new EnumMap<>(CheckoutKey.class);
+    private Desk desk;
+    private LedgerModel source;
+    private CheckoutModel model;
+    private CheckoutDialogs dialogs;
+    private LedgerFiles files;
+    private boolean inFront;
+    /** The command whose key is still down, or null. Its repeats would undo one entry after another. */
+    private CheckoutKey held;
+
+    @Override
+    public ScreenId id() {
+        return ScreenId.CHECKOUT;
+    }
+
+    @Override
+    public Parent build(Desk window) {
+        desk = window;
+        source = new LedgerModel(desk::house, desk.ui(), this::refresh);
+        model = new CheckoutModel(source, desk::readOnly, this::refresh);
+        dialogs = new CheckoutDialogs(desk, source, model);
+        files = new LedgerFiles(desk);
+        Parent root = Fxml.load(this, "checkout.fxml");
+        buildHead();
+        buildTables();
+        for (CheckoutKey key : CheckoutKey.values()) {
+            (key.isMain() ? mainKeys : otherKeys).getChildren().add(button(key));
+        }
+        // A listener would miss a 4 typed over a 4, which must ask again which of two guests is meant.
+        search.setTextFormatter(new TextFormatter<>(change -> {
+            if (change.isContentChange()) {
+                model.type(change.getControlNewText());
+            }
+            return change;
+        }));
+        search.addEventFilter(KeyEvent.KEY_PRESSED, this::onSearchKey);
+        root.addEventFilter(KeyEvent.KEY_PRESSED, this::onCommandKey);
+        root.addEventFilter(KeyEvent.KEY_RELEASED, released -> held = null);
+        root.focusedProperty().addListener((property, before, focused) -> {
+            if (focused && work.isVisible()) {
+                readyForNextGuest();
+            }
+        });
+        refresh();
+        return root;
+    }
+
+    private void buildHead() {
+        GuestImport guests = new GuestImport(desk, source, model);
+        warnings.setOnAction(pressed -> dialogs.warnings());
+        history.setOnAction(pressed -> dialogs.history());
+        toAuctions.setOnAction(pressed -> desk.open(ScreenId.AUCTIONS));
+        importGuests.setOnAction(pressed -> guests.choose());
+        addItem(print, "All bills…", () -> files.allBills(source.ledger()));
+        addItem(print, "Paddle cards…", () -> files.paddleCards(source.ledger()));
+        addItem(print, "Lot cards…", () -> files.lotCards(source.ledger()));
+        addItem(print, "Results as a spreadsheet…", () -> files.results(source.ledger()));
+        addItem(event, "Set the title…", dialogs::title);
+        addItem(event, "Import a guest list…", guests::choose);
+        addItem(event, "Leave out a rehearsal…", dialogs::sales);
+    }
+
+    private void addItem(MenuButton menu, String text, Runnable action) {
+        MenuItem item = new MenuItem(text);
+        item.setOnAction(chosen -> {
+            readyForNextGuest();
+            action.run();
+        });
+        menu.getItems().add(item);
+    }
+
+    private void buildTables() {
+        guestColumns(matches);
+        guestColumns(unpaid);
+        unpaid.setPlaceholder(Labels.of("Nobody owes anything.", "subtle"));
+        unpaid.setOnKeyPressed(pressed -> {
+            if (pressed.getCode() == KeyCode.ENTER) {
+                open(unpaid.getSelectionModel().getSelectedItem());
+            }
+        });
+        TextTable.column(lines, "Lot", 55, BillView.Line::lot);
+        TextTable.column(lines, "Item", 260, BillView.Line::item);
+        TextTable.column(lines, "Sale", 130, BillView.Line::sale);
+        TextTable.numberColumn(lines, "Amount", 110, BillView.Line::amount);
+        lines.setPlaceholder(Labels.of("This guest has bought nothing.", "subtle"));
+    }
+
+    private void guestColumns(TableView<GuestRow> table) {
+        TextTable.column(table, "Paddle", 62, GuestRow::paddle).setMinWidth(58);
+        TextTable.column(table, "Name", 160, GuestRow::name);
+        TextTable.numberColumn(table, "Due", 100, GuestRow::due);
+        table.setRowFactory(any -> {
+            TableRow<GuestRow> row = new TableRow<>();
+            row.setOnMouseClicked(clicked -> open(row.getItem()));
+            return row;
+        });
+    }
+
+    private Button button(CheckoutKey key) {
+        Button button = new Button(key.title(), Labels.of(key.keyName(), "key-cap"));
+        button.setId(key.id());
+        button.setFocusTraversable(false);
+        if (!key.isMain()) {
+            button.getStyleClass().add("flat");
+        }
+        button.setOnAction(pressed -> run(key));
+        buttons.put(key, button);
+        return button;
+    }
+
+    private void onCommandKey(KeyEvent pressed) {
+        CheckoutKey before = held;
+        held = null;
+        for (CheckoutKey key : CheckoutKey.values()) {
+            if (key.matches(pressed)) {
+                pressed.consume();
+                if (key != before && model.allows(key)) {
+                    run(key);
+                }
+                // A dialog receives the release of the key that opened it.
+                held = key.isMain() || key == CheckoutKey.UNDO ? key : null;
+            }
+        }
+    }
+
+    private void onSearchKey(KeyEvent pressed) {
+        switch (pressed.getCode()) {
+            case UP, KP_UP -> model.move(-1);
+            case DOWN, KP_DOWN -> model.move(1);
+            case ENTER -> {
+                model.chooseHighlighted();
+                readyForNextGuest();
+            }
+            case ESCAPE -> search.clear();
+            default -> {
+                return;
+            }
+        }
+        pressed.consume();
+    }
+
+    private void run(CheckoutKey key) {
+        readyForNextGuest();
+        switch (key) {
+            case CASH -> model.pay(PaymentMethod.CASH);
+            case CARD -> model.pay(PaymentMethod.CARD);
+            case OTHER -> model.pay(PaymentMethod.OTHER);
+            case COLLECTED -> model.collect();
+            case NAME -> dialogs.name();
+            case EXTRA -> dialogs.extra();
+            case PRINT -> files.bills(source.ledger(), model.bills(), "bill");
+            default -> model.undo();
+        }
+    }
+
+    private void open(GuestRow row) {
+        if (row != null) {
+            search.setText(row.paddle().isEmpty() ? row.name() : row.paddle());
+            model.choose(row);
+            readyForNextGuest();
+        }
+    }
+
+    /** Selects the field's text, so that the next paddle replaces it while the bill stays on show until then. */
+    private void readyForNextGuest() {
+        search.requestFocus();
+        search.selectAll();
+    }
+
+    private void refresh() {
+        title.setText(ReadingOrder.leftToRight(model.title()));
+        trouble.setText(source.trouble());
+        Visibility.show(!source.trouble().isEmpty(), trouble);
+        int warningCount = model.warnings().size();
+        warnings.setText(warningCount + (warningCount == 1 ? " warning" : " warnings"));
+        Visibility.show(warningCount > 0, warnings);
+        history.setDisable(!source.isLoaded());
+        print.setDisable(model.isEmpty());
+        event.setDisable(!model.canWrite());
+        importGuests.setDisable(!model.canWrite());
+        showEmptyState();
+        showCounter();
+        unpaidHeading.setText(model.unpaidHeading());
+        unpaidTotals.setText(model.unpaidTotals());
+        TextTable.fill(unpaid, model.unpaid(), GuestRow::key);
+    }
+
+    private void showEmptyState() {
+        boolean appears = !model.isEmpty() && !work.isVisible();
+        Visibility.show(model.isEmpty(), empty);
+        Visibility.show(!model.isEmpty(), work);
+        Visibility.show(source.isLoaded(), emptyActions);
+        emptyHeading.setText(source.isLoaded() ? "There are no bills yet" : "Waiting for the cluster");
+        emptyText.setText(
+                source.isLoaded()
+                        ? "A guest's bill appears here as soon as a lot is sold. Before the sale, you can import a"
+                                + " guest list and print paddle cards."
+                        : "The bills are kept by the cluster's nodes. One running node is enough to show them.");
+        if (appears && inFront) {
+            readyForNextGuest();
+        }
+    }
+
+    private void showCounter() {
+        BillView shown = model.bill();
+        boolean choosing = shown == null && !model.matches().isEmpty();
+        Visibility.show(shown != null, bill);
+        Visibility.show(choosing, choice);
+        Visibility.show(shown == null && !choosing, hint);
+        hintHeading.setText(model.prompt());
+        hintText.setText(model.advice());
+        choiceHeading.setText(model.prompt());
+        TextTable.fill(matches, model.matches(), GuestRow::key);
+        if (choosing && matches.getSelectionModel().getSelectedIndex() != model.highlighted()) {
+            matches.getSelectionModel().clearAndSelect(model.highlighted());
+            matches.scrollTo(Math.max(0, model.highlighted() - 2));
+        }
+        if (shown != null) {
+            showBill(shown);
+        }
+        buttons.forEach((key, button) -> button.setDisable(!model.allows(key)));
+        buttons.forEach((key, button) -> button.setText(model.title(key)));
+        outcome.setText(ReadingOrder.leftToRight(model.outcome().text()));
+        outcome.getStyleClass().setAll("label", "callout", model.outcome().style());
+        outcome.setVisible(!model.outcome().text().isEmpty());
+    }
+
+    private void showBill(BillView shown) {
+        guest.setText(ReadingOrder.leftToRight(shown.guest()));
+        collected.setText(shown.collection().text());
+        collected.getStyleClass().setAll("label", "chip", shown.collection().style());
+        Visibility.show(!shown.collection().text().isEmpty(), collected);
+        TextTable.fill(lines, shown.lines(), line -> line);
+        balances.getChildren()
+                .setAll(shown.balances().stream().map(CheckoutScreen::balance).toList());
+    }
+
+    private static Node balance(BillView.Balance balance) {
+        VBox words = new VBox(Labels.of(balance.heading(), "title"));
+        if (!balance.detail().isEmpty()) {
+            words.getChildren().add(Labels.wrapping(balance.detail(), "small"));
+        }
+        HBox.setHgrow(words, Priority.ALWAYS);
+        HBox row = new HBox(words, Labels.untruncated(balance.amount(), "figure"));
+        row.getStyleClass().addAll("callout", balance.style());
+        return row;
+    }
+
+    @Override
+    public void onTick(Tick tick) {
+        if (tick.reset()) {
+            source.reset();
+            model.reset();
+            search.clear();
+        }
+        if (inFront) {
+            source.poll(tick.view().nowMs());
+        }
+    }
+
+    @Override
+    public void shown() {
+        inFront = true;
+        source.reload();
+        readyForNextGuest();
+    }
+
+    @Override
+    public void hidden() {
+        inFront = false;
+    }
+
+    /** Starts the next search with a digit that is typed while the focus is elsewhere. */
+    @Override
+    public boolean onKey(KeyEvent pressed) {
+        if (!work.isVisible() || !pressed.getText().matches("[0-9]")) {
+            return false;
+        }
+        search.requestFocus();
+        search.setText(pressed.getText());
+        search.end();
+        return true;
+    }
+
+    @Override
+    public void focusFilter() {
+        readyForNextGuest();
+    }
+}

@@ -1,0 +1,149 @@
+package org.gavel.desktop.screens.checkout;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import javafx.scene.control.Button;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Label;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Overlay;
+import org.gavel.node.catalogue.lots.GuestList;
+import org.gavel.node.catalogue.lots.LotsFile;
+import org.gavel.node.catalogue.lots.LotsFileException;
+import org.gavel.node.catalogue.lots.Meaning;
+import org.gavel.node.catalogue.lots.Reading;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Changes;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerException;
+
+/** Imports a guest list, after showing how it was read and letting the user choose its sheet and columns. */
+final class GuestImport {
+    static final String ID = "checkout-import";
+    private static final double WIDTH_EM = 44;
+    private static final double GAP_PX = 10;
+    private static final int GUESTS_SHOWN = 5;
+
+    /** How a file was read. Without entries, the text says why there is nothing to import. */
+    record Preview(Reading reading, List<Change> entries, String text) {}
+
+    private final Desk desk;
+    private final LedgerModel source;
+    private final CheckoutModel model;
+
+    GuestImport(Desk desk, LedgerModel source, CheckoutModel model) {
+        this.desk = desk;
+        this.source = source;
+        this.model = model;
+    }
+
+    void choose() {
+        FileChooser chooser = new FileChooser();
+        chooser.setTitle("Choose the guest list, with a column of paddles and one of names");
+        chooser.getExtensionFilters()
+                .setAll(
+                        new FileChooser.ExtensionFilter("Guest lists", "*.xlsx", "*.ods", "*.csv", "*.tsv", "*.txt"),
+                        new FileChooser.ExtensionFilter("All files", "*"));
+        File file = chooser.showOpenDialog(desk.window());
+        if (file != null) {
+            open(file.toPath(), null, Map.of());
+        }
+    }
+
+    /** Reads the file off the FX thread and shows the preview. */
+    void open(Path file, String sheet, Map<String, Meaning> columns) {
+        Ledger ledger = source.ledger();
+        LotsFile.Hints hints = new LotsFile.Hints(sheet, null, (char) 0, columns);
+        desk.notifyFailure(
+                CompletableFuture.supplyAsync(() -> read(file, hints, ledger))
+                        .thenAcceptAsync(preview -> show(file, preview), desk.ui()),
+                "The guest list cannot be read");
+    }
+
+    static Preview read(Path file, LotsFile.Hints hints, Ledger ledger) {
+        GuestList list;
+        try {
+            list = LotsFile.readGuests(file, hints);
+        } catch (LotsFileException e) {
+            return new Preview(e.reading(), List.of(), e.getMessage());
+        }
+        try {
+            List<Change> entries = ledger.changes()
+                    .guestList(list.guests().stream()
+                            .map(guest -> new Changes.Listed(guest.paddle(), guest.name()))
+                            .toList());
+            return new Preview(
+                    list.reading(), entries, entries.isEmpty() ? "All these guests are known already." : summary(list));
+        } catch (LedgerException e) {
+            return new Preview(list.reading(), List.of(), LedgerModel.sentence(e));
+        }
+    }
+
+    private static String summary(GuestList list) {
+        int count = list.guests().size();
+        String first = list.guests().stream()
+                .limit(GUESTS_SHOWN)
+                .map(guest -> guest.name() + " (" + guest.paddle() + ")")
+                .collect(Collectors.joining(", "));
+        return (count + (count == 1 ? " guest: " : " guests: ") + first + (count > GUESTS_SHOWN ? ", …" : "") + "\n"
+                        + String.join("\n", list.notes()))
+                .strip();
+    }
+
+    private void show(Path file, Preview preview) {
+        Reading reading = preview.reading();
+        Label result = Labels.wrapping(preview.text(), "callout", preview.entries().isEmpty() ? "warning" : "good");
+        result.setMaxWidth(Double.MAX_VALUE);
+        GridPane grid = new GridPane(GAP_PX, GAP_PX);
+        Overlay overlay = new Overlay(ID, "Import " + file.getFileName(), new VBox(GAP_PX, result, grid), WIDTH_EM);
+        overlay.addButton("Cancel", () -> {}).setId(Ids.no(ID));
+        ChoiceBox<String> sheet = choice("Sheet", reading.sheets(), reading.sheet());
+        if (reading.sheets().size() > 1) {
+            grid.addRow(0, Labels.untruncated("Sheet", "strong"), sheet);
+        }
+        Map<String, Meaning> columns = new HashMap<>();
+        Button again = overlay.addButton("Read it this way", () -> {
+            boolean sameSheet = sheet.getValue() == null || sheet.getValue().equals(reading.sheet());
+            open(file, sheet.getValue(), sameSheet ? columns : Map.of());
+        });
+        again.setDisable(reading.columns().isEmpty() && reading.sheets().size() < 2);
+        Button accept = overlay.addButton("Import", () -> model.recordAll(preview.entries(), "guest list"));
+        accept.setId(Ids.yes(ID));
+        accept.setDisable(preview.entries().isEmpty());
+        // What is imported must be what the preview shows, so a changed choice has to be read first.
+        sheet.setOnAction(changed -> accept.setDisable(true));
+        List<String> meanings = Meaning.OF_GUESTS.stream().map(Meaning::words).toList();
+        for (Reading.Column column : reading.columns()) {
+            ChoiceBox<String> meaning = choice(column.label(), meanings, column.meaning().words());
+            columns.put(column.key(), column.meaning());
+            meaning.setOnAction(changed -> {
+                columns.put(column.key(), Meaning.OF_GUESTS.get(meanings.indexOf(meaning.getValue())));
+                accept.setDisable(true);
+            });
+            Label samples = Labels.of(String.join(", ", column.samples()), "subtle");
+            grid.addRow(grid.getRowCount(), Labels.of(column.label(), "strong"), meaning, samples);
+        }
+        overlay.setDefault(accept);
+        desk.overlays().show(overlay);
+    }
+
+    private static ChoiceBox<String> choice(String name, List<String> options, String value) {
+        ChoiceBox<String> box = new ChoiceBox<>();
+        box.getItems().setAll(options);
+        box.setValue(value);
+        box.setAccessibleText(name);
+        box.setMinWidth(ChoiceBox.USE_PREF_SIZE);
+        return box;
+    }
+}

@@ -1,0 +1,45 @@
+package org.gavel.desktop.screens.checkout;
+
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Ledger;
+
+/** Finds guests by what a cashier types: a whole paddle number, parts of a name, or both. */
+final class GuestSearch {
+    private static final String NUMBER = "\\d{1,9}";
+
+    private GuestSearch() {}
+
+    /** Returns the guests that match every word. Letter case and accents make no difference. */
+    static List<Guest> find(Ledger ledger, String typed) {
+        if (typed.isBlank()) {
+            return List.of();
+        }
+        List<String> words = Arrays.asList(fold(typed.strip()).split("\\s+"));
+        return ledger.guests().stream()
+                .filter(guest -> words.stream().allMatch(word -> matches(guest, word)))
+                .toList();
+    }
+
+    /** Returns the paddle if the text is nothing but a number. */
+    static OptionalInt paddle(String typed) {
+        return typed.strip().matches(NUMBER) ? OptionalInt.of(Integer.parseInt(typed.strip())) : OptionalInt.empty();
+    }
+
+    private static boolean matches(Guest guest, String word) {
+        OptionalInt paddle = paddle(word);
+        return paddle.isPresent()
+                ? guest.paddles().contains(paddle.getAsInt())
+                : fold(guest.name()).contains(word);
+    }
+
+    private static String fold(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKD)
+                .replaceAll("\\p{M}", "")
+                .toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,142 @@
+package org.gavel.desktop.screens.sale;
+
+import java.util.concurrent.CompletableFuture;
+import javafx.scene.control.TextField;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.ledger.FormDialog;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Dialogs;
+import org.gavel.desktop.ui.Notice;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
+
+/** Asks for the correction of a lot that was knocked down, with a reason, and records it. */
+final class LotCorrections {
+    private static final String NOT_CONFIRMED = "The correction was not confirmed";
+
+    private final Desk desk;
+    private final LedgerModel source;
+
+    LotCorrections(Desk desk, LedgerModel source) {
+        this.desk = desk;
+        this.source = source;
+    }
+
+    void correct(ResultRow row) {
+        FormDialog form = form("results-correct", "Correct", row, "");
+        TextField buyer = form.field("buyer", "Paddle, with the name if two guests share it", buyerText(row));
+        TextField price = form.field("price", "Price", priceText(row));
+        TextField reason = reason(form);
+        form.show(desk, "Correct it", () -> {
+            FormDialog.require(buyer, price);
+            Change change = correction(source.ledger(), row, buyer.getText(), price.getText());
+            return () -> confirmUnknownBuyer(change, recording(change, reason));
+        });
+    }
+
+    /** Asks before a lot goes to a paddle that nobody holds, which is more often a typing mistake than a new guest. */
+    private void confirmUnknownBuyer(Change change, Runnable record) {
+        Bidder buyer = change instanceof Change.Correction correction ? correction.buyer() : null;
+        if (buyer == null || source.ledger().guest(buyer).isPresent()) {
+            record.run();
+            return;
+        }
+        Dialogs.confirm(
+                desk,
+                new Dialogs.Question(
+                        "results-unknown-paddle",
+                        "Sell to paddle " + buyer.paddle() + "?",
+                        "No guest is known to hold this paddle, so it would get a bill of its own.",
+                        "Sell to this paddle",
+                        "Cancel"),
+                record);
+    }
+
+    private static String buyerText(ResultRow row) {
+        if (!row.isSold()) {
+            return "";
+        }
+        return row.buyer().paddles().isEmpty() ? row.buyer().label() : Integer.toString(row.buyer().paddle());
+    }
+
+    private static String priceText(ResultRow row) {
+        return Amount.number(row.isSold() ? row.priceCents() : row.hammer().priceCents(), row.currency());
+    }
+
+    /**
+     * Reads the fields of the form.
+     *
+     * @param buyer a paddle, a paddle and a name, or a name
+     * @throws IllegalArgumentException with a message for the user
+     */
+    static Change correction(Ledger ledger, ResultRow row, String buyer, String price) {
+        long cents = new MoneyFormat(row.currency()).parse(price);
+        boolean sameBuyer = row.isSold() && buyer.strip().equals(buyerText(row));
+        if (sameBuyer && cents == row.priceCents()) {
+            throw new IllegalArgumentException("change the paddle or the price");
+        }
+        String[] words = buyer.strip().split("\\s+", 2);
+        if (sameBuyer || !words[0].matches("\\d{1,9}")) {
+            return ledger.changes().correct(row.saleId(), row.lot(), sameBuyer ? null : ledger.guest(buyer), cents);
+        }
+        String name = words.length > 1 ? words[1] : null;
+        return ledger.changes().correct(row.saleId(), row.lot(), Integer.valueOf(words[0]), name, cents);
+    }
+
+    void voidSale(ResultRow row) {
+        FormDialog form = form(
+                "results-void", "Void the sale of", row, "The lot comes off the buyer's bill and counts as not sold.");
+        TextField reason = reason(form);
+        form.show(desk, "Void the sale", () -> recording(
+                source.ledger().changes().voidSale(row.saleId(), row.lot()), reason));
+    }
+
+    void sellToRunnerUp(ResultRow row) {
+        String offer = "The runner-up is " + row.runnerUp().label() + ", with a bid of "
+                + Amount.format(row.runnerUpCents(), row.currency()) + ".";
+        FormDialog form = form("results-runner-up", "Change the buyer of", row, offer);
+        TextField reason = reason(form);
+        form.show(desk, "Sell to the runner-up", () -> recording(
+                source.ledger().changes().sellToRunnerUp(row.saleId(), row.lot()), reason));
+    }
+
+    void putUpAgain(ResultRow row) {
+        FormDialog form = form(
+                "results-reoffer", "Reopen", row, "The lot comes off the buyer's bill and is offered again in this sale.");
+        TextField reason = reason(form);
+        form.show(desk, "Put it up again", () -> {
+            SaleWord command = SaleWord.reoffer(row.lot(), reason.getText().strip());
+            return () -> desk.notifyFailure(
+                    desk.house().say(row.saleId(), command).thenAcceptAsync(
+                            answer -> desk.notify(answer.accepted()
+                                    ? Notice.of("Lot " + row.lot() + " is up again", row.title())
+                                    : Notice.warning("Not put up again", LedgerModel.sentence(answer.reason()))),
+                            desk.ui()),
+                    NOT_CONFIRMED);
+        });
+    }
+
+    private static FormDialog form(String id, String verb, ResultRow row, String effect) {
+        return new FormDialog(
+                id,
+                verb + " lot " + row.lot(),
+                (row.title() + " was knocked down for " + ResultsView.hammer(row) + ". " + effect).strip());
+    }
+
+    private static TextField reason(FormDialog form) {
+        return form.field("reason", "Reason (optional)", "");
+    }
+
+    private Runnable recording(Change change, TextField reason) {
+        return () -> {
+            CompletableFuture<Ledger> written = source.record(change, reason.getText().strip());
+            written.thenAccept(ledger -> desk.notify(Notice.of("Recorded", LedgerModel.sentence(ledger.describe(change)))));
+            desk.notifyFailure(written, NOT_CONFIRMED);
+        };
+    }
+}

@@ -1,0 +1,56 @@
+package org.gavel.desktop.pictures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.ledger.Changes;
+import org.gavel.protocol.ledger.Ledger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.testfx.api.FxRobot;
+
+/** Serves a queue from the keyboard alone, in the window and on the simulated cluster of the manual's pictures. */
+@Tag("full")
+class CheckoutKeysTest {
+    private final FxRobot robot = new FxRobot();
+
+    @Test
+    void shouldServeGuestsWithoutTheMouse() {
+        try (Studio studio = new Studio(1_000, 700)) {
+            AuctionHouse house = studio.app().house();
+            List<Changes.Listed> guests = List.of(new Changes.Listed(17, "Ada"), new Changes.Listed(4, "Mika"));
+            Ledger named = studio.answer(house.recordAll(Ledger.EMPTY.changes().guestList(guests), ""));
+            studio.answer(house.record(named.changes().charge(named.guest("17"), "Dinner", 30_00, "€"), ""));
+            studio.open(ScreenId.CHECKOUT);
+            studio.passUntil("the bills are read", () -> studio.shows("checkout-search"));
+
+            robot.write("17", 0).push(KeyCode.F6);
+            awaitOutcome(studio, "Recorded: Ada (17) paid €30.00 (cash).");
+            robot.write("4", 0).push(KeyCode.F3).write("Raffle", 0).push(KeyCode.TAB).write("5", 0).push(KeyCode.ENTER);
+            awaitOutcome(studio, "Recorded: charged Mika (4) €5.00 for Raffle.");
+            robot.push(KeyCode.F7);
+            awaitOutcome(studio, "Recorded: Mika (4) paid €5.00 (card).");
+            robot.push(KeyCode.SHORTCUT, KeyCode.Z);
+            awaitOutcome(studio, "Recorded: took back “Mika (4) paid €5.00 (card)”.");
+
+            assertThat(studio.answer(house.ledger()).unpaid())
+                    .extracting(bill -> bill.guest().name())
+                    .containsExactly("Mika");
+            robot.write("ad", 0);
+            TestWindow.await("the next guest is shown", () -> text(studio, "checkout-guest").equals("Ada (17)"));
+        }
+    }
+
+    private static void awaitOutcome(Studio studio, String outcome) {
+        studio.passUntil(outcome, () -> text(studio, "checkout-outcome").equals(outcome));
+    }
+
+    private static String text(Studio studio, String id) {
+        return ((Labeled) studio.app().scene().lookup("#" + id)).getText();
+    }
+}

@@ -1,0 +1,161 @@
+package org.gavel.desktop.screens.checkout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.desktop.testing.FakeLedger.sale;
+import static org.gavel.desktop.testing.FakeLedger.sold;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.gavel.desktop.screens.checkout.BillView.Balance;
+import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.testing.FakeLedger;
+import org.gavel.node.catalogue.lots.LotsFile;
+import org.gavel.protocol.ledger.PaymentMethod;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CheckoutModelTest {
+    private final FakeLedger cluster = new FakeLedger(
+            sale(
+                    "live",
+                    "€",
+                    sold("live", "1", 17, "Zoë Berger", 100_00),
+                    sold("live", "2", 1, "Ben", 20_00),
+                    sold("live", "3", 4, "Mika", 30_00)),
+            sale("silent", "¥", sold("silent", "1", 4, "Noa", 1_000_00)));
+    private final LedgerModel source = new LedgerModel(cluster::house, Runnable::run, () -> {});
+    private boolean readOnly;
+    private final CheckoutModel model = new CheckoutModel(source, () -> readOnly, () -> {});
+
+    @BeforeEach
+    void read() {
+        source.reload();
+        source.poll(0);
+        cluster.answer();
+    }
+
+    private void pay(String typed, PaymentMethod method) {
+        model.type(typed);
+        model.pay(method);
+        cluster.answer();
+    }
+
+    @Test
+    void shouldFindAGuestByTheWholePaddleOrByPartOfTheName() {
+        model.type("1");
+        assertThat(model.bill().guest()).isEqualTo("Ben (1)");
+        model.type("berg ZOE");
+        assertThat(model.bill().balances()).containsExactly(new Balance("To pay", "", "€110.00", "plain"));
+        model.type("171");
+        assertThat(model.prompt()).isEqualTo("Nobody has paddle 171");
+        assertThat(model.allows(CheckoutKey.CASH)).isFalse();
+        assertThat(model.allows(CheckoutKey.NAME)).isTrue();
+    }
+
+    @Test
+    void shouldAskEachTimeWhichOfTwoGuestsHoldsThePaddle() {
+        model.type("4");
+        assertThat(model.allows(CheckoutKey.CASH)).isFalse();
+        assertThat(model.matches()).extracting(GuestRow::name).containsExactly("Mika", "Noa");
+        model.move(1);
+        model.chooseHighlighted();
+        assertThat(model.bill().balances()).extracting(Balance::amount).containsExactly("¥1100");
+        model.type("4");
+        assertThat(model.bill()).isNull();
+    }
+
+    @Test
+    void shouldServeTheNextGuestWhileAPaymentIsUnderWay() {
+        model.type("17");
+        model.pay(PaymentMethod.CARD);
+        assertThat(model.allows(CheckoutKey.CASH)).isFalse();
+        model.collect();
+        pay("1", PaymentMethod.CASH);
+        assertThat(model.outcome()).isEqualTo(Message.good("Recorded: Ben (1) paid €22.00 (cash)."));
+        assertThat(model.unpaid()).extracting(GuestRow::name).containsExactly("Mika", "Noa");
+        assertThat(model.unpaidTotals()).contains("Due: €33.00 and ¥1100", "Taken (card): €110.00");
+        model.type("17");
+        assertThat(model.bill().collection().text()).isEqualTo("Collected");
+    }
+
+    @Test
+    void shouldUndoOnlyTheEntriesOfThisDesk() {
+        pay("17", PaymentMethod.CASH);
+        cluster.append(cluster.ledger().changes().pay(cluster.ledger().guest("1"), PaymentMethod.CARD), "");
+        read();
+        model.undo();
+        cluster.answer();
+        assertThat(model.unpaid()).extracting(GuestRow::paddle).containsExactly("4", "4", "17");
+        assertThat(model.allows(CheckoutKey.UNDO)).isFalse();
+    }
+
+    @Test
+    void shouldShowARemainderOrARefundAfterACorrection() {
+        pay("17", PaymentMethod.CASH);
+        cluster.append(cluster.ledger().changes().correct("live", "1", null, null, 110_00L), "");
+        read();
+        assertThat(model.bill().balances())
+                .containsExactly(
+                        new Balance("Remainder to pay", "Total €121.00, paid €110.00 (cash)", "€11.00", "warning"));
+        cluster.append(cluster.ledger().changes().voidSale("live", "1"), "");
+        read();
+        assertThat(model.bill().balances()).extracting(Balance::heading).containsExactly("Refund due");
+        assertThat(model.title(CheckoutKey.CASH)).isEqualTo("Refund cash");
+        assertThat(model.unpaid()).extracting(GuestRow::due).contains("-€110.00");
+    }
+
+    @Test
+    void shouldKeepARefusalOnShowWhenTheNextPaymentSucceeds() {
+        cluster.append(cluster.ledger().changes().pay(cluster.ledger().guest("17"), PaymentMethod.CARD), "");
+        model.type("17");
+        model.pay(PaymentMethod.CASH);
+        pay("1", PaymentMethod.CASH);
+        assertThat(model.outcome().text()).startsWith("Not confirmed: Zoë Berger (17)").contains("Another desk");
+    }
+
+    @Test
+    void shouldKeepTheBillsAndSaySoWhileTheLedgerCannotBeRead() {
+        cluster.failWith("no node answers");
+        read();
+        assertThat(source.trouble()).contains("may be out of date", "No node answers.");
+        assertThat(model.unpaid()).hasSize(4);
+        cluster.failWith(null);
+        read();
+        assertThat(source.trouble()).isEmpty();
+    }
+
+    @Test
+    void shouldDropTheAnswersOfThePreviousCluster() {
+        model.type("17");
+        model.pay(PaymentMethod.CASH);
+        source.reset();
+        model.reset();
+        cluster.answer();
+        assertThat(model.isEmpty()).isTrue();
+        assertThat(model.outcome()).isEqualTo(Message.NONE);
+    }
+
+    @Test
+    void shouldOnlyPrintInAReadOnlyWindow() {
+        readOnly = true;
+        model.type("17");
+        assertThat(CheckoutKey.values()).filteredOn(model::allows).containsExactly(CheckoutKey.PRINT);
+    }
+
+    @Test
+    void shouldImportAGuestList(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("guests.csv"), "Name,Paddle\nAda,30\nTove,31\n");
+        LotsFile.Hints hints = new LotsFile.Hints(null, null, (char) 0, Map.of());
+        GuestImport.Preview preview = GuestImport.read(file, hints, source.ledger());
+        assertThat(preview.text()).startsWith("2 guests: Ada (30), Tove (31)");
+        model.recordAll(preview.entries(), "");
+        cluster.answer();
+        model.type("31");
+        assertThat(model.bill().guest()).isEqualTo("Tove (31)");
+        assertThat(GuestImport.read(file, hints, source.ledger()).entries()).isEmpty();
+    }
+}

@@ -1,0 +1,89 @@
+package org.gavel.desktop.testing;
+
+import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.EntryRules;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.identity.Uid;
+
+/** A ledger in memory that applies the ring's rules, and answers requests only when a test tells it to. */
+public final class FakeLedger {
+    private final List<SaleResult> sales;
+    private final List<LedgerEntry> entries = new ArrayList<>();
+    private final Queue<Runnable> requests = new ArrayDeque<>();
+    private String failure;
+
+    public FakeLedger(SaleResult... sales) {
+        this.sales = List.of(sales);
+    }
+
+    /** Returns a finished sale with a premium of 10 %. */
+    public static SaleResult sale(String id, String currency, SaleResult.Lot... lots) {
+        return new SaleResult(id, id, currency, 100, false, true, List.of(), List.of(lots));
+    }
+
+    public static SaleResult.Lot sold(String saleId, String lot, int paddle, String name, long cents) {
+        SaleResult.Bid winner = new SaleResult.Bid(Bidder.inTheRoom(saleId, paddle, name), cents);
+        return SaleResult.Lot.sold(lot, "Thing " + lot, "", winner, null, 1);
+    }
+
+    public Ledger ledger() {
+        return Ledger.of(sales, entries);
+    }
+
+    /** Appends an entry at once, as another desk would. */
+    public Ledger append(Change change, String reason) {
+        Optional<String> complaint = EntryRules.complaint(entries, change, reason);
+        if (complaint.isPresent()) {
+            throw new RefusedException(complaint.get());
+        }
+        entries.add(new LedgerEntry(entries.size() + 1, new Uid(7), "mika", 0, reason, change));
+        return ledger();
+    }
+
+    /** Makes all requests fail with this message, or succeed again if it is null. */
+    public void failWith(String message) {
+        failure = message;
+    }
+
+    /** Answers all requests in order, including those that the answers cause. */
+    public void answer() {
+        while (!requests.isEmpty()) {
+            requests.remove().run();
+        }
+    }
+
+    public AuctionHouse house() {
+        return (AuctionHouse) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {AuctionHouse.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "ledger" -> later(this::ledger);
+                    case "record" -> later(() -> append((Change) arguments[0], (String) arguments[1]));
+                    default -> throw new UnsupportedOperationException(method.getName());
+                });
+    }
+
+    private CompletableFuture<Ledger> later(Supplier<Ledger> work) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    if (failure != null) {
+                        throw new RefusedException(failure);
+                    }
+                    return work.get();
+                },
+                requests::add);
+    }
+}
