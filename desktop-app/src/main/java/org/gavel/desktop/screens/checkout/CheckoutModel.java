@@ -132,8 +132,7 @@ final class CheckoutModel {
     // ---------------------------------------------------------------- what is shown
 
     String title() {
-        String title = LedgerFiles.title(ledger());
-        return title.isEmpty() ? "Bills" : title;
+        return LedgerFiles.title(ledger());
     }
 
     boolean isEmpty() {

@@ -131,8 +131,7 @@ final class GuestImport {
                 columns.put(column.key(), Meaning.OF_GUESTS.get(meanings.indexOf(meaning.getValue())));
                 accept.setDisable(true);
             });
-            Label samples = Labels.of(String.join(", ", column.samples()), "subtle");
-            grid.addRow(grid.getRowCount(), Labels.of(column.label(), "strong"), meaning, samples);
+            grid.addRow(grid.getRowCount(), Labels.of(column.label(), "strong"), meaning);
         }
         overlay.setDefault(accept);
         desk.overlays().show(overlay);

@@ -49,7 +49,7 @@ public final class LedgerFiles {
         if (ledger.guests().stream().allMatch(guest -> guest.paddles().isEmpty())) {
             desk.notify(Notice.warning("No paddles", "Import a guest list first, or name a paddle."));
         } else {
-            page("Save the paddle cards", "paddle-cards", PaddleCards.of(ledger));
+            page("Save the paddle cards", "paddle-cards", PaddleCards.html(title(ledger), PaddleCards.of(ledger)));
         }
     }
 
@@ -83,13 +83,9 @@ public final class LedgerFiles {
                 new ExtensionFilter("CSV (this computer's regional format)", "*.csv"));
     }
 
-    /** Returns the event's title, or else that of its only billed sale, or else an empty string. */
+    /** Returns the event's title, or the heading that the bills have without one. */
     public static String title(Ledger ledger) {
-        List<String> titles = ledger.sales().stream()
-                .filter(sale -> !sale.single() && !ledger.isExcluded(sale.saleId()))
-                .map(sale -> sale.title())
-                .toList();
-        return ledger.title().isEmpty() && titles.size() == 1 ? titles.get(0) : ledger.title();
+        return ledger.title().isEmpty() ? BillsPage.fallbackTitle(ledger) : ledger.title();
     }
 
     private void page(String title, String name, String html) {
