@@ -34,6 +34,7 @@ import org.gavel.node.cli.ledger.CardsCommand;
 import org.gavel.node.cli.ledger.ChargeCommand;
 import org.gavel.node.cli.ledger.CheckoutCommand;
 import org.gavel.node.cli.ledger.CorrectCommand;
+import org.gavel.node.cli.ledger.GuestsCommand;
 import org.gavel.node.cli.ledger.LedgerCommand;
 import org.gavel.node.cli.ledger.ResultsCommand;
 import org.gavel.node.cli.options.ClientOptions;
@@ -147,7 +148,7 @@ public final class GavelNode {
     private static List<Object> clientCommands() {
         return List.of(new StatusCommand(), new ListCommand(), new StartCommand(), new JoinCommand(), new BidCommand(), new LeaveCommand(), new KillCommand(),
                 new PauseCommand(), new IsolateCommand(), new ForgetCommand(), new ReleaseCommand(), new MoveNameCommand(), new SellCommand(), new SaleCommand(),
-                new ClerkCommand(), new ResultsCommand(), new CorrectCommand(), new CheckoutCommand(), new ChargeCommand(),
+                new ClerkCommand(), new ResultsCommand(), new CorrectCommand(), new CheckoutCommand(), new GuestsCommand(), new ChargeCommand(),
                 new LedgerCommand(), new CardsCommand(), new ExplainCommand());
     }
 

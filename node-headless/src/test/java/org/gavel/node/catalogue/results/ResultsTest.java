@@ -1,19 +1,25 @@
 package org.gavel.node.catalogue.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
-import org.gavel.node.catalogue.results.Results.Bill;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.SaleResults;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,82 +33,49 @@ class ResultsTest {
     @TempDir
     Path folder;
 
-    private static AuctionInfo sold(String item, long priceCents, String winner, String name) {
+    private static AuctionInfo auction(String item, String state, long priceCents, String winner, String name) {
         return new AuctionInfo(
-                item + "-1",
-                7,
-                item,
-                "The " + item,
-                "finished",
-                null,
-                List.of(),
-                priceCents,
-                name,
-                3,
-                0,
-                null,
-                null,
-                winner);
+                item + "-1", 7, item, "The " + item, state, null, List.of(), priceCents, name, 3, 0, null, null, winner);
     }
 
-    private static Results evening(int premiumPermille) {
-        AuctionInfo unsold = new AuctionInfo(
-                "vase-4",
-                8,
-                "vase",
-                "The vase",
-                "finished",
-                null,
-                List.of(),
-                500,
-                null,
-                1,
-                0,
-                "the reserve was not met",
-                null,
-                null);
-        AuctionInfo running = new AuctionInfo(
-                "clock-5", 9, "clock", "The clock", "running", null, List.of(), 900, "Anna", 1, 1_000, null);
-        return Results.of(
-                List.of(
-                        sold("lamp", 1_005, ANNA, "Anna"),
-                        sold("globe", 2_000, OTHER_ANNA, "Anna"),
-                        sold("atlas", 3_001, ANNA, "Anna"),
-                        sold("map", 100, STRANGER, FORMULA),
-                        unsold,
-                        running),
-                premiumPermille);
+    private static Ledger evening() {
+        List<AuctionInfo> auctions = List.of(
+                auction("lamp", "finished", 1_005, ANNA, "Anna"),
+                auction("globe", "finished", 2_000, OTHER_ANNA, "Anna"),
+                auction("atlas", "finished", 3_001, ANNA, "Anna"),
+                auction("map", "finished", 100, STRANGER, FORMULA),
+                auction("vase", "finished", 500, null, null),
+                auction("clock", "running", 900, null, "Anna"));
+        return Ledger.of(auctions.stream().map(SaleResults::of).toList(), List.of());
     }
 
     @Test
     void shouldBillBiddersWithTheSameNameSeparately() {
-        assertThat(evening(0).bills())
-                .extracting(Bill::bidder, Bill::owedCents)
+        Report report = Report.ofEvent(evening());
+
+        assertThat(report.bills())
+                .extracting(bill -> bill.guest().label(), Bill::totalCents)
                 .containsExactlyInAnyOrder(
-                        org.assertj.core.groups.Tuple.tuple("Anna (aa00)", 4_006L),
-                        org.assertj.core.groups.Tuple.tuple("Anna (bb00)", 2_000L),
-                        org.assertj.core.groups.Tuple.tuple(FORMULA, 100L));
-        assertThat(evening(0).unsold()).extracting(Results.Unsold::itemId).containsExactly("vase");
+                        tuple("Anna (aa00)", 4_006L), tuple("Anna (bb00)", 2_000L), tuple(FORMULA, 100L));
+        assertThat(report.rows()).filteredOn(row -> !row.isSold()).extracting(ResultRow::lot).containsExactly("vase");
     }
 
     /** 12.5% of 10.05 is 1.25625, and 12.5% of 30.01 is 3.75125. */
     @Test
     void shouldRoundThePremiumOfEachItem() {
-        Bill anna = evening(125).bills().stream()
-                .filter(bill -> bill.winner().equals(ANNA))
-                .findFirst()
-                .orElseThrow();
+        Ledger ledger = evening().withSinglePremium(125);
+        Bill anna = ledger.bills(ledger.guest(ANNA)).get(0);
 
-        assertThat(anna.purchases()).extracting(Results.Purchase::premiumCents).containsExactly(126L, 375L);
-        assertThat(anna.owedCents()).isEqualTo(1_005 + 126 + 3_001 + 375);
+        assertThat(anna.purchases()).extracting(ResultRow::premiumCents).containsExactly(126L, 375L);
+        assertThat(anna.totalCents()).isEqualTo(1_005 + 126 + 3_001 + 375);
     }
 
     @Test
     void shouldEscapeNamesInEverySpreadsheetAndPage() throws IOException {
         Path csv = folder.resolve("results.csv");
         Path workbook = folder.resolve("results.xlsx");
-        ResultsFile.write(csv, evening(0), Locale.GERMANY);
-        ResultsFile.write(workbook, evening(0), Locale.GERMANY);
+        ResultsFile.write(csv, evening(), Locale.GERMANY);
+        ResultsFile.write(workbook, evening(), Locale.GERMANY);
 
         assertThat(Files.readString(csv)).startsWith("\ufeffitem;").contains("\"'=HYPERLINK(\"\"x\"\")<b>\";1,00;");
         try (InputStream in = Files.newInputStream(workbook);
@@ -112,8 +85,37 @@ class ResultsTest {
             assertThat(row.getCell(2).getText()).isEqualTo(FORMULA);
             assertThat(row.getCell(3).asNumber()).isEqualByComparingTo("1");
         }
-        assertThat(BillsPage.html(evening(0), "the hall", LocalDate.EPOCH))
-                .contains("<h1>=HYPERLINK(&quot;x&quot;)&lt;b&gt;</h1>")
-                .doesNotContain("<b>");
+        for (String page : List.of(
+                BillsPage.html(evening(), evening().bills(), FORMULA, LocalDate.EPOCH),
+                PaddleCards.html(FORMULA, List.of(new PaddleCards.Card(1, FORMULA))))) {
+            assertThat(page).contains("=HYPERLINK(&quot;x&quot;)&lt;b&gt;").doesNotContain("<b>");
+        }
+    }
+
+    @Test
+    void shouldRecogniseItsOwnFilesIncludingThoseOfEarlierVersions() throws IOException {
+        ResultsFile.write(folder.resolve("new.csv"), evening(), Locale.US);
+        ResultsFile.write(folder.resolve("new.XLSX"), evening(), Locale.US);
+        ExportFile.writePage(folder.resolve("new.html"), PaddleCards.html("", List.of()));
+        Files.writeString(folder.resolve("old.csv"), "\ufeffitem;title;bidder;price;premium;to pay;seller\r\n");
+        Files.writeString(
+                folder.resolve("old.html"),
+                "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>Bills, hall</title>"
+                        + "<style>body{font:12pt sans-serif;color:#000;margin:0}");
+
+        assertThat(folder.toFile().listFiles()).hasSize(5).noneMatch(file -> ExportFile.isForeign(file.toPath()));
+    }
+
+    @Test
+    void shouldTreatEverythingElseAsTheUsersFile() throws IOException {
+        Files.writeString(folder.resolve("edited.csv"), "\ufeffitem,title,bidder,price,premium,to pay,seller,notes\r\n");
+        Files.writeString(folder.resolve("page.html"), "<!doctype html><title>Bills, Gavel</title>");
+        Files.writeString(folder.resolve("damaged.xlsx"), "Gavel");
+        try (OutputStream out = Files.newOutputStream(folder.resolve("lots.xlsx"));
+                Workbook workbook = new Workbook(out, "Microsoft Excel", null)) {
+            workbook.newWorksheet("Items").value(0, 0, "item");
+        }
+
+        assertThat(folder.toFile().listFiles()).hasSize(4).allMatch(file -> ExportFile.isForeign(file.toPath()));
     }
 }

@@ -12,18 +12,18 @@ import org.gavel.node.cli.Program;
  * lines prefixed with {@code !}, and its exit code as in {@code [4]} unless that is 0. A time of under a
  * second depends on the simulated network's delays, and is written as {@code MOMENTS}.
  */
-final class Transcript {
+public final class Transcript {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|\\S+");
     private static final Pattern MOMENTS = Pattern.compile("(?<=\"(timeMs|soldAtMs)\":)[1-9]\\d{0,2}\\b");
 
     private final Program program;
 
-    Transcript(Program program) {
+    public Transcript(Program program) {
         this.program = program;
     }
 
     /** Runs the transcript's commands and compares their output with it. */
-    void check(String expected) {
+    public void check(String expected) {
         List<String> actual = new ArrayList<>();
         expected.lines().filter(line -> line.startsWith("$ ")).forEach(line -> actual.addAll(type(line)));
         assertThat(String.join("\n", actual)).isEqualTo(expected.strip());
