@@ -21,7 +21,7 @@ class ClerkSlipsTest {
 
     @BeforeEach
     void startTheCluster() throws IOException {
-        program.opener = new SimulatedHouse(9)::open;
+        program.opener = new SimulatedHouse(5)::open;
         Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,reserve\n1,Lamp,40,\n2,Sofa,100,150\n3,Jam,2,\n");
     }
 
@@ -104,11 +104,12 @@ class ClerkSlipsTest {
 
     @Test
     void aPaddleKeepsItsNameInTheNextSale() {
+        program.opener = new SimulatedHouse(8)::open;
         sellTheLampAndBidOnTheSofa();
         clerk("name 47 Anna");
         program.run("sell", folder.resolve("lots.csv").toString(), "--way", "silent", "--each", "1h", "--name", "tables", "--as", "clara");
         program.out.clear();
-        program.run("clerk", "tables-1", "bid 3 47 5", "--as", "clara");
+        program.run("clerk", "tables-2", "bid 3 47 5", "--as", "clara");
         assertThat(program.out).containsExactly("lot 3 Jam, 5.00 by Anna (47): asking 5.50");
     }
 }
