@@ -43,10 +43,6 @@ public final class BillsPage {
 
     private BillsPage() {}
 
-    public static String html(Results results, String place, LocalDate day) {
-        return SaleBillsPage.html(results, place, day);
-    }
-
     /**
      * Returns the document.
      *

@@ -38,10 +38,6 @@ public final class ResultsFile {
 
     private ResultsFile() {}
 
-    public static void write(Path file, Results results, Locale region) throws IOException {
-        SaleResultsFile.write(file, results, region);
-    }
-
     /** Writes the results of the whole event. The name must end in .xlsx or .csv. */
     public static void write(Path file, Ledger ledger, Locale region) throws IOException {
         write(file, Report.ofEvent(ledger), region);
