@@ -12,9 +12,9 @@ final class Content {
             Pattern.compile("(?:[A-Z]{0,3} ?\\p{Sc}|[A-Z]{3} )?\\h?\\d[\\d.,'\\h]{0,20}-?\\h?(?:\\p{Sc}|[A-Z]{3}|円)?");
     private static final Pattern MONEY = Pattern.compile(".*(?:\\p{Sc}|円|[A-Z]{3}|[.,]\\d\\d$).*");
     private static final Pattern CODE =
-            Pattern.compile("(?i:(?:lot|los|no|nr)\\.? |[a-z]{1,3}[-.]?)?#?\\d{1,8}(?:[-./]\\d{1,4})?[-.]?[a-zA-Z]?");
+            Pattern.compile("[A-Z]|(?i:(?:lot|los|no|nr|live|silent)\\.?[- ]?|[a-z]{1,3}[-.]?)?#?\\d{1,8}(?:[-./]\\d{1,4})?[-.]?[a-zA-Z]?");
     private static final Pattern PLAIN_INTEGER = Pattern.compile("\\d{1,6}");
-    private static final int CONTRADICTED = 50;
+    private static final int CONTRADICTED = 45;
     private static final int DOUBTFUL = 20;
     private static final int UNUSED = 30;
     private static final int IMPOSSIBLE = 100;

@@ -38,16 +38,16 @@ record Header(int firstRow, int lastRow, List<String> names, int score) {
                 .toArray();
         int best = IntStream.of(scores).max().orElse(0);
         if (best == 0) {
-            return byShape(rows);
+            return byShape(rows, vocabulary);
         }
         int at = IntStream.range(0, scores.length).filter(i -> scores[i] * 3 >= best * 2).findFirst().orElseThrow();
         Row row = rows.get(at);
         if (at + 1 < rows.size() && isSecondLine(rows.get(at + 1), row, vocabulary)) {
-            return of(row, rows.get(at + 1), best);
+            return of(row, rows.get(at + 1), best, vocabulary);
         }
         return at > 0 && isSecondLine(rows.get(at - 1), row, vocabulary)
-                ? of(rows.get(at - 1), row, best)
-                : of(row, row, best);
+                ? of(rows.get(at - 1), row, best, vocabulary)
+                : of(row, row, best, vocabulary);
     }
 
     /** Returns the header that a row within a list forms, if it consists of known headers. */
@@ -58,7 +58,7 @@ record Header(int firstRow, int lastRow, List<String> names, int score) {
         long definite = matches(row, vocabulary).stream()
                 .filter(match -> match.whole() && match.best() >= Columns.DEFINITE)
                 .count();
-        return definite >= 2 ? Optional.of(of(row, row, 0)) : Optional.empty();
+        return definite >= 2 ? Optional.of(of(row, row, 0, vocabulary)) : Optional.empty();
     }
 
     String name(int column) {
@@ -102,22 +102,24 @@ record Header(int firstRow, int lastRow, List<String> names, int score) {
     }
 
     /** Finds a header in an unknown language: the first full row, if it has no numbers and the next full row has. */
-    private static Header byShape(List<Row> rows) {
+    private static Header byShape(List<Row> rows, Vocabulary vocabulary) {
         List<Row> full = rows.stream().filter(row -> row.filled() > 1).limit(2).toList();
         return full.size() == 2
                         && full.get(0).filled() >= full.get(1).filled()
                         && full.get(0).cells().stream().noneMatch(cell -> Content.isNumber(cell) || Content.isCode(cell))
                         && full.get(1).cells().stream().anyMatch(Content::isNumber)
-                ? of(full.get(0), full.get(0), 0)
+                ? of(full.get(0), full.get(0), 0, vocabulary)
                 : NONE;
     }
 
-    private static Header of(Row upper, Row lower, int score) {
+    /** Joins two rows. Above a header that is clear by itself, the upper row only names a group of columns. */
+    private static Header of(Row upper, Row lower, int score, Vocabulary vocabulary) {
         List<String> names = IntStream.range(0, Math.max(upper.cells().size(), lower.cells().size()))
                 .mapToObj(column -> {
                     String first = upper.cell(column).text();
                     String second = lower.cell(column).text();
-                    return oneLine(first.equals(second) ? first : first + " " + second);
+                    boolean clear = first.equals(second) || vocabulary.match(second).best() > Columns.DEFINITE;
+                    return oneLine(clear ? second : first + " " + second);
                 })
                 .toList();
         return new Header(upper.number(), lower.number(), names, score);

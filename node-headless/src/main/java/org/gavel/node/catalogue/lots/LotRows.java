@@ -134,7 +134,7 @@ final class LotRows {
     private Long cents(Row row, Meaning meaning) {
         Row.Cell cell = columns.in(row, meaning);
         try {
-            Long cents = findings.isUsable(row, meaning) ? prices.cents(cell) : null;
+            Long cents = findings.isUsable(row, meaning) ? prices.cents(meaning == Meaning.STEP ? withoutPlus(cell) : cell) : null;
             Matcher symbol = CURRENCY.matcher(cell.text());
             if (cents != null && symbol.find()) {
                 String found = Normalizer.normalize(symbol.group(), Normalizer.Form.NFKC);
@@ -149,6 +149,11 @@ final class LotRows {
             findings.mistake(row, meaning, e.getMessage());
             return null;
         }
+    }
+
+    /** An increment is often written as +5. */
+    private static Row.Cell withoutPlus(Row.Cell cell) {
+        return cell.text().matches("\\+.+") ? new Row.Cell(cell.text().substring(1).strip(), cell.number(), cell.kind()) : cell;
     }
 
     private static String orNull(String text) {
