@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
  * that the user reviews before it is used.
  */
 final class CodePage {
-    private static final String WESTERN = "äöüßéèêëàâáãçñôîïíìûùúóòõøåæœÄÖÜÉÈÊÀÂÁÇÑÓÔØÅÆŒ€£°№–—„“”‘’«»½";
+    private static final String WESTERN =
+            "äöüßéèêëàâáãçñôîïíìûùúóòõøåæœÄÖÜÉÈÊÀÂÁÇÑÓÔØÅÆŒÍÚÛÎ€£¥°\u00a0№–—„“”‘’«»½";
     /** The code pages are ordered by likelihood, and the first one wins a tie. */
     private static final Map<String, String> LETTERS = new LinkedHashMap<>();
 
@@ -26,6 +27,9 @@ final class CodePage {
         LETTERS.put("x-MacRoman", WESTERN);
         LETTERS.put("IBM850", WESTERN);
     }
+
+    /** These letters are words by themselves, in French and Italian. */
+    private static final String WORDS = "àÀèÈ";
 
     private static final int LAST_ASCII = 127;
     private static final char DAMAGED = '\ufffd';
@@ -73,7 +77,9 @@ final class CodePage {
         boolean letterAfter = at + 1 < text.length() && Character.isLetter(text.charAt(at + 1));
         return c > LAST_ASCII
                 && expected.indexOf(c) >= 0
-                && (Character.isLetter(c) ? letterBefore || letterAfter : !(letterBefore && letterAfter));
+                && (Character.isLetter(c)
+                        ? letterBefore || letterAfter || WORDS.indexOf(c) >= 0
+                        : !(letterBefore && letterAfter));
     }
 
     /** Returns whether the text is UTF-8 apart from a few stray bytes. */

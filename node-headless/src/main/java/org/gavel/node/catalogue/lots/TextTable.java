@@ -94,7 +94,8 @@ final class TextTable {
                     rows.add(row);
                 }
                 if (rows.size() > LotsFile.ROWS_MAX + 1) {
-                    throw new IOException("it has more than " + LotsFile.ROWS_MAX + " rows; is it the right file?");
+                    throw new IOException("it has more than " + LotsFile.ROWS_MAX + " rows, and a sale cannot have more than "
+                            + LotList.LOTS_MAX + " lots");
                 }
             }
         }
