@@ -114,7 +114,7 @@ public final class LedgerCheck implements OperationObserver {
         }
     }
 
-    private static LedgerModel.Account account(Bill bill) {
+    static LedgerModel.Account account(Bill bill) {
         Stream<Integer> entries = Stream.concat(
                 bill.extras().stream().map(Bill.Extra::entry), bill.payments().stream().map(Bill.Paid::entry));
         return new LedgerModel.Account(
