@@ -1,40 +1,82 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import org.gavel.desktop.feed.Failures;
-import org.gavel.desktop.ui.Desk;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.ClerkQuestion;
 import org.gavel.protocol.client.LotInfo;
 
 /**
  * Sends a clerk's commands to the sale and keeps the answer to the last one. The clerk need not wait for answers,
  * because commands are applied in the order in which they were sent.
+ *
+ * <p>A command that is probably a slip is held back with a question. Only a line that says yes sends it. Until the
+ * clerk answers, Enter alone and the single-key commands do nothing, so that a clerk who has not looked up can neither
+ * confirm the slip nor sell the lot without the bid.
  */
 final class ClerkController {
-    private final Desk desk;
+    private static final List<String> YES = List.of("y", "yes");
+    private static final List<String> NO = List.of("n", "no");
+
+    private final BiFunction<String, SaleWord, CompletableFuture<BidResult>> house;
+    private final Executor ui;
+    private final LongSupplier clockMs;
     private final Runnable changed;
     private final DisplayedPrice askingPrice = new DisplayedPrice();
     private SaleModel sale;
     private SaleWord last = SaleWord.clerk();
+    /** The command that waits for the answer to its question, or null. */
+    private SaleWord held;
+
     private String answer = "";
     private boolean failed;
     private int inFlight;
 
-    /** @param changed called when the screen must be refreshed */
-    ClerkController(Desk desk, Runnable changed) {
-        this.desk = desk;
+    /**
+     * @param house sends a command to the sale with the given ID
+     * @param changed called when the screen must be refreshed
+     */
+    ClerkController(
+            BiFunction<String, SaleWord, CompletableFuture<BidResult>> house,
+            Executor ui,
+            LongSupplier clockMs,
+            Runnable changed) {
+        this.house = house;
+        this.ui = ui;
+        this.clockMs = clockMs;
         this.changed = changed;
     }
 
     void follow(SaleModel now) {
+        if (sale != null && !sale.info().saleId().equals(now.info().saleId())) {
+            held = null;
+            answer = "";
+        }
         sale = now;
+        if (held != null && question().isEmpty()) {
+            held = null;
+            answer = "Nothing was sent, because the sale changed before you answered. Enter the command again.";
+            failed = true;
+        }
         LotInfo front = now.info().inFront();
         long cents = front != null && front.isOpen() ? front.minimumCents() : -1;
         if (front != null && front.paddle() == last.paddle() && front.priceCents() == last.amountCents()) {
             askingPrice.showKnown(cents);
         } else {
-            askingPrice.show(cents, desk.view().get().nowMs());
+            askingPrice.show(cents, clockMs.getAsLong());
         }
+    }
+
+    /** Returns the question that waits for an answer. Its figures follow the sale. */
+    Optional<ClerkQuestion> question() {
+        return held == null ? Optional.empty() : ClerkQuestion.before(held, sale.info(), sale.guestPaddles());
     }
 
     /** Returns the answer to the last command, or an empty string if there is nothing to report. */
@@ -48,14 +90,22 @@ final class ClerkController {
     }
 
     /**
-     * Sends the command that the clerk typed.
+     * Handles the line that the clerk typed: a command, or the answer to a question.
      *
      * @return false if the line is invalid and should stay in the field for correction
      */
     boolean type(String typed) {
+        String text = typed.strip().toLowerCase(Locale.ROOT);
+        if (held != null && (text.isEmpty() || Character.isLetter(text.charAt(0)))) {
+            if (YES.contains(text) || NO.contains(text)) {
+                reply(YES.contains(text));
+            }
+            return true;
+        }
         try {
-            send(ClerkLine.read(
-                    typed, sale, askingPrice.intended(desk.view().get().nowMs())));
+            if (!text.isEmpty()) {
+                submit(ClerkLine.read(typed, sale, askingPrice.intended(clockMs.getAsLong())));
+            }
             return true;
         } catch (IllegalArgumentException e) {
             answered(e.getMessage(), true);
@@ -63,62 +113,59 @@ final class ClerkController {
         }
     }
 
-    void press(ClerkKey key) {
-        send(key.command(sale));
+    /** Sends the key's command, and returns false if the key does nothing at present. */
+    boolean press(ClerkKey key) {
+        boolean applies = held == null && key.appliesTo(sale);
+        if (applies) {
+            submit(key.command(sale));
+        }
+        return applies;
     }
 
-    void send(SaleWord command) {
+    /** Answers the question, if there is one. */
+    void reply(boolean yes) {
+        question().ifPresent(question -> {
+            held = null;
+            if (yes) {
+                send(question.confirmed());
+            } else {
+                answered("Cancelled. Nothing was sent.", true);
+            }
+        });
+    }
+
+    /** Sends a command, or holds it back with a question. It replaces a command that was held back. */
+    void submit(SaleWord command) {
+        held = command;
+        if (question().isPresent()) {
+            answered("", false);
+        } else {
+            held = null;
+            send(command);
+        }
+    }
+
+    private void send(SaleWord command) {
         inFlight++;
         last = command;
         answered("", false);
         SaleModel target = sale;
-        desk.house()
-                .say(sale.info().saleId(), command)
+        house.apply(sale.info().saleId(), command)
                 .whenCompleteAsync(
                         (result, failure) -> {
                             inFlight--;
                             if (failure != null) {
                                 answered(Failures.message(failure), true);
                             } else {
-                                answered(
-                                        result.accepted()
-                                                ? describe(target, command, result)
-                                                : rejection(target, result),
-                                        !result.accepted());
+                                answered(ClerkAnswers.of(target, command, result), !result.accepted());
                             }
                         },
-                        desk.ui());
+                        ui);
     }
 
     private void answered(String sentence, boolean isError) {
         answer = sentence;
         failed = isError;
         changed.run();
-    }
-
-    private static String rejection(SaleModel sale, BidResult result) {
-        return result.reason() == null ? "Rejected" : sale.money().reformat(result.reason());
-    }
-
-    private static String describe(SaleModel sale, SaleWord command, BidResult result) {
-        String lot = "Lot " + result.outcome().lot();
-        return switch (command.type()) {
-            case "bid" ->
-                paddleLabel(sale, command.paddle()) + ": " + sale.money().format(command.amountCents());
-            case "paddle" -> "Paddle " + command.paddle() + " is " + command.text();
-            case "sold" ->
-                lot + " sold for " + sale.money().format(result.priceCents()) + ". Press N for the next lot.";
-            case "passed" -> lot + " passed; N brings the next one";
-            case "undo" -> "Undone. Min bid is " + sale.money().format(Math.max(0, result.minimumCents()));
-            case "withdraw" -> lot + " withdrawn";
-            case "pause" -> "Paused. Bidding and the clocks are stopped.";
-            case "lots" -> "Lot list updated";
-            default -> "";
-        };
-    }
-
-    private static String paddleLabel(SaleModel sale, int paddle) {
-        String name = sale.paddle(paddle) == null ? "" : sale.paddle(paddle).name();
-        return "Paddle " + paddle + (name.isBlank() ? "" : ", " + name);
     }
 }

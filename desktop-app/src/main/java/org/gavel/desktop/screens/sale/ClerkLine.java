@@ -1,10 +1,14 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.Locale;
+import java.util.Set;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.node.text.ClerkInput;
 import org.gavel.protocol.auction.SaleWord;
 
 /**
- * Parses the line that a clerk types.
+ * Parses the line that a clerk types. A line starts with a digit, # or /, because a first letter is a {@link ClerkKey}.
+ * The commands that have a name are those of the terminal, which {@link ClerkInput} reads.
  *
  * <pre>
  * 17                    paddle 17 bids the asking price
@@ -14,19 +18,28 @@ import org.gavel.protocol.auction.SaleWord;
  * #12a 17 130           records a paper bid in a silent sale, where all lots are open
  * #12a withdraw broken  withdraws the lot, with a reason
  * #12a undo             undoes the lot's highest bid
+ * #12a extend 5m        is the terminal's "extend 12a 5m"; likewise close, shorten, restore, reoffer and accept
+ * /close all            is any command of the terminal
  * </pre>
  */
 final class ClerkLine {
-    private static final String HELP =
-            "17: paddle 17 bids the asking price · 17 130: bids 130 · 17 Anna: names the paddle · #12: opens lot 12 · #12 withdraw broken";
-    private static final String SILENT_HELP =
-            "#12 17 130: paddle 17 bids 130 on lot 12 · 17 Anna: names the paddle · #12 undo · #12 withdraw broken";
+    private static final String HELP = "17: paddle 17 bids the asking price · 17 130: bids 130 · 17 Anna: names the"
+            + " paddle · #12: opens lot 12 · #12 withdraw, restore, reoffer · /help";
+    private static final String SILENT_HELP = "#12 17 130: paddle 17 bids 130 on lot 12 · 17 Anna: names the paddle"
+            + " · #12 undo, close, withdraw, restore · /extend all 10m · /help";
+    private static final Set<String> LOT_COMMANDS =
+            Set.of("undo", "withdraw", "restore", "reoffer", "accept", "close", "extend", "shorten");
 
     private ClerkLine() {}
 
     /** Returns one line of help on what can be typed. */
     static String help(SaleModel sale) {
         return isSilent(sale) ? SILENT_HELP : HELP;
+    }
+
+    /** Returns the prompt of the empty line. */
+    static String prompt(SaleModel sale) {
+        return isSilent(sale) ? "#Lot, paddle and amount" : "Paddle";
     }
 
     private static boolean isSilent(SaleModel sale) {
@@ -39,6 +52,9 @@ final class ClerkLine {
      */
     static SaleWord read(String typed, SaleModel sale, long askingCents) {
         String text = typed.strip();
+        if (text.startsWith("/")) {
+            return ClerkInput.read(text.substring(1), sale.info());
+        }
         if (text.startsWith("#")) {
             String[] parts = text.substring(1).strip().split("\\s+", 2);
             return ofLot(known(sale, parts[0]), parts.length > 1 ? parts[1].strip() : "", sale);
@@ -53,11 +69,8 @@ final class ClerkLine {
         boolean silent = isSilent(sale);
         String[] words = what.split("\\s+", 2);
         String rest = words.length > 1 ? words[1] : "";
-        if (words[0].equalsIgnoreCase("withdraw")) {
-            return SaleWord.withdraw(lot.number(), rest);
-        }
-        if (words[0].equalsIgnoreCase("undo")) {
-            return SaleWord.undo(lot.number(), rest);
+        if (LOT_COMMANDS.contains(words[0].toLowerCase(Locale.ROOT))) {
+            return ClerkInput.read(words[0] + " " + lot.number() + " " + rest, sale.info());
         }
         if (!silent && what.isEmpty()) {
             return SaleWord.next(lot.number());
@@ -65,6 +78,10 @@ final class ClerkLine {
         if (what.isEmpty()) {
             throw new IllegalArgumentException(
                     "Add the paddle and the amount, for example #" + lot.number() + " 17 130");
+        }
+        if (!Character.isDigit(what.charAt(0))) {
+            throw new IllegalArgumentException("'" + words[0] + "' is not a command for a lot. Use "
+                    + String.join(", ", LOT_COMMANDS.stream().sorted().toList()) + ".");
         }
         return bid(what, lot.number(), lot.lot().isOpen() ? lot.lot().minimumCents() : -1, sale.money());
     }
@@ -80,13 +97,19 @@ final class ClerkLine {
     private static SaleWord bid(String text, String lot, long askingCents, MoneyFormat money) {
         String[] parts = text.split("\\s+", 2);
         int paddle = paddle(parts[0]);
-        if (parts.length > 1 && !Character.isDigit(parts[1].charAt(0))) {
+        if (parts.length > 1 && !isAmount(parts[1], money)) {
             return SaleWord.paddle(paddle, parts[1].strip());
         }
         if (askingCents < 0) {
             throw new IllegalArgumentException("No lot is open. Press N for the next lot.");
         }
         return SaleWord.bid(lot, parts.length > 1 ? money.parse(parts[1]) : askingCents, paddle);
+    }
+
+    /** Tells an amount, which may follow its currency as in €130 or CHF 130, from a name. */
+    private static boolean isAmount(String text, MoneyFormat money) {
+        String number = text.startsWith(money.currency()) ? text.substring(money.currency().length()) : text;
+        return number.matches("[\\p{Sc}\\s.,]*\\d.*");
     }
 
     private static int paddle(String digits) {

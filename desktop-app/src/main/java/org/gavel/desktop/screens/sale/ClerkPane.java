@@ -18,8 +18,10 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.text.ClerkInput;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.SaleWord;
 
@@ -36,9 +38,11 @@ final class ClerkPane extends HBox implements SaleTab {
     private static final double SMALL_HEIGHT_EM = 30;
     private static final double LARGE_HEIGHT_EM = 44;
     private static final double LARGE_WIDTH_EM = 90;
+    private static final double COMMANDS_WIDTH_EM = 60;
 
     private final Desk desk;
     private final ClerkController controller;
+    private final ClerkQuestionBox question;
     private final Label lot = Labels.wrapping("", "clerk-lot");
     private final Label price = Labels.untruncated("", "clerk-price");
     private final Label highBidder = Labels.wrapping("", "clerk-leader");
@@ -49,6 +53,8 @@ final class ClerkPane extends HBox implements SaleTab {
     private final Label answer = Labels.wrapping("");
     private final Label help = Labels.wrapping("", "subtle");
     private final Map<ClerkKey, Button> keys = new EnumMap<>(ClerkKey.class);
+    private final FlowPane keyRow = new FlowPane();
+    private final Label whyNoClerk = Labels.wrapping("");
     private final Button becomeClerk = new Button("Become a clerk");
     private final VBox work = new VBox();
     private final VBox nonClerk = new VBox();
@@ -60,7 +66,16 @@ final class ClerkPane extends HBox implements SaleTab {
     ClerkPane(Desk desk, Runnable onProjector) {
         super();
         this.desk = desk;
-        controller = new ClerkController(desk, this::refresh);
+        controller = new ClerkController(
+                (id, command) -> desk.house().say(id, command),
+                desk.ui(),
+                () -> desk.view().get().nowMs(),
+                this::refresh);
+        question = new ClerkQuestionBox(yes -> {
+            controller.reply(yes);
+            line.clear();
+            line.requestFocus();
+        });
         getStyleClass().addAll("content", "clerk");
         setMinSize(0, 0);
         work.getStyleClass().addAll("card", "clerk-work");
@@ -76,7 +91,7 @@ final class ClerkPane extends HBox implements SaleTab {
         entry.getChildren().addAll(askingPrice, line());
         entry.setAlignment(Pos.CENTER_LEFT);
         entry.getStyleClass().add("row");
-        work.getChildren().addAll(lot, figures, entry, answer, keyButtons(onProjector), help);
+        work.getChildren().addAll(lot, figures, entry, answer, question, keyButtons(onProjector), help);
         VBox side = new VBox(toCome, eventLog);
         side.getStyleClass().addAll("card", "clerk-side");
         toCome.setMinHeight(USE_PREF_SIZE);
@@ -110,34 +125,42 @@ final class ClerkPane extends HBox implements SaleTab {
 
     private TextField line() {
         line.setId(Ids.Sale.CLERK_LINE);
-        line.setPromptText("Paddle");
         line.getStyleClass().add("clerk-line");
         line.setAccessibleText("Paddle, or paddle and amount");
         HBox.setHgrow(line, Priority.ALWAYS);
         line.addEventFilter(KeyEvent.KEY_TYPED, event -> {
             ClerkKey key = line.getText().isEmpty() ? ClerkKey.of(event.getCharacter()) : null;
-            if (key != null && key.appliesTo(sale)) {
+            if (key != null && controller.press(key)) {
                 event.consume();
-                controller.press(key);
             }
         });
         line.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ENTER) {
                 event.consume();
-                if (line.getText().isBlank() || controller.type(line.getText())) {
+                if (line.getText().strip().equalsIgnoreCase("/help")) {
+                    line.clear();
+                    showCommands();
+                } else if (controller.type(line.getText())) {
                     line.clear();
                 }
-            } else if (event.getCode() == KeyCode.ESCAPE && !line.getText().isEmpty()) {
+            } else if (event.getCode() == KeyCode.ESCAPE && (question.isVisible() || !line.getText().isEmpty())) {
                 event.consume();
+                controller.reply(false);
                 line.clear();
             }
         });
         return line;
     }
 
+    private void showCommands() {
+        Label commands = Labels.wrapping(ClerkInput.HELP.formatted(), "mono", "small");
+        Overlay overlay = new Overlay("clerk-commands", "Commands that can follow /", commands, COMMANDS_WIDTH_EM);
+        overlay.setDefault(overlay.addButton("Close", () -> {}));
+        desk.overlays().show(overlay);
+    }
+
     private FlowPane keyButtons(Runnable onProjector) {
-        FlowPane row = new FlowPane();
-        row.getStyleClass().add("clerk-keys");
+        keyRow.getStyleClass().add("clerk-keys");
         for (ClerkKey key : ClerkKey.values()) {
             Button button = new Button();
             button.setId(Ids.Sale.key(key.letter()));
@@ -148,26 +171,24 @@ final class ClerkPane extends HBox implements SaleTab {
                 line.requestFocus();
             });
             keys.put(key, button);
-            row.getChildren().add(button);
+            keyRow.getChildren().add(button);
         }
         Button projector = new Button("Projector view  F11");
         projector.setId(Ids.Sale.ROOM);
         projector.setMinWidth(USE_PREF_SIZE);
         projector.setFocusTraversable(false);
         projector.setOnAction(event -> onProjector.run());
-        row.getChildren().add(projector);
-        return row;
+        keyRow.getChildren().add(projector);
+        return keyRow;
     }
 
     /** Builds the view for a user who is not a clerk, so that opening the tab changes nothing. */
     private void nonClerk() {
-        Label who = Labels.wrapping(
-                "You are not a clerk of this sale. A clerk can open lots, enter bids and sell. If you become a clerk, everyone in the sale can see it.");
         becomeClerk.setId(Ids.Sale.CLERK_TAKE);
-        becomeClerk.setOnAction(event -> desk.feeds().withName(() -> controller.send(SaleWord.clerk())));
+        becomeClerk.setOnAction(event -> desk.feeds().withName(() -> controller.submit(SaleWord.clerk())));
         nonClerk.getStyleClass().addAll("card", "clerk-work");
         HBox.setHgrow(nonClerk, Priority.ALWAYS);
-        nonClerk.getChildren().addAll(who, becomeClerk);
+        nonClerk.getChildren().addAll(whyNoClerk, becomeClerk);
     }
 
     @Override
@@ -186,7 +207,8 @@ final class ClerkPane extends HBox implements SaleTab {
         } else if (clerk && answer.getParent() != work) {
             work.getChildren().add(work.getChildren().indexOf(entry) + 1, answer);
         }
-        becomeClerk.setDisable(desk.readOnly() || sale.isOver());
+        whyNoClerk.setText(whyNoClerk());
+        becomeClerk.setDisable(desk.readOnly() || sale.isOver() || sale.info().deskClosed());
         LotRow front = sale.isOver() ? null : sale.currentLot();
         boolean open = front != null && front.lot().isOpen();
         lot.setText(ReadingOrder.leftToRight(
@@ -202,6 +224,12 @@ final class ClerkPane extends HBox implements SaleTab {
         answer.setText(controller.answer());
         answer.getStyleClass().setAll("label", "clerk-answer", controller.isError() ? "trouble" : "good-text");
         Visibility.show(!sale.isOver(), entry);
+        boolean asking = controller.question().isPresent();
+        controller.question().ifPresent(asked -> question.show(asked, sale.money()));
+        Visibility.show(asking, question);
+        Visibility.show(!asking, keyRow);
+        Visibility.show(!asking || controller.isError(), answer);
+        line.setPromptText(asking ? "Y or N" : ClerkLine.prompt(sale));
         help.setText(
                 sale.isOver()
                         ? "Open Results to see what each buyer owes and to print the bills."
@@ -233,6 +261,15 @@ final class ClerkPane extends HBox implements SaleTab {
         if (!lines.equals(eventLog.getItems())) {
             eventLog.getItems().setAll(lines);
         }
+    }
+
+    private String whyNoClerk() {
+        if (sale.info().deskClosed()) {
+            return "The organiser has closed the desk. Ask a clerk to admit you"
+                    + (sale.myPaddle() == 0 ? "." : ", and say that you are paddle " + sale.myPaddle() + ".");
+        }
+        return "You are not a clerk of this sale. A clerk can open lots, enter bids and sell. If you become a clerk,"
+                + " everyone in the sale can see it.";
     }
 
     private String headline() {

@@ -56,7 +56,12 @@ final class LotText {
             case "close-lots" -> lot.isEmpty() ? "Bidding closed on all open lots" : lot + ": bidding closed";
             case "pause" -> "Sale paused";
             case "resume" -> "Sale resumed";
-            case "clerk" -> PlainText.line(outcome.name()) + " is a clerk";
+            case "restore" -> lot + " restored";
+            case "reoffer" -> lot + " offered again" + reasonSuffix(outcome);
+            case "move-end" -> lot.isEmpty() ? "End moved for all open lots" : lot + ": end moved";
+            case "close-desk" -> "Desk closed";
+            case "open-desk" -> "Desk opened";
+            case "clerk", "admit" -> PlainText.line(outcome.name()) + " is a clerk";
             default -> "";
         };
     }
@@ -74,7 +79,7 @@ final class LotText {
         return sale.info().bidders().stream()
                 .filter(one -> one.uid().equals(outcome.by()))
                 .findFirst()
-                .map(one -> one.paddle() + " " + PlainText.line(one.name()))
+                .map(one -> one.paddle() + " " + sale.nameOf(one.paddle()))
                 .orElse(PlainText.line(outcome.name()));
     }
 }

@@ -24,7 +24,6 @@ final class SaleDraft {
 
     private Path file;
     private LotList list;
-    private String listErrors = "";
     private String title = "";
     private SaleWay way = SaleWay.LIVE;
     private String each = "";
@@ -35,32 +34,13 @@ final class SaleDraft {
 
     // ---------------------------------------------------------------- lot list
 
-    /** @param from the list's file, or null if the list was not read from a file */
+    /**
+     * @param from the list's file, or null if there is none
+     * @param read the list, or null if none has been chosen or it cannot be sold as it is
+     */
     void setList(Path from, LotList read) {
         file = from;
         list = read;
-        listErrors = "";
-    }
-
-    /** @param why all errors in the list, as sentences */
-    void setListErrors(Path from, String why) {
-        file = from;
-        list = null;
-        listErrors = why;
-    }
-
-    /** Returns the list, or null if there is no valid one. */
-    LotList list() {
-        return list;
-    }
-
-    /** Returns all errors in the list with their rows, or an empty string. */
-    String listErrors() {
-        return listErrors;
-    }
-
-    Path file() {
-        return file;
     }
 
     /** Returns a summary such as "48 lots, start prices total 1250.00". */
@@ -69,8 +49,12 @@ final class SaleDraft {
                 .filter(lot -> lot.startPriceCents() != null)
                 .mapToLong(Lot::startPriceCents)
                 .sum();
-        return list.lots().size() + (list.lots().size() == 1 ? " lot" : " lots") + ", start prices total "
-                + new MoneyFormat(currency).format(sum);
+        return list.lots().size() + (list.lots().size() == 1 ? " lot" : " lots")
+                + (sum == 0 ? " without start prices" : ", start prices total " + money().format(sum));
+    }
+
+    MoneyFormat money() {
+        return new MoneyFormat(currency);
     }
 
     List<SaleLot> lots() {
@@ -132,7 +116,7 @@ final class SaleDraft {
     /** Returns the first error, or an empty string if the sale can be opened. */
     String firstError() {
         if (list == null) {
-            return listErrors.isEmpty() ? "Choose the lot list first." : "Fix the list and choose it again.";
+            return file == null ? "Choose the lot list first." : "The sale can open when the list is in order.";
         }
         try {
             return Item.ofSale(name(), titleOrFile(), terms()).complaint().orElse("");

@@ -2,26 +2,26 @@ package org.gavel.desktop.screens.sale;
 
 import java.io.File;
 import java.nio.file.Path;
-import java.util.function.Consumer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.stage.DirectoryChooser;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Notice;
-import org.gavel.node.catalogue.lots.Lot;
-import org.gavel.protocol.auction.SaleWord;
 
-/** The menu of a sale's occasional actions: pictures, updates to the lot list, and ending the sale. */
+/** The menu of a sale's occasional actions: pictures, updates to the lot list, and the clerk's rarer commands. */
 final class SaleMenu extends MenuButton {
     private final Desk desk;
     private final Pictures pictures;
     private final Supplier<SaleModel> sale;
-    private final MenuItem list;
-    private final MenuItem end;
+    /** The items that need a clerk, with the further condition of each. */
+    private final Map<MenuItem, BooleanSupplier> clerkItems = new HashMap<>();
 
     SaleMenu(Desk desk, Pictures pictures, Supplier<SaleModel> sale, Runnable onProjector) {
         super("More");
@@ -32,14 +32,34 @@ final class SaleMenu extends MenuButton {
         setMinWidth(USE_PREF_SIZE);
         item("Projector view (F11)", onProjector);
         item("Load pictures from a folder…", this::pictures);
-        list = item("Add or correct lots from a list…", () -> ListReader.choose(desk, this::updateLots));
-        end = item("End the sale…", this::end);
+        ClerkDialogs clerk = new ClerkDialogs(desk, sale);
+        getItems().add(new SeparatorMenuItem());
+        clerkItem("Add or correct lots from a list…", () -> true, () -> ListReader.choose(desk, this::updateLots));
+        clerkItem("Restore a withdrawn lot…", () -> !clerk.withdrawnLots().isEmpty(), clerk::restore);
+        clerkItem("Move the end…", this::hasRunningClock, clerk::moveEnd);
+        clerkItem("Close all lots now…", this::hasRunningClock, clerk::closeAll);
+        getItems().add(new SeparatorMenuItem());
+        clerkItem("Admit a clerk…", () -> true, clerk::admit);
+        MenuItem closeDesk = clerkItem("", () -> true, clerk::closeOrOpenDesk);
+        clerkItem("End the sale…", () -> true, clerk::end);
         setOnShowing(event -> {
-            boolean clerk =
-                    sale.get().isClerk() && !desk.readOnly() && !sale.get().isOver();
-            list.setDisable(!clerk);
-            end.setDisable(!clerk);
+            closeDesk.setText(sale.get().info().deskClosed() ? "Open the desk" : "Close the desk…");
+            clerkItems.forEach((item, applies) -> item.setDisable(!mayChange() || !applies.getAsBoolean()));
         });
+    }
+
+    private boolean mayChange() {
+        return sale.get().isClerk() && !desk.readOnly() && !sale.get().isOver();
+    }
+
+    private boolean hasRunningClock() {
+        return sale.get().rows().stream().anyMatch(row -> row.lot().isOpen() && row.lot().endsAtMs() != 0);
+    }
+
+    private MenuItem clerkItem(String text, BooleanSupplier applies, Runnable action) {
+        MenuItem item = item(text, action);
+        clerkItems.put(item, applies);
+        return item;
     }
 
     private MenuItem item(String text, Runnable action) {
@@ -82,70 +102,8 @@ final class SaleMenu extends MenuButton {
 
     /** Updates the running sale from a lot list that was chosen or dropped. */
     void updateLots(Path file) {
-        if (sale.get().isClerk() && !desk.readOnly() && !sale.get().isOver()) {
-            ListReader.read(desk, file, '\0', this::confirmUpdate);
+        if (mayChange()) {
+            new ListUpdateDialog(desk, sale.get()).show(file);
         }
-    }
-
-    /**
-     * Confirms and sends an updated list. New lots are added, texts are replaced, and prices are replaced for lots
-     * without bids.
-     */
-    private void confirmUpdate(ListReader.Read read) {
-        if (read.list() == null) {
-            desk.notify(Notice.warning("Could not read the list", read.mistakes()));
-            return;
-        }
-        long added = read.list().lots().stream()
-                .filter(lot -> sale.get().row(lot.lot()) == null)
-                .count();
-        long known = read.list().lots().size() - added;
-        Dialogs.confirm(
-                desk,
-                new Dialogs.Question(
-                        Ids.Sale.LIST_QUESTION,
-                        "Update the sale from this list?",
-                        added + " new, " + known
-                                + " already in the sale. Titles and descriptions are updated, and so are the prices of lots without bids. Lots that are not on the list are kept.",
-                        "Update",
-                        "Cancel"),
-                () -> send(
-                        SaleWord.lots(
-                                read.list().lots().stream().map(Lot::toSell).toList()),
-                        "Lot list updated"));
-    }
-
-    private void end() {
-        long waiting = sale.get().upcomingLots().size();
-        Dialogs.confirm(
-                desk,
-                new Dialogs.Question(
-                        Ids.Sale.END_QUESTION,
-                        "End the sale?",
-                        (waiting == 0
-                                        ? ""
-                                        : waiting + (waiting == 1 ? " lot has" : " lots have")
-                                                + " not been offered yet. ")
-                                + "No more bids will be accepted. The results are kept.",
-                        "End sale",
-                        "Cancel"),
-                () -> send(SaleWord.end(), "The sale has ended"));
-    }
-
-    private void send(SaleWord command, String done) {
-        Consumer<String> refused = why -> desk.notify(Notice.warning("The command failed", why));
-        desk.house()
-                .say(sale.get().info().saleId(), command)
-                .whenCompleteAsync(
-                        (result, failure) -> {
-                            if (failure != null) {
-                                refused.accept(Failures.message(failure));
-                            } else if (!result.accepted()) {
-                                refused.accept(result.reason());
-                            } else {
-                                desk.notify(Notice.of(done, sale.get().soldSummary()));
-                            }
-                        },
-                        desk.ui());
     }
 }

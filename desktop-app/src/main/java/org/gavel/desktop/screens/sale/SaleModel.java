@@ -19,6 +19,7 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -47,6 +48,7 @@ public final class SaleModel {
     private long receivedMs;
     private List<LotRow> rows = List.of();
     private List<OwnBid> ownBids = List.of();
+    private Map<Integer, String> guests = Map.of();
     private boolean clockStopped;
     private long version;
 
@@ -348,6 +350,23 @@ public final class SaleModel {
                 .orElse(null);
     }
 
+    /** Sets the names of the event's guests by paddle. A name may be empty. */
+    void guests(Map<Integer, String> names) {
+        version += names.equals(guests) ? 0 : 1;
+        guests = Map.copyOf(names);
+    }
+
+    /** Returns the paddles that were handed out anywhere in the event, as far as they are known. */
+    Set<Integer> guestPaddles() {
+        return guests.keySet();
+    }
+
+    /** Returns the name that a paddle has in this sale, or else in the event, or an empty string. */
+    String nameOf(int paddle) {
+        BidderInfo holder = paddle(paddle);
+        return PlainText.line(holder == null || holder.name().isBlank() ? guests.getOrDefault(paddle, "") : holder.name());
+    }
+
     /** Returns the user's paddle number, or 0 before the user's first bid. */
     int myPaddle() {
         return info.bidders().stream()
@@ -374,7 +393,7 @@ public final class SaleModel {
     }
 
     long toPay(LotInfo lot) {
-        return lot.priceCents() + info.premiumCents(lot.priceCents());
+        return lot.priceCents() + Amount.premiumCents(lot.priceCents(), info.premiumPermille(), info.currency());
     }
 
     public MyLots mine() {
@@ -451,13 +470,12 @@ public final class SaleModel {
 
     /** Returns the high bidder's name, or "paddle 17" for a bidder without a name. */
     String highBidder(LotInfo lot) {
-        return lot.leader() == null
-                ? ""
-                : me.equals(lot.leader())
-                        ? "you"
-                        : lot.leaderName() == null || lot.leaderName().isBlank()
-                                ? "paddle " + lot.paddle()
-                                : PlainText.line(lot.leaderName());
+        if (lot.leader() == null || me.equals(lot.leader())) {
+            return lot.leader() == null ? "" : "you";
+        }
+        boolean named = lot.leaderName() != null && !lot.leaderName().isBlank();
+        String name = named ? PlainText.line(lot.leaderName()) : PlainText.line(guests.getOrDefault(lot.paddle(), ""));
+        return name.isEmpty() ? "paddle " + lot.paddle() : name;
     }
 
     /**

@@ -60,6 +60,7 @@ public final class SalePage extends VBox {
     private final Set<SaleModel> restored = Collections.newSetFromMap(new WeakHashMap<>());
 
     private final ProjectorWindow projector;
+    private final GuestNames guests;
     private final LotsPane lots;
     private SaleMenu menu;
     private final Map<Tab, SaleTab> tabs = new EnumMap<>(Tab.class);
@@ -83,6 +84,7 @@ public final class SalePage extends VBox {
         this.lookAt = lookAt;
         setId(Ids.Sale.PAGE);
         getStyleClass().add("sale-page");
+        guests = new GuestNames(desk);
         lots = new LotsPane(desk, pictures);
         projector = new ProjectorWindow(desk, pictures);
         tabs.put(Tab.LOTS, lots);
@@ -212,6 +214,7 @@ public final class SalePage extends VBox {
 
     /** @param why a sentence on why the sale is held up; empty if it is not */
     public void show(SaleModel now, String why) {
+        guests.update(now);
         long slot = desk.view().get().nowMs() / CLOCK_MS;
         if (now == sale && now.version() == shownVersion && slot == shownSlot && why.equals(delayMessage.getText())) {
             return;

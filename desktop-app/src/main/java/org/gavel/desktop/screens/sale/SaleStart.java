@@ -7,6 +7,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.SaleRequest;
 
 /**
  * Creates a sale in two steps: it starts the sale's group and then sends the lot list. The clerk starts the bidding
@@ -15,8 +16,11 @@ import org.gavel.protocol.client.NoAnswerException;
 public final class SaleStart {
     private final Desk desk;
     private final Consumer<String> onStarted;
-    /** The form whose request timed out, or null. That sale may still be created. */
-    private SaleForm unanswered;
+    /** The attempt whose request timed out, or null. That sale may still be created. */
+    private Attempt unanswered;
+
+    /** What the form showed when the user submitted it. */
+    private record Attempt(SaleForm form, SaleRequest request, SaleWord lots) {}
 
     /** @param onStarted receives the sale's ID once the lot list has been sent */
     public SaleStart(Desk desk, Consumer<String> onStarted) {
@@ -31,15 +35,17 @@ public final class SaleStart {
 
     public void start(SaleForm form) {
         desk.feeds().withName(() -> {
+            SaleWord lots = SaleWord.lots(form.draft().lots());
+            SaleRequest request = form.draft().request();
             form.showProgress("Creating the sale…");
             desk.house()
-                    .startSale(form.draft().request())
+                    .startSale(request)
                     .whenCompleteAsync(
                             (started, failure) -> {
                                 if (failure == null) {
-                                    sendLots(form, started.auctionId());
+                                    sendLots(new Attempt(form, request, lots), started.auctionId());
                                 } else if (Failures.cause(failure) instanceof NoAnswerException) {
-                                    unanswered = form;
+                                    unanswered = new Attempt(form, request, lots);
                                     form.showProgress(
                                             "No answer yet. If the sale is created, this page continues automatically.");
                                 } else {
@@ -53,7 +59,7 @@ public final class SaleStart {
     /** Completes a request that timed out, once a sale of that name appears without lots. */
     public void tick(Collection<SaleModel> sales) {
         if (unanswered != null) {
-            String name = unanswered.draft().request().name() + "-";
+            String name = unanswered.request().name() + "-";
             sales.stream()
                     .filter(sale -> sale.info().saleId().startsWith(name)
                             && sale.isClerk()
@@ -61,25 +67,33 @@ public final class SaleStart {
                             && sale.rows().isEmpty())
                     .findFirst()
                     .ifPresent(sale -> {
-                        SaleForm form = unanswered;
+                        Attempt attempt = unanswered;
                         unanswered = null;
-                        sendLots(form, sale.info().saleId());
+                        sendLots(attempt, sale.info().saleId());
                     });
         }
     }
 
-    private void sendLots(SaleForm form, String saleId) {
+    /** Sends the list. A sale that refuses it is ended, but one that did not answer may still receive it. */
+    private void sendLots(Attempt attempt, String saleId) {
         desk.house()
-                .say(saleId, SaleWord.lots(form.draft().lots()))
+                .say(saleId, attempt.lots())
                 .whenCompleteAsync(
                         (result, failure) -> {
-                            if (failure != null || !result.accepted()) {
+                            if (failure == null && result.accepted()) {
+                                onStarted.accept(saleId);
+                            } else if (failure != null && Failures.cause(failure) instanceof NoAnswerException) {
                                 desk.notify(Notice.warning(
-                                        "The sale has no lots yet",
-                                        (failure != null ? Failures.message(failure) : result.reason())
-                                                + ". Load the list again from the More menu."));
+                                        "The list may not have arrived",
+                                        "If the sale stays without lots, load the list again from the More menu."));
+                                onStarted.accept(saleId);
+                            } else {
+                                desk.notifyFailure(
+                                        desk.house().say(saleId, SaleWord.end()), "The empty sale could not be ended");
+                                attempt.form()
+                                        .failed("The sale was not opened: "
+                                                + (failure == null ? result.reason() : Failures.message(failure)));
                             }
-                            onStarted.accept(saleId);
                         },
                         desk.ui());
     }

@@ -1,9 +1,11 @@
 /**
  * Sales of many lots, within the Auctions screen. {@code SalePage} has tabs for bidders ({@code LotsPane}), the clerk
  * ({@code ClerkPane}) and the results ({@code ResultsPane}). {@code ProjectorWindow} shows the sale to the audience,
- * and {@code SaleForm} creates a sale from an organiser's lot list.
+ * and {@code SaleForm} creates a sale from an organiser's lot list. That form and {@code ListUpdateDialog}, which adds
+ * and corrects lots, share {@code ImportPreview}.
  *
  * <p>{@code SaleModel}, {@code SaleDraft}, {@code ProjectorView}, {@code ClerkLine}, {@code ClerkKey},
+ * {@code ClerkAnswers}, {@code ImportModel}, {@code ListUpdate},
  * {@code LotMarks}, {@code LotText}, {@code LotViews} and {@code DisplayedPrice} use no controls. {@code LotBids},
  * {@code ClerkController} and {@code SaleStart} send the user's requests and handle the answers.
  *
@@ -11,7 +13,7 @@
  * clerk's focus stays in one input line, and rejections appear below it. A running sale never shows a reserve.
  *
  * <p>The screens are described in docs/reference/desktop-app.md, and the rules are in {@code protocol.auction}. The
- * tests are {@code SaleModelTest}, {@code ClerkLineTest}, {@code ProjectorWindowTest}, {@code SaleDraftTest} and
- * {@code SaleOnBoardTest}.
+ * tests are {@code SaleModelTest}, {@code ClerkLineTest}, {@code ProjectorWindowTest}, {@code SaleDraftTest},
+ * {@code ClerkControllerTest}, {@code ImportModelTest}, {@code ListUpdateTest} and {@code SaleOnBoardTest}.
  */
 package org.gavel.desktop.screens.sale;

@@ -7,8 +7,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -177,6 +179,20 @@ class SaleOnBoardTest extends AuctionsWindow {
 
     @Tag("full")
     @Test
+    void shouldSendAHugeBidOnlyAfterATypedYes() {
+        openOn(SampleSale.waiting("live", 3, SampleSale.ME).open(1).info());
+        robot.clickOn("#" + Ids.Sale.part("clerk"));
+        TestWindow.await("the input line has the focus", () -> focused().equals(Ids.Sale.CLERK_LINE));
+        robot.write("17 900").push(KeyCode.ENTER).push(KeyCode.ENTER).push(KeyCode.S).push(KeyCode.ENTER);
+        assertThat(isThere("clerk-question")).isTrue();
+        assertThat(house.said).isEmpty();
+        robot.push(KeyCode.Y).push(KeyCode.ENTER);
+        TestWindow.await("the bid", () -> house.said.size() == 1);
+        assertThat(house.said.get(0).word()).isEqualTo(SaleWord.bid("1", 90_000, 17));
+    }
+
+    @Tag("full")
+    @Test
     void shouldNotBecomeAClerkByOpeningTheTab() {
         openOn(SampleSale.waiting("live", 3, SampleSale.NOA).open(1).info());
         robot.clickOn("#" + Ids.Sale.part("clerk"));
@@ -206,9 +222,11 @@ class SaleOnBoardTest extends AuctionsWindow {
         Path list =
                 Files.writeString(folder.resolve("Spring fair.csv"), "lot,title,start price\n1,Lamp,abc\n2,Vase,5\n");
         TestWindow.run(() -> form.read(list));
-        TestWindow.await("the mistake, with its row", () -> window.find(Ids.Sale.FORM_UNDERSTOOD, Label.class)
-                .getText()
-                .contains("row 2"));
+        TestWindow.await("the mistake is marked at its cell", () -> form.lookupAll(".table-cell").stream()
+                .filter(cell -> cell.getPseudoClassStates().contains(PseudoClass.getPseudoClass("mistake")))
+                .map(cell -> ((Labeled) cell).getText())
+                .toList()
+                .equals(List.of("abc")));
         assertThat(window.find(Ids.Sale.FORM_OPEN, Button.class).isDisabled()).isTrue();
         Files.writeString(list, "lot,title,start price\n1,Lamp,20\n2,Vase,5\n");
         TestWindow.run(() -> form.read(list));
@@ -222,6 +240,26 @@ class SaleOnBoardTest extends AuctionsWindow {
         TestWindow.await("the list follows", () -> house.said.size() == 1);
         assertThat(house.said.get(0).word().lots()).extracting(SaleLot::title).containsExactly("Lamp", "Vase");
         house.said.get(0).answer().complete(answer(2, "accepted", 0, ""));
+    }
+
+    @Tag("full")
+    @Test
+    void shouldEndANewSaleThatRefusesItsList(@TempDir Path folder) {
+        open(false);
+        robot.clickOn("#" + Ids.Sale.EMPTY_NEW);
+        SaleForm form = window.find(Ids.Sale.FORM, SaleForm.class);
+        TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title\n1,Lamp\n")));
+        Button open = window.find(Ids.Sale.FORM_OPEN, Button.class);
+        TestWindow.await("it can be opened", () -> !open.isDisabled());
+        TestWindow.run(open::fire);
+        TestWindow.await("the request is sent", () -> house.sales.size() == 1);
+        house.sales.get(0).answer().complete(new StartResult("evening-1", 9, "127.0.0.1:1", "000000000000000b"));
+        TestWindow.await("the list follows", () -> house.said.size() == 1);
+        house.said.get(0).answer().complete(answer(2, "rejected", 0, "too many lots"));
+        TestWindow.await("the form gives the reason", () -> window.find(Ids.Sale.FORM_MESSAGE, Label.class)
+                .getText()
+                .endsWith("too many lots"));
+        assertThat(house.said).extracting(said -> said.word().type()).containsExactly("lots", "end");
     }
 
     /** The answer may be late on busy machines, and the user must not have to start the sale twice. */
@@ -250,12 +288,9 @@ class SaleOnBoardTest extends AuctionsWindow {
         openOn(SampleSale.waiting("live", 3, SampleSale.ME).open(1).info());
         TestWindow.run(() -> window.find(Ids.Sale.PAGE, SalePage.class)
                 .updateLots(write(folder.resolve("list.csv"), "lot,title\n2,Vase with a crack\n3a,Late lot\n")));
-        TestWindow.await("what it would change", () -> robot.lookup("#" + Ids.yes(Ids.Sale.LIST_QUESTION))
-                .tryQuery()
-                .isPresent());
-        assertThat(robot.lookup((Label label) -> label.getText().startsWith("1 new, 1 already in the sale."))
-                        .tryQuery())
-                .isPresent();
+        TestWindow.await("what it would change", () -> window.find(Ids.Sale.FORM_UNDERSTOOD, Label.class)
+                .getText()
+                .startsWith("1 to add, 1 to change"));
         assertThat(house.said).isEmpty();
         robot.clickOn("#" + Ids.yes(Ids.Sale.LIST_QUESTION));
         TestWindow.await("the list", () -> house.said.size() == 1);

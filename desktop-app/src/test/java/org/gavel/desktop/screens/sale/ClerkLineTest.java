@@ -29,6 +29,27 @@ class ClerkLineTest {
         assertThat(ClerkLine.read("#3 17", sale("silent"), -1)).isEqualTo(SaleWord.bid("3", 1_000, 17));
     }
 
+    @Test
+    void shouldApplyACommandOnlyToTheLotThatItNames() {
+        SaleModel live = sale("live");
+        assertThat(ClerkLine.read("#1 undo", live, 4_700)).isEqualTo(SaleWord.undo("1", ""));
+        assertThat(ClerkLine.read("#2 withdraw broken", live, 4_700)).isEqualTo(SaleWord.withdraw("2", "broken"));
+        assertThat(ClerkLine.read("#2 Restore", live, 4_700)).isEqualTo(SaleWord.restore("2"));
+        assertThat(ClerkLine.read("#3 close", sale("silent"), -1)).isEqualTo(SaleWord.closeLots("3"));
+        assertThat(ClerkLine.read("#3 shorten 2m", sale("silent"), -1)).isEqualTo(SaleWord.moveEnd("3", -120_000));
+    }
+
+    @Test
+    void shouldReadTheTerminalsCommandsAfterASlash() {
+        assertThat(ClerkLine.read("/close all", sale("silent"), -1)).isEqualTo(SaleWord.closeLots(""));
+        assertThat(ClerkLine.read("/desk close", sale("live"), -1)).isEqualTo(SaleWord.closeDesk());
+    }
+
+    @Test
+    void shouldNotTakeAnAmountWithItsSymbolForAName() {
+        assertThat(ClerkLine.read("17 €130", sale("live"), 4_700)).isEqualTo(SaleWord.bid("3", 13_000, 17));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "live, 17, -1, No lot is open",
@@ -36,6 +57,8 @@ class ClerkLineTest {
         "live, 17000, 100, not a paddle number",
         "live, #99, 100, no lot '99'",
         "live, 17 1.2345, 100, decimals",
+        "live, #3 end, 100, not a command for a lot",
+        "live, #1 undo 3, 100, one lot at a time",
         "silent, 17, 100, Start with the lot number",
         "silent, #3, 100, Add the paddle"
     })

@@ -51,7 +51,7 @@ class SaleDraftTest {
         draft.each("60s");
         draft.premium("ten");
         assertThat(draft.firstError()).contains("percentage");
-        draft.setListErrors(Path.of("list.csv"), "row 3: ...");
-        assertThat(draft.firstError()).isEqualTo("Fix the list and choose it again.");
+        draft.setList(Path.of("list.csv"), null);
+        assertThat(draft.firstError()).isEqualTo("The sale can open when the list is in order.");
     }
 }

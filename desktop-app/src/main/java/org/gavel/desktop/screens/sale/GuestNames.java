@@ -1,0 +1,27 @@
+package org.gavel.desktop.screens.sale;
+
+import org.gavel.desktop.ui.Desk;
+import org.gavel.protocol.client.RoomPaddles;
+
+/** Keeps a clerk's sale supplied with the event's paddles and names, which another desk may hand out at any time. */
+final class GuestNames {
+    private static final long PERIOD_MS = 15_000;
+
+    private final Desk desk;
+    private SaleModel asked;
+    private long askedMs;
+
+    GuestNames(Desk desk) {
+        this.desk = desk;
+    }
+
+    /** Fetches the ledger if it is time. If that fails, the sale keeps the names that it has until the next attempt. */
+    void update(SaleModel sale) {
+        long nowMs = desk.view().get().nowMs();
+        if (sale.isClerk() && !sale.isOver() && (sale != asked || nowMs - askedMs >= PERIOD_MS)) {
+            asked = sale;
+            askedMs = nowMs;
+            desk.house().ledger().thenAcceptAsync(ledger -> sale.guests(RoomPaddles.names(ledger)), desk.ui());
+        }
+    }
+}

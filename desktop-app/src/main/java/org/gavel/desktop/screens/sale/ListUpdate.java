@@ -1,0 +1,43 @@
+package org.gavel.desktop.screens.sale;
+
+import java.util.Optional;
+import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.merge.MergePlan;
+import org.gavel.protocol.auction.SaleWord;
+
+/** Decides whether the plan that a clerk has reviewed may still be sent to a running sale. It uses no controls. */
+final class ListUpdate {
+    private final SaleModel sale;
+    private LotList list;
+    private MergePlan plan;
+
+    ListUpdate(SaleModel sale) {
+        this.sale = sale;
+    }
+
+    /** Plans the update for the sale as it stands. An empty list means that there is no usable one. */
+    void review(Optional<LotList> usable) {
+        list = usable.orElse(null);
+        plan = list == null ? null : MergePlan.of(sale.info(), list);
+    }
+
+    Optional<MergePlan> plan() {
+        return Optional.ofNullable(plan);
+    }
+
+    /** Returns the warning that a lot with a bid may become a different thing. */
+    Optional<String> risk() {
+        return plan().flatMap(MergePlan::risk).map(sale.money()::reformat);
+    }
+
+    /** @param sameThings whether the clerk has confirmed that the lots with bids are still the same things */
+    boolean maySend(boolean sameThings) {
+        return plan != null && (sameThings || risk().isEmpty());
+    }
+
+    /** Returns the command, or an empty result if bids or lots that arrived during the review have outdated the plan. */
+    Optional<SaleWord> command() {
+        return plan().filter(reviewed -> reviewed.covers(MergePlan.of(sale.info(), list)))
+                .map(MergePlan::command);
+    }
+}

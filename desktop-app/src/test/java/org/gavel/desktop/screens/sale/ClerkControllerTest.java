@@ -1,0 +1,100 @@
+package org.gavel.desktop.screens.sale;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.desktop.testing.SampleSale;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.Outcome;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ClerkControllerTest {
+    private final SampleSale lots = SampleSale.waiting("live", 3, SampleSale.ME).open(1);
+    private final SaleModel sale = new SaleModel(SampleSale.ME);
+    private final List<SaleWord> sent = new ArrayList<>();
+    private final CompletableFuture<BidResult> answer = new CompletableFuture<>();
+    private final ClerkController clerk = new ClerkController(
+            (id, command) -> {
+                sent.add(command);
+                return answer;
+            },
+            Runnable::run,
+            () -> 0,
+            () -> {});
+
+    @BeforeEach
+    void follow() {
+        sale.update(List.of(), lots.info(), 0);
+        clerk.follow(sale);
+    }
+
+    @Test
+    void shouldHoldAHugeBidThroughStrayKeysUntilTheClerkTypesYes() {
+        clerk.type("17 900");
+        clerk.type("");
+        clerk.type("gy");
+        for (ClerkKey key : ClerkKey.values()) {
+            assertThat(clerk.press(key)).isFalse();
+        }
+        assertThat(sent).isEmpty();
+        assertThat(clerk.question().orElseThrow().text()).contains("ten times");
+        clerk.type("Y");
+        assertThat(sent).containsExactly(SaleWord.bid("1", 90_000, 17));
+        assertThat(clerk.question()).isEmpty();
+    }
+
+    @Test
+    void shouldDropTheBidAfterANoOrACorrectedLine() {
+        clerk.type("17 900");
+        clerk.type("n");
+        assertThat(clerk.answer()).startsWith("Cancelled");
+        clerk.type("17 900");
+        clerk.type("17 90");
+        assertThat(clerk.question()).isEmpty();
+        assertThat(sent).containsExactly(SaleWord.bid("1", 9_000, 17));
+    }
+
+    @Test
+    void shouldAskAboutAPaddleThatNoGuestOfTheEventHolds() {
+        sale.guests(Map.of(4, "Mika"));
+        clerk.type("4");
+        clerk.type("44");
+        assertThat(sent).containsExactly(SaleWord.bid("1", 1_000, 4));
+        assertThat(clerk.question().orElseThrow().text()).contains("Paddle 44");
+    }
+
+    @Test
+    void shouldAskBeforeEndingWhileLotsWait() {
+        lots.end(1, "passed");
+        follow();
+        clerk.type("/end");
+        assertThat(sent).isEmpty();
+        clerk.reply(true);
+        assertThat(sent).containsExactly(SaleWord.end());
+    }
+
+    @Test
+    void shouldWithdrawAQuestionWhoseLotHasClosed() {
+        clerk.type("17 900");
+        lots.end(1, "passed").open(2);
+        follow();
+        clerk.reply(true);
+        assertThat(sent).isEmpty();
+        assertThat(clerk.answer()).startsWith("Nothing was sent");
+    }
+
+    @Test
+    void shouldPointToTheCorrectionWhenItIsTooLateToUndo() {
+        lots.bid(1, SampleSale.NOA, 2_000).end(1, "sold").open(2);
+        follow();
+        clerk.type("#1 undo");
+        answer.complete(new BidResult(9, Outcome.of("{\"type\":\"undo\",\"result\":\"rejected\"}")));
+        assertThat(sent).containsExactly(SaleWord.undo("1", ""));
+        assertThat(clerk.answer()).contains("too late to undo lot 1", "Results");
+    }
+}
