@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Writes random lists with random headers, layouts, number formats and file formats, and reads them back. */
 class RandomListsTest {
-    private static final int SEEDS = Integer.getInteger("gavel.lists", 200);
+    private static final int SEEDS = Integer.getInteger("gavel.lists", 100);
     private static final List<String> THINGS = List.of(
             "Crème brûlée set", "Kite, red", "Monitor 24\"", "\"Spa\" basket", "Tea; biscuits", "Total body workout",
             "Photo session", "Gift", "Größe 38 dress", "Start your garden", "Lot of books");

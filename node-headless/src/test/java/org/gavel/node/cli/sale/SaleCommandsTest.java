@@ -25,7 +25,10 @@ class SaleCommandsTest {
     }
 
     private void type(String expected) {
-        new Transcript(program).check(expected.replace("FILE", "\"" + folder.resolve("Our lots.csv") + "\""));
+        Path file = folder.resolve("Our lots.csv");
+        String reading =
+                file + ": columns: lot = lot, title = title, start price = start price, reserve = reserve, donor = seller";
+        new Transcript(program).check(expected.replace("FILE", "\"" + file + "\"").replace("READING", reading));
     }
 
     @Test
@@ -34,6 +37,7 @@ class SaleCommandsTest {
                 """
             $ sell FILE --way live --name Evening --premium 12.5 --currency EUR --as clara
             sale evening-1: 3 lots, live; 'clerk evening-1' lets you run it
+            ! READING
             $ sale evening-1
             Our lots (evening-1), live, running, 0 of 3 lots sold; prices in EUR; buyers pay 12.5 % on top
             LOT  TITLE    STATE    PRICE   LEADER  BIDS  NEXT BID  ENDS IN
@@ -109,6 +113,7 @@ class SaleCommandsTest {
             [2]
             $ sell FILE --way live --as clara
             sale sale-1: 3 lots, live; 'clerk sale-1' lets you run it
+            ! READING
             $ sell FILE --way live --as clara
             ! a sale 'sale' already exists (sale-1); give this one another name, or wait until it ends
             [4]
@@ -167,6 +172,7 @@ class SaleCommandsTest {
                 """
             $ sell FILE --way silent --each 2h --stagger 10m --as clara
             sale sale-1: 3 lots, silent; the first lot is open for 2:00:00
+            ! READING
             $ clerk sale-1 47 --as clara
             ! all lots are open at once, so name the lot: 'bid 12 47 130' bids 130 on lot 12 for paddle 47
             [2]
@@ -199,6 +205,7 @@ class SaleCommandsTest {
                 """
             $ sell FILE --way timed --each 2m --as clara
             sale sale-1: 3 lots, timed; the first lot is open for 2:00
+            ! READING
             $ bid sale-1/1 50 --as mika
             50.00 is the high bid in sale-1/1 (event 6)
             $ join sale-1 --as tove
@@ -219,6 +226,7 @@ class SaleCommandsTest {
                 """
             $ sell FILE --way live --name hall --as clara
             sale hall-1: 3 lots, live; 'clerk hall-1' lets you run it
+            ! READING
             $ sell FILE --way live --name lobby --as clara
             ! an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; start more nodes, or try again when an auction is over
             [4]
@@ -231,6 +239,7 @@ class SaleCommandsTest {
             hall-1 is finished, 0 of 3 lots sold
             $ sell FILE --way silent --each 2h --name lobby --as clara
             sale lobby-2: 3 lots, silent; the first lot is open for 2:00:00
+            ! READING
             """);
     }
 
@@ -241,6 +250,7 @@ class SaleCommandsTest {
                 """
             $ sell FILE --way live --name hall --as clara
             sale hall-1: 3 lots, live; 'clerk hall-1' lets you run it
+            ! READING
             $ clerk hall-1 --as clara
             lot 1 Lamp, 40.00 by paddle 48: asking 42.00
             ! a line longer than 4096 characters was skipped; put each command on a line of its own
@@ -256,6 +266,7 @@ class SaleCommandsTest {
                 """
             $ sell FILE --way live --name hall --as clara
             sale hall-1: 3 lots, live; 'clerk hall-1' lets you run it
+            ! READING
             $ clerk hall-1 --as clara
             lot 1 Lamp: asking 40.00
             lot 1 Lamp, 40.00 by paddle 47: asking 42.00
@@ -282,8 +293,10 @@ class SaleCommandsTest {
                 """
             $ sell FILE --way live --name hall --as clara
             sale hall-1: 3 lots, live; 'clerk hall-1' lets you run it
+            ! READING
             $ sell FILE --way silent --each 2h --name lobby --as clara
             sale lobby-2: 3 lots, silent; the first lot is open for 2:00:00
+            ! READING
             $ clerk hall-1 47 --as clara
             lot 1 Lamp, 40.00 by paddle 47: asking 42.00
             $ clerk lobby-2 bid 1 47 50 --as clara
