@@ -16,6 +16,7 @@ import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.lots.Meaning;
 import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.node.catalogue.lots.SaleCheck;
+import org.gavel.node.text.SystemText;
 
 /**
  * A lot list under review: its file, the user's choices of sheet, columns and number format, and what the reader made
@@ -158,7 +159,7 @@ final class ImportModel {
     Optional<String> question() {
         return Optional.ofNullable(result.failure())
                 .filter(LotsFileException::isQuestion)
-                .map(LotsFileException::question);
+                .map(failure -> withShortName(failure.question()) + ".");
     }
 
     /** Returns the letters of the columns that the question is about. */
@@ -170,7 +171,16 @@ final class ImportModel {
     List<String> errors() {
         return result.failure() == null || question().isPresent()
                 ? List.of()
-                : result.failure().getMessage().lines().map(String::strip).toList();
+                : withShortName(result.failure().getMessage()).lines().map(String::strip).toList();
+    }
+
+    /** Returns the file's name without its folder, or an empty string if there is no file. */
+    String fileName() {
+        return file == null || file.getFileName() == null ? "" : SystemText.name(file.getFileName());
+    }
+
+    private String withShortName(String message) {
+        return file == null ? message : message.replace(SystemText.name(file), fileName());
     }
 
     /** Returns the mistake in a cell or in its whole row, if there is one. */

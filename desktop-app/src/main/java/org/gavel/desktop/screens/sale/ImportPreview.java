@@ -18,7 +18,6 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.catalogue.lots.Reading;
-import org.gavel.node.text.SystemText;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -144,7 +143,7 @@ final class ImportPreview extends VBox {
     void show(String summary, List<String> notes) {
         boolean hasFile = model.file() != null;
         Visibility.show(hasFile, bar);
-        fileName.setText(hasFile ? SystemText.name(model.file()) : "");
+        fileName.setText(model.fileName());
         if (!model.isReading()) {
             fillChoices(model.reading());
         }
@@ -159,7 +158,7 @@ final class ImportPreview extends VBox {
             sheets.getItems().setAll(reading.sheets());
         }
         sheets.setValue(reading.sheet());
-        Visibility.show(!reading.sheets().isEmpty(), sheetLabel, sheets);
+        Visibility.show(reading.sheets().size() > 1, sheetLabel, sheets);
         decimals.setValue(NUMBER_FORMATS.get(DECIMAL_MARKS.indexOf(model.decimalMark())));
         filling = false;
     }

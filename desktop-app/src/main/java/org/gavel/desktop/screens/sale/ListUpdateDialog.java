@@ -56,6 +56,7 @@ final class ListUpdateDialog {
         content.getChildren().add(0, preview);
         sameThings.selectedProperty().addListener((property, was, now) -> send.setDisable(!update.maySend(now)));
         changes.setId("import-changes");
+        changes.getStyleClass().add("changes");
         changes.setPlaceholder(Labels.of("The list adds no lot and changes no text or start price.", "subtle"));
         ImportPreview.addColumn(changes, "Action", 80, ListUpdateDialog::action);
         ImportPreview.addColumn(changes, "Lot", 60, change -> change.lot().number());
@@ -80,7 +81,7 @@ final class ListUpdateDialog {
         if (change.before() == null) {
             return startCents == 0 ? "no start price" : "starts at " + sale.money().format(startCents);
         }
-        return sale.money().reformat(String.join("; ", change.details()));
+        return sale.money().reformat(String.join("\n", change.details()));
     }
 
     void show(Path file) {
