@@ -238,6 +238,7 @@ public final class SalePage extends VBox {
         String own = sale.mine().summary(sale.money());
         mine.setText((sale.myPaddle() == 0 ? "" : "You are paddle " + sale.myPaddle() + ". ")
                 + (own.isEmpty() ? sale.soldSummary() : own));
+        Visibility.show(selectedTab != Tab.RESULTS, mine); // The results have their own total, with corrections.
         tabs.get(selectedTab).show(sale);
     }
 
