@@ -47,6 +47,8 @@ final class Billing {
                     Stream.of(lot.winner(), lot.runnerUp()).filter(Objects::nonNull)
                             .forEach(bid -> present.add(bid.bidder()));
                     Optional.ofNullable(effects.of(Hammer.of(sale, lot)).buyer()).ifPresent(mentioned::add);
+                } else {
+                    soldAfterwards(sale, lot).ifPresent(it -> mentioned.add(it.buyer()));
                 }
             }
             present.addAll(sale.bidders());
@@ -54,14 +56,36 @@ final class Billing {
         return new Guests(present, mentioned, effects.names);
     }
 
+    private Optional<Effects.Corrected> soldAfterwards(SaleResult sale, SaleResult.Lot lot) {
+        return Optional.of(effects.of(Hammer.unsold(sale.saleId(), lot.lot())))
+                .filter(it -> it.buyer() != null && it.priceCents() != null && !it.voided());
+    }
+
+    private ResultRow rowWithoutHammer(SaleResult sale, SaleResult.Lot lot) {
+        Effects.Corrected late = soldAfterwards(sale, lot).orElse(null);
+        if (late != null) {
+            Guest buyer = guests.of(late.buyer());
+            return new ResultRow(sale.saleId(), sale.title(), lot.lot(), lot.title(), lot.seller(), sale.currency(),
+                    ResultRow.Status.SOLD, "", buyer, late.priceCents(),
+                    Amount.premiumCents(late.priceCents(), sale.premiumPermille(), sale.currency()),
+                    hasCollected(buyer, Hammer.unsold(sale.saleId(), lot.lot())), null, null, null, 0);
+        }
+        ResultRow.Status status = lot.state() == SaleResult.State.UNSOLD
+                ? ResultRow.Status.UNSOLD
+                : sale.finished() ? ResultRow.Status.NEVER_OFFERED : ResultRow.Status.PENDING;
+        return new ResultRow(sale.saleId(), sale.title(), lot.lot(), lot.title(), lot.seller(), sale.currency(),
+                status, status == ResultRow.Status.NEVER_OFFERED ? "never offered" : lot.reason(),
+                null, 0, 0, false, null, null, null, 0);
+    }
+
+    private boolean hasCollected(Guest buyer, Hammer hammer) {
+        return collectors.getOrDefault(hammer.address(), List.of()).stream()
+                .anyMatch(one -> buyer.equals(guests.of(one)));
+    }
+
     private ResultRow row(SaleResult sale, SaleResult.Lot lot) {
         if (lot.state() != SaleResult.State.SOLD) {
-            ResultRow.Status status = lot.state() == SaleResult.State.UNSOLD
-                    ? ResultRow.Status.UNSOLD
-                    : sale.finished() ? ResultRow.Status.NEVER_OFFERED : ResultRow.Status.PENDING;
-            return new ResultRow(sale.saleId(), sale.title(), lot.lot(), lot.title(), lot.seller(), sale.currency(),
-                    status, status == ResultRow.Status.NEVER_OFFERED ? "never offered" : lot.reason(),
-                    null, 0, 0, false, null, null, null, 0);
+            return rowWithoutHammer(sale, lot);
         }
         Hammer hammer = Hammer.of(sale, lot);
         Effects.Corrected corrected = effects.of(hammer);
@@ -69,9 +93,7 @@ final class Billing {
         Guest winner = guests.of(lot.winner().bidder());
         Guest buyer = corrected.buyer() == null ? winner : guests.of(corrected.buyer());
         long priceCents = voided ? 0 : Objects.requireNonNullElse(corrected.priceCents(), hammer.priceCents());
-        boolean collected = !voided
-                && collectors.getOrDefault(hammer.address(), List.of()).stream()
-                        .anyMatch(one -> buyer.equals(guests.of(one)));
+        boolean collected = !voided && hasCollected(buyer, hammer);
         SaleResult.Bid second = lot.runnerUp();
         return new ResultRow(sale.saleId(), sale.title(), lot.lot(), lot.title(), lot.seller(), sale.currency(),
                 voided ? ResultRow.Status.VOIDED : ResultRow.Status.SOLD, voided ? "the sale was voided" : "",

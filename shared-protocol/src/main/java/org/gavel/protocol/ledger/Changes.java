@@ -24,14 +24,15 @@ public final class Changes {
     }
 
     /**
-     * Corrects a sold or voided lot. The paddle may be one that has never bid, since a sale does not know those.
+     * Corrects a sold or voided lot, or sells a lot that a finished sale left unsold. The paddle may be one that has
+     * never bid, since a sale does not know those.
      *
      * @param paddle the right paddle, or null to keep the buyer
      * @param name the buyer's name if several guests hold the paddle, otherwise null
      * @param priceCents the right price, or null to keep the price
      */
     public Change correct(String saleId, String lot, Integer paddle, String name, Long priceCents) {
-        ResultRow row = knockedDown(saleId, lot);
+        ResultRow row = correctable(saleId, lot);
         if (paddle == null) {
             return correct(row, name == null || name.isBlank() ? null : ledger.guest(name).reference(), priceCents);
         }
@@ -45,28 +46,32 @@ public final class Changes {
 
     /** Corrects a sold or voided lot. A null buyer or price is kept as it is. */
     public Change correct(String saleId, String lot, Guest buyer, Long priceCents) {
-        return correct(knockedDown(saleId, lot), buyer == null ? null : buyer.reference(), priceCents);
+        return correct(correctable(saleId, lot), buyer == null ? null : buyer.reference(), priceCents);
     }
 
     private Change correct(ResultRow row, Bidder buyer, Long priceCents) {
+        if (row.hammer() == null && !row.isSold() && (buyer == null || priceCents == null)) {
+            throw new LedgerException(
+                    Kind.NOT_SOLD, row.address() + " was not sold; give both a paddle and a price to sell it now");
+        }
         if (buyer == null && !row.isSold()) {
             throw new LedgerException(
                     Kind.NOT_SOLD, "the sale of " + row.address() + " was voided; give a paddle to sell it again");
         }
-        return checked(new Change.Correction(row.hammer(), buyer, priceCents));
+        return checked(new Change.Correction(hammer(row), buyer, priceCents));
     }
 
     public Change voidSale(String saleId, String lot) {
-        ResultRow row = knockedDown(saleId, lot);
+        ResultRow row = correctable(saleId, lot);
         if (!row.isSold()) {
-            throw new LedgerException(Kind.NOTHING_TO_DO, "the sale of " + row.address() + " is already voided");
+            throw new LedgerException(Kind.NOTHING_TO_DO, row.hammer() == null ? row.address() + " was not sold" : "the sale of " + row.address() + " is already voided");
         }
-        return checked(new Change.Voiding(row.hammer()));
+        return checked(new Change.Voiding(hammer(row)));
     }
 
     /** Sells a sold or voided lot to the runner-up, at the runner-up's bid. */
     public Change sellToRunnerUp(String saleId, String lot) {
-        ResultRow row = knockedDown(saleId, lot);
+        ResultRow row = correctable(saleId, lot);
         if (row.runnerUp() == null) {
             throw new LedgerException(
                     Kind.UNKNOWN_GUEST,
@@ -75,15 +80,25 @@ public final class Changes {
         return correct(row, row.runnerUp().reference(), row.runnerUpCents());
     }
 
-    private ResultRow knockedDown(String saleId, String lot) {
+    /** Returns true if the lot was knocked down, or if it is unsold and can be offered neither in its sale nor alone. */
+    public boolean isCorrectable(ResultRow row) {
+        SaleResult sale = ledger.sale(row.saleId());
+        return row.hammer() != null || sale.finished() && !sale.single();
+    }
+
+    private static Hammer hammer(ResultRow row) {
+        return row.hammer() == null ? Hammer.unsold(row.saleId(), row.lot()) : row.hammer();
+    }
+
+    private ResultRow correctable(String saleId, String lot) {
         ResultRow row = ledger.row(saleId, lot);
-        if (row.hammer() == null) {
+        if (!isCorrectable(row)) {
             throw new LedgerException(
                     Kind.NOT_SOLD,
                     row.status() == ResultRow.Status.PENDING
                             ? row.address() + " is not sold yet; the clerk can take back a wrong bid with undo"
                             : row.address() + " was not sold" + (row.reason().isEmpty() ? "" : " (" + row.reason() + ")")
-                                    + "; put it up again, or add an extra charge to the buyer's bill");
+                                    + (ledger.sale(saleId).single() ? "; start a new auction for it" : "; put it up again, or correct it after the sale has ended"));
         }
         return row;
     }

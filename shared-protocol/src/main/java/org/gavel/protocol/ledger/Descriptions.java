@@ -41,7 +41,9 @@ record Descriptions(Guests guests, List<SaleResult> sales) {
     }
 
     private String hammer(Hammer hammer) {
-        return hammer.address() + " (hammer price " + price(hammer, hammer.priceCents()) + ")";
+        return hammer.buyer().isNobody()
+                ? hammer.address() + " (unsold in the sale)"
+                : hammer.address() + " (hammer price " + price(hammer, hammer.priceCents()) + ")";
     }
 
     private String price(Hammer hammer, long cents) {

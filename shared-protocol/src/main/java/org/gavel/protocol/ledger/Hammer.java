@@ -19,6 +19,11 @@ public record Hammer(String saleId, String lot, long count, Uid buyer, long pric
                 lot.winner().priceCents());
     }
 
+    /** Stands for the hammer of a lot that ended unsold, so that a correction can sell it afterwards. */
+    static Hammer unsold(String saleId, String lot) {
+        return new Hammer(saleId, lot, 0, Uid.NOBODY, 0);
+    }
+
     /** Returns the lot as users type it, such as {@code evening-1/12}. */
     public String address() {
         return saleId + "/" + lot;

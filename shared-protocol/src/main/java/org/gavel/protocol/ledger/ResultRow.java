@@ -51,7 +51,7 @@ public record ResultRow(
 
     /** Returns true if the lot is sold to another buyer, or at another price, than at the hammer. */
     public boolean isCorrected() {
-        return isSold() && (!buyer.equals(hammerBuyer) || priceCents != hammer.priceCents());
+        return isSold() && hammer != null && (!buyer.equals(hammerBuyer) || priceCents != hammer.priceCents());
     }
 
     public long totalCents() {

@@ -217,6 +217,24 @@ class LedgerTest {
     }
 
     @Test
+    void shouldSellAPassedLotOnceItsSaleHasEnded() {
+        evening.lot("live", SaleResult.Lot.notSold("2", "Jam", "", State.UNSOLD, "the reserve was not reached"));
+        assertRefused(() -> evening.changes().correct("live", "2", 14, "Bob", 20_00L), Kind.NOT_SOLD);
+        evening.finish("live");
+        assertRefused(() -> evening.changes().correct("live", "2", 14, "Bob", null), Kind.NOT_SOLD);
+
+        evening.record(evening.changes().correct("live", "2", 14, "Bob", 20_00L));
+        assertThat(evening.balances()).containsExactly("Anna (13) €110.00", "Bob (14) €22.00");
+
+        evening.record(evening.changes().correct("live", "2", null, null, 30_00L));
+        assertThat(evening.balances()).containsExactly("Anna (13) €110.00", "Bob (14) €33.00");
+
+        evening.record(evening.changes().voidSale("live", "2"));
+        assertThat(evening.balances()).containsExactly("Anna (13) €110.00");
+        assertThat(evening.ledger().row("live", "2").reason()).isEqualTo("the reserve was not reached");
+    }
+
+    @Test
     void shouldRefuseWhatCannotBeDone() {
         evening.lot("live", SaleResult.Lot.notSold("2", "Jam", "", State.OPEN, ""));
         assertRefused(() -> evening.changes().voidSale("gala", "1"), Kind.UNKNOWN_SALE);

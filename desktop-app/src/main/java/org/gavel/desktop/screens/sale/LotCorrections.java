@@ -65,7 +65,10 @@ final class LotCorrections {
     }
 
     private static String priceText(ResultRow row) {
-        return Amount.number(row.isSold() ? row.priceCents() : row.hammer().priceCents(), row.currency());
+        if (row.isSold()) {
+            return Amount.number(row.priceCents(), row.currency());
+        }
+        return row.hammer() == null ? "" : Amount.number(row.hammer().priceCents(), row.currency());
     }
 
     /**
@@ -122,10 +125,8 @@ final class LotCorrections {
     }
 
     private static FormDialog form(String id, String verb, ResultRow row, String effect) {
-        return new FormDialog(
-                id,
-                verb + " lot " + row.lot(),
-                (row.title() + " was knocked down for " + ResultsView.hammer(row) + ". " + effect).strip());
+        String before = row.hammer() == null ? " was left unsold" : " was knocked down for " + ResultsView.hammer(row);
+        return new FormDialog(id, verb + " lot " + row.lot(), (row.title() + before + ". " + effect).strip());
     }
 
     private static TextField reason(FormDialog form) {

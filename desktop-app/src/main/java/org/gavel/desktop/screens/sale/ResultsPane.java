@@ -189,7 +189,7 @@ final class ResultsPane extends VBox implements SaleTab {
             return null;
         }
         ResultRow row = source.ledger().row(sale.info().saleId(), cells.get(0));
-        return row.hammer() == null ? null : row;
+        return source.ledger().changes().isCorrectable(row) ? row : null;
     }
 
     private void enableCorrections() {

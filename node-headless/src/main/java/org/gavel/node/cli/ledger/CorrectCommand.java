@@ -104,7 +104,7 @@ public final class CorrectCommand extends EntryCommand {
         if (paddle != null && ledger.guests(paddle).isEmpty()) {
             confirm("Paddle " + paddle + " has neither a name nor a bid so far.");
         }
-        if (priceCents != null && priceCents > SUSPICIOUS_FACTOR * row.hammer().priceCents()) {
+        if (priceCents != null && row.hammer() != null && priceCents > SUSPICIOUS_FACTOR * row.hammer().priceCents()) {
             confirm(Amount.format(priceCents, row.currency()) + " is more than ten times the hammer price of "
                     + Amount.format(row.hammer().priceCents(), row.currency()) + ".");
         }
