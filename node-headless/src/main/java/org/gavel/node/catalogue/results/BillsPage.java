@@ -143,6 +143,7 @@ public final class BillsPage {
         String paid = bill.balanceCents() == 0 && !bill.payments().isEmpty() ? "Paid in full. Thank you. " : "";
         String collected = bill.isCollected() ? "All lots on this bill have been collected. " : "";
         String others = ledger.bills(bill.guest()).size() > 1 ? "Amounts in another currency are on a separate bill." : "";
-        return text("p", "note quiet", (paid + collected + others).strip());
+        return text("p", "note quiet", (paid + collected + others).strip())
+                + text("p", "note", String.join(" ", ledger.gaps()));
     }
 }

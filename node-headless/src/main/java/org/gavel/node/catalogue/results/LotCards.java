@@ -10,8 +10,8 @@ import org.gavel.protocol.ledger.Amount;
 
 /** Renders the cards that stand beside the lots, two on a page. A card never shows a reserve or a bid. */
 public final class LotCards {
-    /** A longer title is set in smaller type, so that the longest one still fits. */
-    private static final int LARGE_TITLE_CHARS_MAX = 64;
+    /** A longer title is set in smaller type, so that the description keeps its room. */
+    private static final int LARGE_TITLE_CHARS_MAX = 40;
 
     private static final String STYLE =
             """
@@ -24,7 +24,8 @@ public final class LotCards {
             .event,.seller{-webkit-line-clamp:2}
             h1{font-size:26pt;line-height:1.2;margin:6mm 0 3mm;flex:none;-webkit-line-clamp:4}
             h1.long{font-size:16pt}
-            .description{font-size:13pt;-webkit-line-clamp:6}
+            .description{font-size:12pt;-webkit-line-clamp:6}
+            .long+.description{-webkit-line-clamp:5}
             footer{display:flex;justify-content:space-between;align-items:flex-end;gap:8mm;margin-top:auto}
             .price{margin-left:auto;text-align:right;flex:none}
             .amount{font-size:24pt;font-weight:700;line-height:1.15}

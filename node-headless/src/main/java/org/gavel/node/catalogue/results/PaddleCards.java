@@ -14,8 +14,8 @@ public final class PaddleCards {
             """
             .card{text-align:center;justify-content:space-between;padding:8mm 6mm}
             .event{font-size:14pt;white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
-            .number{font-size:250pt;font-weight:800;line-height:80mm;white-space:nowrap}
-            .number.wide{font-size:180pt}
+            .number{font-size:230pt;font-weight:800;line-height:80mm;white-space:nowrap}
+            .number.wide{font-size:170pt}
             .name{font-size:20pt;font-weight:600;line-height:1.15;min-height:9mm}
             .blank{width:100mm;margin:0 auto;border-bottom:.3mm solid #888}
             """;

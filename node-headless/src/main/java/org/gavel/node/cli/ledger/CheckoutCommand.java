@@ -76,6 +76,7 @@ public final class CheckoutCommand extends EntryCommand {
             save(ledger, ledger.unpaid());
             return ExitCode.DONE;
         }
+        ledger.gaps().forEach(this::notice);
         Guest guest = ledger.guest(String.join(" ", who));
         // Both changes are prepared first, so that a refusal of either one records nothing.
         List<Change> changes = Stream.concat(
