@@ -17,8 +17,14 @@ import org.gavel.protocol.wire.Json;
 
 /** Carries out {@code sell --into}: it shows what a list adds and changes, asks, and sends the list. */
 record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boolean json) {
-    void run(LotList list, boolean dryRun, boolean confirmed) {
+    /**
+     * Merges a list into the sale.
+     *
+     * @param report prints how the list was read, once the sale has been found
+     */
+    void run(LotList list, Runnable report, boolean dryRun, boolean confirmed) {
         MergePlan plan = plan(list);
+        report.run();
         if (!json) {
             plan.lines().forEach(line -> context.lines().out(PlainText.line(line)));
         }

@@ -144,8 +144,7 @@ public final class SellCommand extends BidderCommand {
     public int run(AuctionHouse house) {
         LotList list = reading.read(file);
         if (into != null) {
-            printReport(list);
-            new SaleUpdate(house, context, into, json()).run(list, dryRun, yes);
+            new SaleUpdate(house, context, into, json()).run(list, () -> printReport(list), dryRun, yes);
             return ExitCode.DONE;
         }
         if (dryRun) {
