@@ -3,6 +3,7 @@ package org.gavel.desktop.pictures;
 import java.util.List;
 import java.util.function.BiConsumer;
 import javafx.scene.Scene;
+import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.gavel.desktop.model.GroupView;
@@ -11,6 +12,7 @@ import org.gavel.desktop.screens.power.PowerSwitch;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -20,6 +22,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Ledger;
 
 /** Uses the app as the manual describes it, and offers each screen and main state to a camera. */
 final class Tour {
@@ -53,6 +56,7 @@ final class Tour {
         powerCut();
         auctions();
         sale();
+        checkout();
         learn();
         visit(ScreenId.PREFERENCES);
         TestWindow.run(studio.app()::help);
@@ -193,6 +197,20 @@ final class Tour {
         TestWindow.run(() -> studio.app().front().present());
         camera.accept("room", TestWindow.call(this::projector));
         TestWindow.run(() -> studio.app().front().present());
+    }
+
+    /** Sells the open lot, adds raffle tickets to the buyer's bill and looks the buyer up. */
+    private void checkout() {
+        String saleId = TestWindow.call(() -> studio.app().selectedAuction().get());
+        AuctionHouse house = studio.app().house();
+        accepted(studio.answer(house.say(saleId, SaleWord.sold("2"))));
+        Ledger ledger = studio.answer(house.ledger());
+        studio.answer(house.record(ledger.changes().correct(saleId, "2", 17, null, 95_00L), "wrong paddle"));
+        studio.answer(house.record(ledger.changes().charge(ledger.guest("17"), "Raffle tickets", 10_00, "€"), ""));
+        studio.open(ScreenId.CHECKOUT);
+        studio.passUntil("the bills are read", () -> studio.shows("checkout-search"));
+        TestWindow.run(() -> ((TextField) studio.app().scene().lookup("#checkout-search")).appendText("17"));
+        take("checkout");
     }
 
     private Scene projector() {

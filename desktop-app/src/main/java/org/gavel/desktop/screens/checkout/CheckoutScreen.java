@@ -35,6 +35,8 @@ import org.gavel.protocol.ledger.PaymentMethod;
 
 /** Shows one guest's bill beside the list of unpaid guests, and takes the cashier's keys. */
 public final class CheckoutScreen implements Screen {
+    private static final Message NOTHING_RECORDED = new Message("Each payment is confirmed here.", "subtle");
+
     @FXML private Label title;
     @FXML private Button warnings;
     @FXML private Button history;
@@ -244,7 +246,7 @@ public final class CheckoutScreen implements Screen {
         warnings.setText(warningCount + (warningCount == 1 ? " warning" : " warnings"));
         Visibility.show(warningCount > 0, warnings);
         history.setDisable(!source.isLoaded());
-        print.setDisable(model.isEmpty());
+        print.setDisable(!source.isLoaded());
         event.setDisable(!model.canWrite());
         importGuests.setDisable(!model.canWrite());
         showEmptyState();
@@ -289,9 +291,9 @@ public final class CheckoutScreen implements Screen {
         }
         buttons.forEach((key, button) -> button.setDisable(!model.allows(key)));
         buttons.forEach((key, button) -> button.setText(model.title(key)));
-        outcome.setText(ReadingOrder.leftToRight(model.outcome().text()));
-        outcome.getStyleClass().setAll("label", "callout", model.outcome().style());
-        outcome.setVisible(!model.outcome().text().isEmpty());
+        Message last = model.outcome().equals(Message.NONE) ? NOTHING_RECORDED : model.outcome();
+        outcome.setText(ReadingOrder.leftToRight(last.text()));
+        outcome.getStyleClass().setAll("label", "callout", last.style());
     }
 
     private void showBill(BillView shown) {

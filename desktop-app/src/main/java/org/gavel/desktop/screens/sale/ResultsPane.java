@@ -49,6 +49,7 @@ final class ResultsPane extends VBox implements SaleTab {
     private final Label sum = new Label();
     private final Label trouble = Labels.wrapping("", "callout", "warning");
     private final Label placeholder = new Label();
+    private final Label hint = Labels.of("Select a sold lot to correct it.", "subtle");
     private final HBox saving = new HBox(GAP_PX);
     private final FlowPane actions = new FlowPane(GAP_PX, GAP_PX);
     /** The buttons that correct the selected lot, each with the lots to which it applies. */
@@ -102,7 +103,7 @@ final class ResultsPane extends VBox implements SaleTab {
                 row -> row.runnerUp() != null && !row.runnerUp().equals(row.buyer()),
                 dialogs::sellToRunnerUp);
         correction("Put up again…", "results-reoffer-lot", row -> !sale.isOver(), dialogs::putUpAgain);
-        actions.getChildren().add(Labels.of("Select a sold lot to correct it.", "subtle"));
+        actions.getChildren().add(hint);
         actions.setMinHeight(USE_PREF_SIZE);
         table.setOnKeyPressed(pressed -> {
             if (pressed.getCode() == KeyCode.ENTER) {
@@ -194,6 +195,7 @@ final class ResultsPane extends VBox implements SaleTab {
 
     private void enableCorrections() {
         ResultRow row = selectedLot();
+        hint.setVisible(row == null);
         corrections.forEach((button, applies) -> button.setDisable(row == null || desk.readOnly() || !applies.test(row)));
     }
 

@@ -29,7 +29,7 @@ enum ResultsView {
                             row.isSold() ? Amount.format(row.priceCents(), row.currency()) : "",
                             row.isSold() ? Amount.format(row.totalCents(), row.currency()) : "",
                             buyer(row),
-                            row.isCorrected() || row.status() == ResultRow.Status.VOIDED ? hammer(row) : "",
+                            beforeCorrection(row),
                             row.seller()))
                     .toList();
         }
@@ -111,6 +111,14 @@ enum ResultsView {
     static String hammer(ResultRow row) {
         return Amount.format(row.hammer().priceCents(), row.currency()) + " to "
                 + row.hammerBuyer().label();
+    }
+
+    /** Returns the values at the hammer that a correction has replaced. */
+    private static String beforeCorrection(ResultRow row) {
+        if (row.isCorrected() && row.buyer().equals(row.hammerBuyer())) {
+            return Amount.format(row.hammer().priceCents(), row.currency());
+        }
+        return row.isCorrected() || row.status() == ResultRow.Status.VOIDED ? hammer(row) : "";
     }
 
     private static String buyer(ResultRow row) {
