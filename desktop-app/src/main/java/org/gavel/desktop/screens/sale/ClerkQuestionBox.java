@@ -35,6 +35,6 @@ final class ClerkQuestionBox extends VBox {
 
     void show(ClerkQuestion question, MoneyFormat money) {
         text.setText(ReadingOrder.leftToRight(money.reformat(question.text())));
-        yes.setText(question.action() + "  Y then Enter");
+        yes.setText(question.action() + "  Y Enter");
     }
 }

@@ -8,6 +8,7 @@ import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.Failures;
@@ -25,6 +26,8 @@ import org.gavel.protocol.auction.SaleWord;
 /** Shows what a list would add to a sale and change in it, and sends it when the clerk agrees. */
 final class ListUpdateDialog {
     private static final double WIDTH_EM = 66;
+    private static final double LINE_EM = 1.25;
+    private static final double ROW_PADDING_EM = 0.9;
 
     private final Desk desk;
     private final SaleModel sale;
@@ -56,7 +59,7 @@ final class ListUpdateDialog {
         content.getChildren().add(0, preview);
         sameThings.selectedProperty().addListener((property, was, now) -> send.setDisable(!update.maySend(now)));
         changes.setId("import-changes");
-        changes.getStyleClass().add("changes");
+        changes.setRowFactory(table -> new ChangeRow());
         changes.setPlaceholder(Labels.of("The list adds no lot and changes no text or start price.", "subtle"));
         ImportPreview.addColumn(changes, "Action", 80, ListUpdateDialog::action);
         ImportPreview.addColumn(changes, "Lot", 60, change -> change.lot().number());
@@ -135,5 +138,14 @@ final class ListUpdateDialog {
                                                 "The command failed",
                                                 failure == null ? result.reason() : Failures.message(failure))),
                         desk.ui());
+    }
+
+    /** A row that has room for one line per detail. */
+    private final class ChangeRow extends TableRow<LotChange> {
+        @Override
+        protected double computePrefHeight(double width) {
+            int lines = getItem() == null ? 1 : Math.max(1, getItem().details().size());
+            return (ROW_PADDING_EM + lines * LINE_EM) * desk.letters().get();
+        }
     }
 }
