@@ -25,9 +25,10 @@ public record LedgerPage(
      * The argument of a {@code ledger} request, which describes the entries that the client already has.
      *
      * @param foundation identifies the ring that they came from
+     * @param epoch the epoch of that ring's view when they were read
      * @param lastRequestId the request that added the last of them, or an empty string
      */
-    public record Position(long foundation, int entries, String lastRequestId) {
-        static final Position START = new Position(0, 0, "");
+    public record Position(long foundation, long epoch, int entries, String lastRequestId) {
+        static final Position START = new Position(0, 0, 0, "");
     }
 }

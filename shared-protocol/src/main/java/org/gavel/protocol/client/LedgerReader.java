@@ -26,6 +26,11 @@ final class LedgerReader {
     /** Limits the wait for a running sale, so that a sale without an auctioneer does not stop the checkout. */
     static final long SALE_TIMEOUT_MS = 5_000;
 
+    /** The pause before asking again when a node that lags behind has answered. */
+    private static final long LAG_PAUSE_MS = 250;
+    /** How often that is tried. */
+    private static final int LAG_ATTEMPTS = 40;
+
     private static final Gson GSON = new Gson();
 
     /** The entries that have been read, and the position that follows them. */
@@ -61,16 +66,34 @@ final class LedgerReader {
     }
 
     CompletableFuture<Ledger> read() {
-        return readFrom(copy);
+        return readUpTo(0);
+    }
+
+    /** Reads a ledger that has at least this many entries. A deposed manager or a read-only node may have fewer. */
+    CompletableFuture<Ledger> readUpTo(long entries) {
+        return readFrom(copy, entries, LAG_ATTEMPTS);
     }
 
     /** Each reading extends the copy that it started with, so several may be under way at once. */
-    private CompletableFuture<Ledger> readFrom(Copy before) {
+    private CompletableFuture<Ledger> readFrom(Copy before, long minEntries, int attempts) {
         return calls.call("ledger", GSON.toJson(before.next())).thenCompose(body -> {
             LedgerPage page = AuctionClient.read(body, LedgerPage.class);
             Copy after = extend(before, page);
-            copy = after;
-            return page.more() ? readFrom(after) : assemble(page, after.entries());
+            if (copy == before || after.entries().size() > copy.entries().size()) {
+                copy = after; // A slow answer must not replace the result of a later reading.
+            }
+            if (page.more()) {
+                return readFrom(after, minEntries, attempts);
+            }
+            if (after.entries().size() >= minEntries) {
+                return assemble(page, after.entries());
+            }
+            if (attempts <= 1) {
+                throw new NoAnswerException("the nodes that answer are out of date");
+            }
+            CompletableFuture<Void> pause = new CompletableFuture<>();
+            host.schedule(LAG_PAUSE_MS, () -> pause.complete(null));
+            return pause.thenCompose(nothing -> readFrom(copy, minEntries, attempts - 1));
         });
     }
 

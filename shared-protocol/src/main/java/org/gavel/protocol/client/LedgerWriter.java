@@ -28,15 +28,16 @@ final class LedgerWriter {
 
     /** Appends the changes in order, and stops at the first one that fails. */
     CompletableFuture<Ledger> record(List<Change> changes, String reason) {
-        CompletableFuture<String> recorded = CompletableFuture.completedFuture("");
+        CompletableFuture<String> recorded = CompletableFuture.completedFuture("{}");
         for (Change change : changes) {
             JsonObject argument = Json.object("byName", name, "reason", reason, "change", EntryJson.toJson(change));
             recorded = recorded.thenCompose(previous -> calls.call("record", argument.toString()));
         }
-        return recorded.thenCompose(last -> reader.read().exceptionally(failure -> {
-            throw new NoAnswerException("the entry was recorded, so do not repeat it, but the ledger could not be read"
-                    + " afterwards: " + message(failure));
-        }));
+        return recorded.thenCompose(
+                last -> reader.readUpTo(Outcome.of(last).number("entry")).exceptionally(failure -> {
+                    throw new NoAnswerException("the entry was recorded, so do not repeat it, but the ledger could"
+                            + " not be read afterwards: " + message(failure));
+                }));
     }
 
     static boolean concernsCheckout(SaleWord command) {

@@ -8,6 +8,7 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.LedgerEntries;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.client.LedgerPage;
+import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.wire.Message;
 
 /** Builds the replies to {@code ledger} requests, which contain only the entries that the client lacks. */
@@ -24,17 +25,19 @@ final class LedgerPages {
 
     String answer(Message.Request request) {
         RingState state = current.ring().state();
-        long foundation = state.view().id().foundation();
+        ViewId view = state.view().id();
         LedgerEntries ledger = state.ledger();
         LedgerPage.Position known = RequestArguments.ledgerPosition(request);
-        int after = isReusable(known, foundation, ledger) ? known.entries() : 0;
+        int after = isReusable(known, view, ledger) ? known.entries() : 0;
         List<JsonObject> entries = ledger.page(after);
         int end = after + entries.size();
         boolean more = end < ledger.size();
         return GSON.toJson(new LedgerPage(
                 after,
                 entries,
-                end > ledger.size() ? known : new LedgerPage.Position(foundation, end, ledger.requestOf(end)),
+                end > ledger.size()
+                        ? known
+                        : new LedgerPage.Position(view.foundation(), view.epoch(), end, ledger.requestOf(end)),
                 more,
                 more ? List.of() : reporter.auctions(true),
                 state.auctions().stream()
@@ -44,13 +47,16 @@ final class LedgerPages {
                 state.auctionsForgotten()));
     }
 
-    /** A client keeps its entries if they match this node's, or if this node is not the manager and lags behind. */
-    private boolean isReusable(LedgerPage.Position known, long foundation, LedgerEntries ledger) {
-        if (known.foundation() != foundation || known.entries() < 0) {
+    /**
+     * A client keeps its entries if they match this node's, or if this node lags behind. A node with a later view
+     * cannot lag, so the entries that it lacks were lost when an operator forgot their nodes.
+     */
+    private static boolean isReusable(LedgerPage.Position known, ViewId view, LedgerEntries ledger) {
+        if (known.foundation() != view.foundation() || known.entries() < 0) {
             return false;
         }
         return known.entries() > ledger.size()
-                ? !current.isManager()
+                ? view.epoch() <= known.epoch()
                 : ledger.requestOf(known.entries()).equals(known.lastRequestId());
     }
 }

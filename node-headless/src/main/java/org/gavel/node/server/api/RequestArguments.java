@@ -20,6 +20,7 @@ final class RequestArguments {
     static LedgerPage.Position ledgerPosition(Message.Request request) {
         return new LedgerPage.Position(
                 Long.parseLong(field(request, "foundation")),
+                Long.parseLong(field(request, "epoch")),
                 Integer.parseInt(field(request, "entries")),
                 field(request, "lastRequestId"));
     }

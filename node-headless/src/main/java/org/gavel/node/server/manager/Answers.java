@@ -45,7 +45,9 @@ final class Answers {
     boolean giveDecided(NodeRef client, long requestId) {
         Optional<RingOutcome> decided = ring.state().answerTo(name(requestId));
         ReplyCode refused = ring.state().founded() ? ReplyCode.REFUSED : ReplyCode.UNFOUNDED;
-        decided.ifPresent(o -> give(client, requestId, o.accepted() ? ReplyCode.OK : refused, o.accepted() ? "{}" : o.reason()));
+        int entry = ring.state().ledger().numberOf(name(requestId));
+        String done = entry == 0 ? "{}" : "{\"entry\":" + entry + "}";
+        decided.ifPresent(o -> give(client, requestId, o.accepted() ? ReplyCode.OK : refused, o.accepted() ? done : o.reason()));
         return decided.isPresent();
     }
 

@@ -3,10 +3,10 @@ package org.gavel.node.server.state;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ledger.LedgerEntry;
@@ -23,16 +23,16 @@ public final class LedgerEntries {
 
     private final List<LedgerEntry> entries = new ArrayList<>();
     private final List<String> requestIds = new ArrayList<>();
-    private final Set<String> requestIndex = new HashSet<>();
+    private final Map<String, Integer> numbers = new HashMap<>();
     private long totalBytes;
 
     public int size() {
         return entries.size();
     }
 
-    /** Returns true if this request has added an entry. */
-    boolean hasRequest(String requestId) {
-        return requestIndex.contains(requestId);
+    /** Returns the number of the entry that this request added, or 0 if it added none. */
+    public int numberOf(String requestId) {
+        return numbers.getOrDefault(requestId, 0);
     }
 
     /** Returns the request that added the entry with this number, or an empty string if there is no such entry. */
@@ -75,7 +75,7 @@ public final class LedgerEntries {
     private void add(String requestId, LedgerEntry entry) {
         entries.add(entry);
         requestIds.add(requestId);
-        requestIndex.add(requestId);
+        numbers.put(requestId, entry.number());
         totalBytes += JsonFields.bytes(EntryJson.toJson(entry)).length;
     }
 

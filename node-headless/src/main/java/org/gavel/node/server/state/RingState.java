@@ -316,7 +316,7 @@ public final class RingState implements StateMachine {
 
     /** The ledger remembers its requests for good, so an entry is not repeated however late its request comes again. */
     private Optional<RingOutcome> answerTo(String requestId, String type) {
-        return ledger.hasRequest(requestId) ? Optional.of(new RingOutcome(type, true, "", 0, "", true, "")) : answers.of(requestId, type);
+        return ledger.numberOf(requestId) > 0 ? Optional.of(new RingOutcome(type, true, "", 0, "", true, "")) : answers.of(requestId, type);
     }
 
     /** The auction that this very start of a node serves. */
