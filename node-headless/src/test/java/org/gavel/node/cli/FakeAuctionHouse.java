@@ -23,6 +23,7 @@ import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.ledger.Ledger;
 
 /** Answers at once what a test put there, and notes what it was asked. */
 public final class FakeAuctionHouse implements AuctionHouse {
@@ -53,6 +54,11 @@ public final class FakeAuctionHouse implements AuctionHouse {
             return CompletableFuture.failedFuture(new RefusedException("there is no auction '" + auction.group(1) + "'"));
         }
         return failure == null ? CompletableFuture.completedFuture(answer) : CompletableFuture.failedFuture(failure);
+    }
+
+    @Override
+    public CompletableFuture<Ledger> ledger() {
+        return CompletableFuture.completedFuture(Ledger.EMPTY);
     }
 
     @Override

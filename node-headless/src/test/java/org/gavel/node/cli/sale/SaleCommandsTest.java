@@ -75,15 +75,15 @@ class SaleCommandsTest {
             $ clerk evening-1 end --as clara
             evening-1 is finished, 1 of 3 lots sold
             $ results evening-1
-            ITEM  TITLE    PRICE  BIDDER
-            1     Lamp     60.00  Anna Berger (48)
-            2     Sofa            not sold: the reserve was not reached
-            12a   Bicycle         not sold: withdrawn
+            ITEM  TITLE    PRICE      BIDDER            STATUS
+            1     Lamp     60.00 EUR  Anna Berger (48)  sold
+            2     Sofa                                  not sold: the reserve was not reached
+            12a   Bicycle                               not sold: withdrawn
 
             BIDDER            ITEMS  TO PAY
-            Anna Berger (48)  1      67.50
+            Anna Berger (48)  1      67.50 EUR
             $ results --json
-            {"auctionId":"evening-1","itemId":"1","title":"Lamp","winner":"706164646c650030","winnerName":"Anna Berger (48)","priceCents":6000,"premiumCents":750,"owedCents":6750,"seller":"Anna"}
+            {"auctionId":"evening-1","itemId":"1","title":"Lamp","winner":"706164646c650030","winnerName":"Anna Berger (48)","priceCents":6000,"premiumCents":750,"owedCents":6750,"seller":"Anna","paddle":48,"currency":"EUR"}
             $ sale evening-1 --json
             {"saleId":"evening-1","title":"Our lots","way":"live","state":"finished","seq":18,"timeMs":MOMENTS,"front":"2","premiumPermille":125,"currency":"EUR","clerks":["00000000000000a0"],"you":"00000000000000a1","bidders":[{"paddle":47,"uid":"706164646c65002f","name":"","bids":1},{"paddle":48,"uid":"706164646c650030","name":"Anna Berger","bids":1},{"paddle":501,"uid":"00000000000000a2","name":"mika","bids":2}],"deskClosed":false}
             {"lot":"1","title":"Lamp","state":"sold","priceCents":6000,"minimumCents":0,"bids":2,"leader":"706164646c650030","leaderName":"Anna Berger","paddle":48,"calls":1,"endsAtMs":0,"seller":"Anna","runnerUp":{"bidder":"706164646c65002f","name":"","paddle":47,"amountCents":4000},"soldAtMs":MOMENTS}
@@ -306,8 +306,9 @@ class SaleCommandsTest {
             $ bid lobby-2/1 60 --as mika
             60.00 is the high bid in lobby-2/1 (event 7)
             $ results hall-1
-            ITEM  TITLE  PRICE  BIDDER
-            1     Lamp   40.00  paddle 47
+            ITEM  TITLE  PRICE  BIDDER     STATUS
+            1     Lamp   40.00  paddle 47  sold
+            2 lots still waiting or open
 
             BIDDER     ITEMS  TO PAY
             paddle 47  1      40.00
