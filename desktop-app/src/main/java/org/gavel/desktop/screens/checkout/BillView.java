@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.checkout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.ResultRow;
@@ -24,15 +25,19 @@ record BillView(String guest, Message collection, List<Line> lines, List<Balance
         for (Bill bill : bills) {
             for (ResultRow row : bill.purchases()) {
                 String item = row.title() + (row.isCorrected() ? " (corrected)" : "");
-                lines.add(new Line(row.lot(), item, row.saleTitle(), bill.format(row.priceCents())));
+                lines.add(new Line(row.lot(), item, row.saleTitle(), money(bill, row.priceCents())));
             }
             if (bill.premiumCents() != 0) {
-                lines.add(new Line("", "Buyer's premium", "", bill.format(bill.premiumCents())));
+                lines.add(new Line("", "Buyer's premium", "", money(bill, bill.premiumCents())));
             }
-            bill.extras().forEach(extra -> lines.add(new Line("", extra.title(), "", bill.format(extra.cents()))));
+            bill.extras().forEach(extra -> lines.add(new Line("", extra.title(), "", money(bill, extra.cents()))));
         }
         return new BillView(
                 guest.label(), collection(bills), lines, bills.stream().map(BillView::balance).toList());
+    }
+
+    static String money(Bill bill, long cents) {
+        return LedgerModel.money(cents, bill.currency());
     }
 
     private static Message collection(List<Bill> bills) {
@@ -51,18 +56,18 @@ record BillView(String guest, Message collection, List<Line> lines, List<Balance
     private static Balance balance(Bill bill) {
         long balanceCents = bill.balanceCents();
         String payments = bill.payments().stream()
-                .map(one -> (one.cents() < 0 ? "refunded " : "paid ") + bill.format(Math.abs(one.cents())) + " ("
+                .map(one -> (one.cents() < 0 ? "refunded " : "paid ") + money(bill, Math.abs(one.cents())) + " ("
                         + one.method().word() + ")")
                 .collect(Collectors.joining(", "));
-        String detail = payments.isEmpty() ? "" : "Total " + bill.format(bill.totalCents()) + ", " + payments;
+        String detail = payments.isEmpty() ? "" : "Total " + money(bill, bill.totalCents()) + ", " + payments;
         if (balanceCents < 0) {
-            return new Balance("Refund due", detail, bill.format(-balanceCents), "bad");
+            return new Balance("Refund due", detail, money(bill, -balanceCents), "bad");
         }
         if (balanceCents == 0) {
-            return new Balance("Paid", detail, bill.format(0) + " due", "good");
+            return new Balance("Paid", detail, money(bill, 0) + " due", "good");
         }
         return payments.isEmpty()
-                ? new Balance("To pay", "", bill.format(balanceCents), "plain")
-                : new Balance("Remainder to pay", detail, bill.format(balanceCents), "warning");
+                ? new Balance("To pay", "", money(bill, balanceCents), "plain")
+                : new Balance("Remainder to pay", detail, money(bill, balanceCents), "warning");
     }
 }

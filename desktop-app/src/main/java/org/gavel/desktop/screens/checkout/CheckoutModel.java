@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
@@ -22,6 +21,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.ledger.SaleResult;
 
 /** The state of one checkout desk: the guest at the counter, the entries under way and those that can be undone. */
 final class CheckoutModel {
@@ -132,7 +132,14 @@ final class CheckoutModel {
     // ---------------------------------------------------------------- what is shown
 
     String title() {
-        return LedgerFiles.title(ledger());
+        List<String> sales = ledger().sales().stream()
+                .filter(sale -> !sale.single() && !ledger().isExcluded(sale.saleId()))
+                .map(SaleResult::title)
+                .toList();
+        if (!ledger().title().isEmpty()) {
+            return ledger().title();
+        }
+        return sales.size() == 1 ? sales.get(0) : "Checkout";
     }
 
     boolean isEmpty() {
@@ -191,7 +198,8 @@ final class CheckoutModel {
                 .filter(bill -> bill.balanceCents() != 0)
                 .collect(Collectors.groupingBy(
                         Bill::guest,
-                        Collectors.mapping(bill -> bill.format(bill.balanceCents()), Collectors.joining(", "))));
+                        Collectors.mapping(
+                                bill -> BillView.money(bill, bill.balanceCents()), Collectors.joining(", "))));
         return guests.stream()
                 .map(guest -> new GuestRow(
                         guest.reference(),

@@ -84,7 +84,7 @@ public final class LedgerFiles {
     }
 
     /** Returns the event's title, or the heading that the bills have without one. */
-    public static String title(Ledger ledger) {
+    private static String title(Ledger ledger) {
         return ledger.title().isEmpty() ? BillsPage.fallbackTitle(ledger) : ledger.title();
     }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
@@ -130,8 +131,15 @@ public final class LedgerModel {
                 : Character.toUpperCase(message.charAt(0)) + message.substring(1) + (message.endsWith(".") ? "" : ".");
     }
 
-    /** Lists amounts in different currencies, such as "€40.00 and ¥1000". */
+    /** Formats an amount as the other screens do. A refund has a minus sign. */
+    public static String money(long cents, String currency) {
+        return (cents < 0 ? "-" : "") + new MoneyFormat(currency).format(Math.abs(cents));
+    }
+
+    /** Lists amounts in different currencies, such as "€40 and ¥1,000". */
     public static String list(List<Amount> amounts) {
-        return amounts.stream().map(Amount::text).collect(Collectors.joining(" and "));
+        return amounts.stream()
+                .map(amount -> money(amount.cents(), amount.currency()))
+                .collect(Collectors.joining(" and "));
     }
 }

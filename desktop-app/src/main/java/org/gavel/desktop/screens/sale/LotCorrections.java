@@ -101,7 +101,7 @@ final class LotCorrections {
 
     void sellToRunnerUp(ResultRow row) {
         String offer = "The runner-up is " + row.runnerUp().label() + ", with a bid of "
-                + Amount.format(row.runnerUpCents(), row.currency()) + ".";
+                + LedgerModel.money(row.runnerUpCents(), row.currency()) + ".";
         FormDialog form = form("results-runner-up", "Change the buyer of", row, offer);
         TextField reason = reason(form);
         form.show(desk, "Sell to the runner-up", () -> recording(

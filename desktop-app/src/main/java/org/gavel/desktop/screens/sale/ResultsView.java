@@ -26,8 +26,8 @@ enum ResultsView {
                     .map(row -> List.of(
                             row.lot(),
                             row.title(),
-                            row.isSold() ? Amount.format(row.priceCents(), row.currency()) : "",
-                            row.isSold() ? Amount.format(row.totalCents(), row.currency()) : "",
+                            row.isSold() ? LedgerModel.money(row.priceCents(), row.currency()) : "",
+                            row.isSold() ? LedgerModel.money(row.totalCents(), row.currency()) : "",
                             buyer(row),
                             beforeCorrection(row),
                             row.seller()))
@@ -56,7 +56,7 @@ enum ResultsView {
                             one.seller(),
                             Integer.toString(one.sold()),
                             Integer.toString(one.unsold()),
-                            Amount.format(one.priceCents(), one.currency())))
+                            LedgerModel.money(one.priceCents(), one.currency())))
                     .toList();
         }
     },
@@ -109,14 +109,14 @@ enum ResultsView {
 
     /** Returns the price and the buyer at the fall of the hammer. */
     static String hammer(ResultRow row) {
-        return Amount.format(row.hammer().priceCents(), row.currency()) + " to "
+        return LedgerModel.money(row.hammer().priceCents(), row.currency()) + " to "
                 + row.hammerBuyer().label();
     }
 
     /** Returns the values at the hammer that a correction has replaced. */
     private static String beforeCorrection(ResultRow row) {
         if (row.isCorrected() && row.buyer().equals(row.hammerBuyer())) {
-            return Amount.format(row.hammer().priceCents(), row.currency());
+            return LedgerModel.money(row.hammer().priceCents(), row.currency());
         }
         return row.isCorrected() || row.status() == ResultRow.Status.VOIDED ? hammer(row) : "";
     }

@@ -49,7 +49,7 @@ class CheckoutModelTest {
         model.type("1");
         assertThat(model.bill().guest()).isEqualTo("Ben (1)");
         model.type("berg ZOE");
-        assertThat(model.bill().balances()).containsExactly(new Balance("To pay", "", "€110.00", "plain"));
+        assertThat(model.bill().balances()).containsExactly(new Balance("To pay", "", "€110", "plain"));
         model.type("171");
         assertThat(model.prompt()).isEqualTo("Nobody has paddle 171");
         assertThat(model.allows(CheckoutKey.CASH)).isFalse();
@@ -63,7 +63,7 @@ class CheckoutModelTest {
         assertThat(model.matches()).extracting(GuestRow::name).containsExactly("Mika", "Noa");
         model.move(1);
         model.chooseHighlighted();
-        assertThat(model.bill().balances()).extracting(Balance::amount).containsExactly("¥1100");
+        assertThat(model.bill().balances()).extracting(Balance::amount).containsExactly("¥1,100");
         model.type("4");
         assertThat(model.bill()).isNull();
     }
@@ -77,7 +77,7 @@ class CheckoutModelTest {
         pay("1", PaymentMethod.CASH);
         assertThat(model.outcome()).isEqualTo(Message.good("Recorded: Ben (1) paid €22.00 (cash)."));
         assertThat(model.unpaid()).extracting(GuestRow::name).containsExactly("Mika", "Noa");
-        assertThat(model.unpaidTotals()).contains("Due: €33.00 and ¥1100", "Taken (card): €110.00");
+        assertThat(model.unpaidTotals()).contains("Due: €33 and ¥1,100", "Taken (card): €110");
         model.type("17");
         assertThat(model.bill().collection().text()).isEqualTo("Collected");
     }
@@ -100,12 +100,12 @@ class CheckoutModelTest {
         read();
         assertThat(model.bill().balances())
                 .containsExactly(
-                        new Balance("Remainder to pay", "Total €121.00, paid €110.00 (cash)", "€11.00", "warning"));
+                        new Balance("Remainder to pay", "Total €121, paid €110 (cash)", "€11", "warning"));
         cluster.append(cluster.ledger().changes().voidSale("live", "1"), "");
         read();
         assertThat(model.bill().balances()).extracting(Balance::heading).containsExactly("Refund due");
         assertThat(model.title(CheckoutKey.CASH)).isEqualTo("Refund cash");
-        assertThat(model.unpaid()).extracting(GuestRow::due).contains("-€110.00");
+        assertThat(model.unpaid()).extracting(GuestRow::due).contains("-€110");
     }
 
     @Test
