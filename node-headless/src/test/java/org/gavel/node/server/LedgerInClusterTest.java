@@ -182,6 +182,22 @@ class LedgerInClusterTest {
     }
 
     @Test
+    void shouldStopWarningAboutACancelledSaleOnceItIsLeftOut() {
+        sellOneLot();
+        cluster.await("three complete replicas", () -> cluster.isWhole(EVENING), 10_000);
+        List.copyOf(cluster.copies(EVENING)).forEach(node -> node.host.powerOff());
+        cluster.run(30_000);
+        await(clara.client.release("evening"));
+        cluster.run(10_000);
+        Ledger warned = read(dora);
+        assertThat(warned.gaps()).singleElement().asString().contains("was cancelled");
+
+        Ledger after = await(dora.client.record(warned.changes().exclude(EVENING, true), ""));
+
+        assertThat(after.warnings()).isEmpty();
+    }
+
+    @Test
     void shouldReadALongLedgerInPages() {
         cluster.start(3).settle();
         List<Changes.Listed> guests = IntStream.rangeClosed(1, 2_000)

@@ -125,15 +125,18 @@ final class LedgerReader {
     private Ledger ledger(List<Part> parts, long forgotten, List<LedgerEntry> entries) {
         List<SaleResult> results =
                 parts.stream().map(Part::result).filter(Objects::nonNull).toList();
-        List<String> gaps = new ArrayList<>(
-                parts.stream().map(Part::gap).filter(Objects::nonNull).toList());
+        Ledger current =
+                results.equals(last.sales()) && entries.equals(last.entries()) ? last : Ledger.of(results, entries);
+        List<String> gaps = new ArrayList<>(parts.stream()
+                .filter(part -> part.result() == null || !current.isExcluded(part.result().saleId()))
+                .map(Part::gap)
+                .filter(Objects::nonNull)
+                .toList());
         if (forgotten > 0) {
             gaps.add("The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
                     + ", so those purchases are missing from the bills. Use results that were saved earlier.");
         }
-        if (!results.equals(last.sales()) || !entries.equals(last.entries()) || !gaps.equals(last.gaps())) {
-            last = Ledger.of(results, entries).withGaps(gaps);
-        }
+        last = current.withGaps(gaps);
         return last;
     }
 
@@ -144,10 +147,10 @@ final class LedgerReader {
         }
         if (withoutLots) {
             return done(
-                    null,
+                    new SaleResult(auction.auctionId(), auction.title(), "", 0, false, true, List.of(), List.of()),
                     "The cluster does not have the lots of " + auction.auctionId() + ", because the sale "
                             + (SaleResults.isCalledOff(auction) ? "was cancelled" : "is too old")
-                            + ". Its purchases are missing from the bills.");
+                            + ". Its purchases are missing from the bills. Leave the sale out to accept that.");
         }
         if (SaleResults.isCalledOff(auction)) {
             return done(null, null);

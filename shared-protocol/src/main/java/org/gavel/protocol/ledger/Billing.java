@@ -27,7 +27,9 @@ final class Billing {
         guests = findGuests(sales);
         effects.collections.forEach(one -> one.lots()
                 .forEach(lot -> collectors.computeIfAbsent(lot, any -> new ArrayList<>()).add(one.guest())));
-        sales.forEach(sale -> spelling(sale.currency()));
+        sales.stream()
+                .filter(sale -> !sale.finished() || !sale.lots().isEmpty())
+                .forEach(sale -> spelling(sale.currency()));
         rows = sales.stream().flatMap(sale -> sale.lots().stream().map(lot -> row(sale, lot))).toList();
         rows.stream().filter(ResultRow::isSold).forEach(row -> lines(row.buyer(), row.currency()).purchases.add(row));
         effects.entries.forEach(this::post);
