@@ -31,7 +31,12 @@ class CheckoutKeysTest {
 
             robot.write("17", 0).push(KeyCode.F6);
             awaitOutcome(studio, "Recorded: Ada (17) paid €30.00 (cash).");
-            robot.write("4", 0).push(KeyCode.F3).write("Raffle", 0).push(KeyCode.TAB).write("5", 0).push(KeyCode.ENTER);
+            robot.write("4", 0)
+                    .push(KeyCode.F3)
+                    .write("Raffle", 0)
+                    .push(KeyCode.TAB)
+                    .write("5", 0)
+                    .push(KeyCode.ENTER);
             awaitOutcome(studio, "Recorded: charged Mika (4) €5.00 for Raffle.");
             robot.push(KeyCode.F7);
             awaitOutcome(studio, "Recorded: Mika (4) paid €5.00 (card).");
@@ -42,7 +47,8 @@ class CheckoutKeysTest {
                     .extracting(bill -> bill.guest().name())
                     .containsExactly("Mika");
             robot.write("ad", 0);
-            TestWindow.await("the next guest is shown", () -> text(studio, "checkout-guest").equals("Ada (17)"));
+            TestWindow.await("the next guest is shown", () -> text(studio, "checkout-guest")
+                    .equals("Ada (17)"));
         }
     }
 

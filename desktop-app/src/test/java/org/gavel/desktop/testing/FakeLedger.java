@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
-import org.gavel.protocol.identity.Uid;
 
 /** A ledger in memory that applies the ring's rules, and answers requests only when a test tells it to. */
 public final class FakeLedger {

@@ -127,8 +127,9 @@ public final class ClerkInput {
         }
         String lot = firstLot("undo", rest);
         if (sale.lot(lot) == null && !Character.isDigit(lot.charAt(0))) {
-            throw new IllegalArgumentException("there is no lot '" + lot + "' in this sale; to give a reason, write: undo "
-                    + (isSilent(sale) ? "12 " : "") + BECAUSE + " " + rest);
+            throw new IllegalArgumentException(
+                    "there is no lot '" + lot + "' in this sale; to give a reason, write: undo "
+                            + (isSilent(sale) ? "12 " : "") + BECAUSE + " " + rest);
         }
         return SaleWord.undo(lot, reason(afterFirstWord(rest), sale));
     }
@@ -142,8 +143,8 @@ public final class ClerkInput {
             return afterFirstWord(text);
         }
         if (sale.lot(text) != null || Arrays.stream(text.split("[\\s,]+")).anyMatch(word -> word.matches("#?\\d.*"))) {
-            throw new IllegalArgumentException("name one lot at a time; if '" + text + "' is the reason, write '"
-                    + BECAUSE + "' before it");
+            throw new IllegalArgumentException(
+                    "name one lot at a time; if '" + text + "' is the reason, write '" + BECAUSE + "' before it");
         }
         return text;
     }
@@ -233,7 +234,8 @@ public final class ClerkInput {
     /** Refuses two numbers, which would otherwise be read as one amount with grouped digits. */
     private static long amount(String text) {
         if (text.matches(".*\\d\\s+\\d.*")) {
-            throw new IllegalArgumentException("'" + text + "' is more than one number; write the amount without spaces");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is more than one number; write the amount without spaces");
         }
         return Money.parse(text);
     }

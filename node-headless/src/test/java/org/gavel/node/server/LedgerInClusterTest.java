@@ -44,7 +44,8 @@ class LedgerInClusterTest {
 
     private String beginSale(String name) {
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 100, "€", Steps.USUAL);
-        String sale = await(clara.client.startSale(SaleRequest.of(name, name, terms))).auctionId();
+        String sale =
+                await(clara.client.startSale(SaleRequest.of(name, name, terms))).auctionId();
         List<SaleLot> lots = IntStream.rangeClosed(1, 2)
                 .mapToObj(i -> new SaleLot(Integer.toString(i), "Lot " + i, "", 1_00, 0, 0, "", ""))
                 .toList();
@@ -89,7 +90,9 @@ class LedgerInClusterTest {
         cluster.run(60_000);
         for (Bidder reader : List.of(dora, cluster.bidder("late"))) {
             Ledger ledger = read(reader);
-            assertThat(ledger.bills(ledger.guest("31"))).extracting(Bill::totalCents).containsExactly(44_00L);
+            assertThat(ledger.bills(ledger.guest("31")))
+                    .extracting(Bill::totalCents)
+                    .containsExactly(44_00L);
             assertThat(ledger.bills()).hasSize(1);
             assertThat(ledger.warnings()).isEmpty();
         }
@@ -102,7 +105,9 @@ class LedgerInClusterTest {
         assertThat(cluster.bid(mika, "lamp-1", 900_00).accepted()).isTrue();
         cluster.run(60_000);
         Ledger ledger = read(dora);
-        assertThat(ledger.bills(ledger.guest("mika"))).extracting(Bill::totalCents).containsExactly(900_00L);
+        assertThat(ledger.bills(ledger.guest("mika")))
+                .extracting(Bill::totalCents)
+                .containsExactly(900_00L);
     }
 
     @ParameterizedTest
@@ -124,7 +129,8 @@ class LedgerInClusterTest {
         sellOneLot();
         Running manager = cluster.inm();
         CompletableFuture<Ledger> paid = pay(dora, read(dora));
-        cluster.await("the manager has the entry", () -> cluster.state().ledger().size() == 1, 1_000);
+        cluster.await(
+                "the manager has the entry", () -> cluster.state().ledger().size() == 1, 1_000);
         manager.host.crash();
         assertThat(paid).isNotDone();
         assertThat(await(paid).bills()).extracting(Bill::paidCents).containsExactly(55_00L);
@@ -174,7 +180,10 @@ class LedgerInClusterTest {
         cluster.run(20_000);
         assertThat(read(dora).bills()).hasSize(1);
         assertThat(read(dora).warnings()).singleElement().asString().contains("latest purchases may be missing");
-        assertThat(read(cluster.bidder("late")).warnings()).singleElement().asString().contains("are missing");
+        assertThat(read(cluster.bidder("late")).warnings())
+                .singleElement()
+                .asString()
+                .contains("are missing");
 
         lost.forEach(cluster::restartWithDisk);
         cluster.run(30_000);
@@ -204,14 +213,16 @@ class LedgerInClusterTest {
                 .mapToObj(paddle -> new Changes.Listed(paddle, "Guest with a long name " + paddle))
                 .toList();
         Ledger written = await(dora.client.recordAll(Ledger.EMPTY.changes().guestList(guests), ""));
-        assertThat(cluster.state().ledger().page(0)).hasSizeLessThan(written.entries().size());
+        assertThat(cluster.state().ledger().page(0))
+                .hasSizeLessThan(written.entries().size());
         assertThat(read(clara).guests()).hasSize(2_000);
     }
 
     @Test
     void shouldRefuseAnInvalidEntry() {
         cluster.start(3).settle();
-        assertThat(cluster.refusal(dora.client.record(new Change.Reversal(7), ""))).contains("no entry 7");
+        assertThat(cluster.refusal(dora.client.record(new Change.Reversal(7), "")))
+                .contains("no entry 7");
         assertThat(cluster.refusal(dora.client.record(new Change.Title("Fair"), "x".repeat(201))))
                 .contains("at most 200");
         assertThat(read(dora).entries()).isEmpty();
@@ -231,7 +242,8 @@ class LedgerInClusterTest {
 
         say(clara, EVENING, SaleWord.end());
         cluster.run(60_000);
-        assertThat(cluster.refusal(dora.client.say(EVENING, SaleWord.openDesk()))).contains("only the organiser");
+        assertThat(cluster.refusal(dora.client.say(EVENING, SaleWord.openDesk())))
+                .contains("only the organiser");
         say(clara, EVENING, SaleWord.closeDesk());
         assertThat(cluster.refusal(setTitle(dora))).contains("the desk is closed");
         assertThat(cluster.refusal(dora.client.say(EVENING, admitDora))).contains("the desk is closed");

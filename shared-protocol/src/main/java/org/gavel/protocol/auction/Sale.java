@@ -156,7 +156,9 @@ final class Sale {
             case LIVE -> AuctionTerms.DURATION_MS_MAX;
             case TIMED -> fullTimeFrom(timeMs);
             case SILENT ->
-                lots.in(LotPhase.OPEN).mapToLong(one -> one.standing().endsAtMs()).reduce(earliestEnd(timeMs), Math::max);
+                lots.in(LotPhase.OPEN)
+                        .mapToLong(one -> one.standing().endsAtMs())
+                        .reduce(earliestEnd(timeMs), Math::max);
         };
     }
 
@@ -281,7 +283,8 @@ final class Sale {
             return CommandResult.rejected("accept", alreadyOver(lot));
         }
         if (lot.standing().bids() == 0) {
-            return CommandResult.rejected("accept", ReasonCode.NO_BID_TO_ACCEPT, lot.lot().number());
+            return CommandResult.rejected(
+                    "accept", ReasonCode.NO_BID_TO_ACCEPT, lot.lot().number());
         }
         return end(lot.withEnd(timeMs), true);
     }
@@ -293,7 +296,10 @@ final class Sale {
         }
         if (lot.phase() != LotPhase.SOLD && lot.phase() != LotPhase.PASSED) {
             return CommandResult.rejected(
-                    "reoffer", ReasonCode.CANNOT_REOFFER, lot.lot().number(), lot.phase().word());
+                    "reoffer",
+                    ReasonCode.CANNOT_REOFFER,
+                    lot.lot().number(),
+                    lot.phase().word());
         }
         soldCents -= lot.phase() == LotPhase.SOLD ? lot.standing().priceCents() : 0;
         return CommandResult.done("reoffer", offerAfresh(lot, timeMs));
@@ -306,14 +312,18 @@ final class Sale {
         }
         if (lot.phase() != LotPhase.WITHDRAWN) {
             return CommandResult.rejected(
-                    "restore", ReasonCode.NOT_WITHDRAWN, lot.lot().number(), lot.phase().word());
+                    "restore",
+                    ReasonCode.NOT_WITHDRAWN,
+                    lot.lot().number(),
+                    lot.phase().word());
         }
         boolean mayOpen = terms.way() == SaleWay.SILENT || lot.lot().isKey(front);
         if (!mayOpen || lot.standing().bids() == 0) {
             return CommandResult.done("restore", offerAfresh(lot, timeMs));
         }
         nextEndMs = -1;
-        return CommandResult.done("restore", lots.put(lot.withPhase(LotPhase.OPEN).withEnd(endOfSingleLot(timeMs))));
+        return CommandResult.done(
+                "restore", lots.put(lot.withPhase(LotPhase.OPEN).withEnd(endOfSingleLot(timeMs))));
     }
 
     /** Discards a lot's bids. It opens at once in a silent sale that has begun, and otherwise waits for its turn. */

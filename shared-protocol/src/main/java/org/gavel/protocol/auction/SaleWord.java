@@ -14,8 +14,8 @@ import org.gavel.protocol.wire.MalformedException;
  * @param lot the lot's number, or empty for the current lot
  * @param paddle the paddle that bids or is given a name; 0 for the sender's own
  * @param amountCents the amount of a bid, otherwise 0
- * @param text the name for a paddle, the reason for an undo or a withdrawal, a bid's note, or the ID of a new
- *     clerk; may be empty
+ * @param text the name for a paddle, the reason for an undo or a withdrawal, a bid's note, or the ID of a new clerk;
+ *     may be empty
  * @param lots the lots of a {@code lots} command, otherwise empty
  * @param byMs how much later (or, if negative, earlier) {@code move-end} makes a lot end; otherwise 0
  */

@@ -85,7 +85,9 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         long waiting = sale.lots().stream()
                 .filter(lot -> lot.state().equals(LotPhase.WAITING.word()))
                 .count();
-        if (waiting == 0 || sale.state().equals("finished") || sale.lots().stream().anyMatch(LotInfo::isOpen)) {
+        if (waiting == 0
+                || sale.state().equals("finished")
+                || sale.lots().stream().anyMatch(LotInfo::isOpen)) {
             return Optional.empty();
         }
         String text = (waiting == 1 ? "1 lot is" : waiting + " lots are")

@@ -61,7 +61,8 @@ final class JoinCommands {
 
     private void advance() {
         if (stage == Stage.READY) {
-            byte[] body = Commands.join(context.settings().name(), context.host().address(), paddle);
+            byte[] body =
+                    Commands.join(context.settings().name(), context.host().address(), paddle);
             incomplete.forEach(join -> join.body = body);
             incomplete.clear();
         } else if (stage == Stage.NEEDS_PADDLE && !incomplete.isEmpty()) {

@@ -57,12 +57,14 @@ final class LedgerWriter {
                 .toString();
         CompletableFuture<String> applied = calls.call("desk", argument);
         if (isOver) {
-            String accepted = Json.object("type", command.type(), "result", "accepted").toString();
+            String accepted =
+                    Json.object("type", command.type(), "result", "accepted").toString();
             return applied.thenApply(body -> new BidResult(0, Outcome.of(accepted)));
         }
         return applied.thenApply(body -> answer).exceptionally(failure -> {
-            throw new NoAnswerException(saleId + " accepted the command, but the checkout did not confirm it, so give it"
-                    + " again: " + message(failure));
+            throw new NoAnswerException(
+                    saleId + " accepted the command, but the checkout did not confirm it, so give it" + " again: "
+                            + message(failure));
         });
     }
 

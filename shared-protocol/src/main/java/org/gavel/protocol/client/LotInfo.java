@@ -71,8 +71,23 @@ public record LotInfo(
             String seller,
             String photo) {
         this(
-                lot, title, description, state, reserveMet, priceCents, minimumCents, bids, leader, leaderName, paddle,
-                calls, endsAtMs, seller, photo, null, 0);
+                lot,
+                title,
+                description,
+                state,
+                reserveMet,
+                priceCents,
+                minimumCents,
+                bids,
+                leader,
+                leaderName,
+                paddle,
+                calls,
+                endsAtMs,
+                seller,
+                photo,
+                null,
+                0);
     }
 
     static LotInfo of(LotState state, int paddle, Bid runnerUp, boolean clocked) {
@@ -107,10 +122,29 @@ public record LotInfo(
         String name = "".equals(leaderName) ? guests.getOrDefault(paddle, "") : leaderName;
         Bid second = runnerUp == null || !runnerUp.name.isEmpty()
                 ? runnerUp
-                : new Bid(runnerUp.bidder, guests.getOrDefault(runnerUp.paddle, ""), runnerUp.paddle, runnerUp.amountCents);
+                : new Bid(
+                        runnerUp.bidder,
+                        guests.getOrDefault(runnerUp.paddle, ""),
+                        runnerUp.paddle,
+                        runnerUp.amountCents);
         return new LotInfo(
-                lot, title, description, state, reserveMet, priceCents, minimumCents, bids, leader, name, paddle,
-                calls, endsAtMs, seller, photo, second, soldAtMs);
+                lot,
+                title,
+                description,
+                state,
+                reserveMet,
+                priceCents,
+                minimumCents,
+                bids,
+                leader,
+                name,
+                paddle,
+                calls,
+                endsAtMs,
+                seller,
+                photo,
+                second,
+                soldAtMs);
     }
 
     private static String orNull(String text) {

@@ -41,6 +41,10 @@ final class LotInfoCache {
         Participant bidder = bidders.get(lot.runnerUp().bidder());
         return bidder == null
                 ? null
-                : new LotInfo.Bid(bidder.uid().toString(), bidder.name(), bidder.paddle(), lot.runnerUp().amountCents());
+                : new LotInfo.Bid(
+                        bidder.uid().toString(),
+                        bidder.name(),
+                        bidder.paddle(),
+                        lot.runnerUp().amountCents());
     }
 }

@@ -26,8 +26,8 @@ import org.gavel.protocol.identity.Uid;
  * @param clerks the IDs of the clerks, starting with the organiser
  * @param you the ID of the client that asked (16 hex digits)
  * @param lots the lots in list order
- * @param bidders the bidders in the order in which they joined; for a finished sale, only those who have bid
- *     or were handed a paddle
+ * @param bidders the bidders in the order in which they joined; for a finished sale, only those who have bid or were
+ *     handed a paddle
  * @param deskClosed true if nobody can become a clerk without being admitted
  */
 public record SaleInfo(
@@ -60,7 +60,21 @@ public record SaleInfo(
             String you,
             List<LotInfo> lots,
             List<BidderInfo> bidders) {
-        this(saleId, title, way, state, seq, timeMs, front, premiumPermille, currency, clerks, you, lots, bidders, false);
+        this(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                lots,
+                bidders,
+                false);
     }
 
     static SaleInfo of(AuctionSnapshot auction, long seq, long timeMs, Uid you, LotInfoCache known) {
@@ -106,9 +120,22 @@ public record SaleInfo(
      * @param guests the names of the event's guests by paddle
      */
     public SaleInfo withGuestNames(Map<Integer, String> guests) {
-        List<LotInfo> named = lots.stream().map(lot -> lot.withGuestNames(guests)).toList();
+        List<LotInfo> named =
+                lots.stream().map(lot -> lot.withGuestNames(guests)).toList();
         return new SaleInfo(
-                saleId, title, way, state, seq, timeMs, front, premiumPermille, currency, clerks, you, named, bidders,
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                named,
+                bidders,
                 deskClosed);
     }
 

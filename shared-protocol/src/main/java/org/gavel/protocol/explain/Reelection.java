@@ -36,7 +36,8 @@ public record Reelection(Reason reason, Uid node, boolean withoutQuorum) {
      */
     static Optional<Reelection> of(List<TraceEvent> verdicts, List<TraceEvent> since) {
         boolean withoutQuorum = since.stream()
-                .anyMatch(e -> e.kind().equals("take-over-failed") && e.sentence().startsWith(NO_QUORUM));
+                .anyMatch(
+                        e -> e.kind().equals("take-over-failed") && e.sentence().startsWith(NO_QUORUM));
         return Stream.of(
                         earliest(verdicts, e -> true)
                                 .map(e -> new Reelection(Reason.LOST_CONTACT, e.node(), withoutQuorum)),

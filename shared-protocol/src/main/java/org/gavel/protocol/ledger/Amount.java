@@ -71,8 +71,8 @@ public record Amount(long cents, String currency) {
     /** Adds amounts per currency, in the order in which the currencies first occur. */
     public static List<Amount> totals(Stream<Amount> amounts) {
         Map<String, Amount> totals = new LinkedHashMap<>();
-        amounts.forEach(one -> totals.merge(
-                currencyKey(one.currency), one, (a, b) -> new Amount(add(a.cents, b.cents), a.currency)));
+        amounts.forEach(one ->
+                totals.merge(currencyKey(one.currency), one, (a, b) -> new Amount(add(a.cents, b.cents), a.currency)));
         return List.copyOf(totals.values());
     }
 

@@ -25,17 +25,26 @@ final class Billing {
     Billing(List<SaleResult> sales, Effects effects) {
         this.effects = effects;
         guests = findGuests(sales);
-        effects.collections.forEach(one -> one.lots()
-                .forEach(lot -> collectors.computeIfAbsent(lot, any -> new ArrayList<>()).add(one.guest())));
+        effects.collections.forEach(one -> one.lots().forEach(lot -> collectors
+                .computeIfAbsent(lot, any -> new ArrayList<>())
+                .add(one.guest())));
         sales.stream()
                 .filter(sale -> !sale.finished() || !sale.lots().isEmpty())
                 .forEach(sale -> spelling(sale.currency()));
-        rows = sales.stream().flatMap(sale -> sale.lots().stream().map(lot -> row(sale, lot))).toList();
-        rows.stream().filter(ResultRow::isSold).forEach(row -> lines(row.buyer(), row.currency()).purchases.add(row));
+        rows = sales.stream()
+                .flatMap(sale -> sale.lots().stream().map(lot -> row(sale, lot)))
+                .toList();
+        rows.stream()
+                .filter(ResultRow::isSold)
+                .forEach(row -> lines(row.buyer(), row.currency()).purchases.add(row));
         effects.entries.forEach(this::post);
         bills = guests.all().stream()
                 .flatMap(guest -> lines.getOrDefault(guest, Map.of()).entrySet().stream()
-                        .map(one -> new Bill(guest, one.getKey(), one.getValue().purchases, one.getValue().extras,
+                        .map(one -> new Bill(
+                                guest,
+                                one.getKey(),
+                                one.getValue().purchases,
+                                one.getValue().extras,
                                 one.getValue().payments)))
                 .toList();
     }
@@ -46,9 +55,11 @@ final class Billing {
         for (SaleResult sale : sales) {
             for (SaleResult.Lot lot : sale.lots()) {
                 if (lot.state() == SaleResult.State.SOLD) {
-                    Stream.of(lot.winner(), lot.runnerUp()).filter(Objects::nonNull)
+                    Stream.of(lot.winner(), lot.runnerUp())
+                            .filter(Objects::nonNull)
                             .forEach(bid -> present.add(bid.bidder()));
-                    Optional.ofNullable(effects.of(Hammer.of(sale, lot)).buyer()).ifPresent(mentioned::add);
+                    Optional.ofNullable(effects.of(Hammer.of(sale, lot)).buyer())
+                            .ifPresent(mentioned::add);
                 } else {
                     soldAfterwards(sale, lot).ifPresent(it -> mentioned.add(it.buyer()));
                 }
@@ -67,17 +78,44 @@ final class Billing {
         Effects.Corrected late = soldAfterwards(sale, lot).orElse(null);
         if (late != null) {
             Guest buyer = guests.of(late.buyer());
-            return new ResultRow(sale.saleId(), sale.title(), lot.lot(), lot.title(), lot.seller(), sale.currency(),
-                    ResultRow.Status.SOLD, "", buyer, late.priceCents(),
+            return new ResultRow(
+                    sale.saleId(),
+                    sale.title(),
+                    lot.lot(),
+                    lot.title(),
+                    lot.seller(),
+                    sale.currency(),
+                    ResultRow.Status.SOLD,
+                    "",
+                    buyer,
+                    late.priceCents(),
                     Amount.premiumCents(late.priceCents(), sale.premiumPermille(), sale.currency()),
-                    hasCollected(buyer, Hammer.unsold(sale.saleId(), lot.lot())), null, null, null, 0);
+                    hasCollected(buyer, Hammer.unsold(sale.saleId(), lot.lot())),
+                    null,
+                    null,
+                    null,
+                    0);
         }
         ResultRow.Status status = lot.state() == SaleResult.State.UNSOLD
                 ? ResultRow.Status.UNSOLD
                 : sale.finished() ? ResultRow.Status.NEVER_OFFERED : ResultRow.Status.PENDING;
-        return new ResultRow(sale.saleId(), sale.title(), lot.lot(), lot.title(), lot.seller(), sale.currency(),
-                status, status == ResultRow.Status.NEVER_OFFERED ? "never offered" : lot.reason(),
-                null, 0, 0, false, null, null, null, 0);
+        return new ResultRow(
+                sale.saleId(),
+                sale.title(),
+                lot.lot(),
+                lot.title(),
+                lot.seller(),
+                sale.currency(),
+                status,
+                status == ResultRow.Status.NEVER_OFFERED ? "never offered" : lot.reason(),
+                null,
+                0,
+                0,
+                false,
+                null,
+                null,
+                null,
+                0);
     }
 
     private boolean hasCollected(Guest buyer, Hammer hammer) {
@@ -97,20 +135,34 @@ final class Billing {
         long priceCents = voided ? 0 : Objects.requireNonNullElse(corrected.priceCents(), hammer.priceCents());
         boolean collected = !voided && hasCollected(buyer, hammer);
         SaleResult.Bid second = lot.runnerUp();
-        return new ResultRow(sale.saleId(), sale.title(), lot.lot(), lot.title(), lot.seller(), sale.currency(),
-                voided ? ResultRow.Status.VOIDED : ResultRow.Status.SOLD, voided ? "the sale was voided" : "",
-                voided ? null : buyer, priceCents,
-                Amount.premiumCents(priceCents, sale.premiumPermille(), sale.currency()), collected, hammer, winner,
-                second == null ? null : guests.of(second.bidder()), second == null ? 0 : second.priceCents());
+        return new ResultRow(
+                sale.saleId(),
+                sale.title(),
+                lot.lot(),
+                lot.title(),
+                lot.seller(),
+                sale.currency(),
+                voided ? ResultRow.Status.VOIDED : ResultRow.Status.SOLD,
+                voided ? "the sale was voided" : "",
+                voided ? null : buyer,
+                priceCents,
+                Amount.premiumCents(priceCents, sale.premiumPermille(), sale.currency()),
+                collected,
+                hammer,
+                winner,
+                second == null ? null : guests.of(second.bidder()),
+                second == null ? 0 : second.priceCents());
     }
 
     private void post(LedgerEntry entry) {
         if (entry.change() instanceof Change.Charge it) {
             lines(guests.of(it.guest()), it.amount().currency())
-                    .extras.add(new Bill.Extra(entry.number(), it.title(), it.amount().cents()));
+                    .extras
+                    .add(new Bill.Extra(entry.number(), it.title(), it.amount().cents()));
         } else if (entry.change() instanceof Change.Payment it) {
             it.amounts().forEach(amount -> lines(guests.of(it.guest()), amount.currency())
-                    .payments.add(new Bill.Paid(entry.number(), it.method(), amount.cents(), entry.atMs())));
+                    .payments
+                    .add(new Bill.Paid(entry.number(), it.method(), amount.cents(), entry.atMs())));
         }
     }
 

@@ -34,12 +34,16 @@ public final class Changes {
     public Change correct(String saleId, String lot, Integer paddle, String name, Long priceCents) {
         ResultRow row = correctable(saleId, lot);
         if (paddle == null) {
-            return correct(row, name == null || name.isBlank() ? null : ledger.guest(name).reference(), priceCents);
+            return correct(
+                    row,
+                    name == null || name.isBlank() ? null : ledger.guest(name).reference(),
+                    priceCents);
         }
         return correct(
                 row,
                 ledger.guests(paddle).isEmpty()
-                        ? Bidder.inTheRoom(row.saleId(), paddle(paddle), name == null || name.isBlank() ? "" : name(name))
+                        ? Bidder.inTheRoom(
+                                row.saleId(), paddle(paddle), name == null || name.isBlank() ? "" : name(name))
                         : ledger.guest(paddle, name).reference(),
                 priceCents);
     }
@@ -64,7 +68,11 @@ public final class Changes {
     public Change voidSale(String saleId, String lot) {
         ResultRow row = correctable(saleId, lot);
         if (!row.isSold()) {
-            throw new LedgerException(Kind.NOTHING_TO_DO, row.hammer() == null ? row.address() + " was not sold" : "the sale of " + row.address() + " is already voided");
+            throw new LedgerException(
+                    Kind.NOTHING_TO_DO,
+                    row.hammer() == null
+                            ? row.address() + " was not sold"
+                            : "the sale of " + row.address() + " is already voided");
         }
         return checked(new Change.Voiding(hammer(row)));
     }
@@ -80,7 +88,9 @@ public final class Changes {
         return correct(row, row.runnerUp().reference(), row.runnerUpCents());
     }
 
-    /** Returns true if the lot was knocked down, or if it is unsold and can be offered neither in its sale nor alone. */
+    /**
+     * Returns true if the lot was knocked down, or if it is unsold and can be offered neither in its sale nor alone.
+     */
     public boolean isCorrectable(ResultRow row) {
         SaleResult sale = ledger.sale(row.saleId());
         return row.hammer() != null || sale.finished() && !sale.single();
@@ -97,8 +107,11 @@ public final class Changes {
                     Kind.NOT_SOLD,
                     row.status() == ResultRow.Status.PENDING
                             ? row.address() + " is not sold yet; the clerk can take back a wrong bid with undo"
-                            : row.address() + " was not sold" + (row.reason().isEmpty() ? "" : " (" + row.reason() + ")")
-                                    + (ledger.sale(saleId).single() ? "; start a new auction for it" : "; put it up again, or correct it after the sale has ended"));
+                            : row.address() + " was not sold"
+                                    + (row.reason().isEmpty() ? "" : " (" + row.reason() + ")")
+                                    + (ledger.sale(saleId).single()
+                                            ? "; start a new auction for it"
+                                            : "; put it up again, or correct it after the sale has ended"));
         }
         return row;
     }
@@ -119,8 +132,10 @@ public final class Changes {
         for (Listed line : list) {
             String earlier = names.putIfAbsent(line.paddle(), name(line.name()));
             if (earlier != null && !Names.isSame(earlier, line.name())) {
-                throw new LedgerException(Kind.INVALID, "the list gives paddle " + line.paddle() + " to both " + earlier
-                        + " and " + line.name() + "; give each guest a paddle of their own");
+                throw new LedgerException(
+                        Kind.INVALID,
+                        "the list gives paddle " + line.paddle() + " to both " + earlier + " and " + line.name()
+                                + "; give each guest a paddle of their own");
             }
         }
         List<Change> changes = new ArrayList<>();
@@ -143,9 +158,10 @@ public final class Changes {
 
     private boolean isListed(int paddle, String name) {
         List<Guest> holders = ledger.guests(paddle);
-        return holders.stream().anyMatch(one -> holders.size() > 1
-                ? Names.isSame(name, one.name())
-                : one.name().equals(name) && one.bidders().contains(onTheList(paddle)));
+        return holders.stream()
+                .anyMatch(one -> holders.size() > 1
+                        ? Names.isSame(name, one.name())
+                        : one.name().equals(name) && one.bidders().contains(onTheList(paddle)));
     }
 
     private List<Change.NewName> newNames(int paddle, String name) {
@@ -156,8 +172,10 @@ public final class Changes {
 
     /** The name also goes on the guest list, so that it outlasts a sale that is left out of the bills. */
     private List<Change.NewName> newNames(Guest guest, String name) {
-        List<Bidder> bidders = new ArrayList<>(ledger.guest(guest.reference()).orElse(guest).bidders());
-        if (!guest.reference().isClient() && ledger.guest(onTheList(guest.paddle())).isEmpty()) {
+        List<Bidder> bidders =
+                new ArrayList<>(ledger.guest(guest.reference()).orElse(guest).bidders());
+        if (!guest.reference().isClient()
+                && ledger.guest(onTheList(guest.paddle())).isEmpty()) {
             bidders.add(onTheList(guest.paddle()));
         }
         return bidders.stream().map(one -> new Change.NewName(one, name)).toList();
@@ -173,7 +191,8 @@ public final class Changes {
      * @param currency the currency, or null for the only one that the event, or else the guest, uses
      */
     public Change charge(Guest guest, String title, long cents, String currency) {
-        return checked(new Change.Charge(guest.reference(), title.strip(), new Amount(cents, currency(guest, currency))));
+        return checked(
+                new Change.Charge(guest.reference(), title.strip(), new Amount(cents, currency(guest, currency))));
     }
 
     private String currency(Guest guest, String given) {
@@ -183,8 +202,10 @@ public final class Changes {
         List<String> all = ledger.currencies();
         List<Bill> bills = ledger.bills(guest);
         if (all.size() > 1 && bills.size() != 1) {
-            throw new LedgerException(Kind.INVALID, "the event uses several currencies ("
-                    + Ledger.join(all, one -> one.isEmpty() ? "none" : one) + "); say which one you mean");
+            throw new LedgerException(
+                    Kind.INVALID,
+                    "the event uses several currencies (" + Ledger.join(all, one -> one.isEmpty() ? "none" : one)
+                            + "); say which one you mean");
         }
         return all.size() > 1 ? bills.get(0).currency() : all.isEmpty() ? "" : all.get(0);
     }
@@ -196,9 +217,12 @@ public final class Changes {
 
     /** Settles one bill. */
     public Change pay(Bill bill, PaymentMethod method) {
-        return settle(bill.guest(), method, ledger.bills(bill.guest()).stream()
-                .filter(one -> Amount.currencyKey(one.currency()).equals(Amount.currencyKey(bill.currency())))
-                .toList());
+        return settle(
+                bill.guest(),
+                method,
+                ledger.bills(bill.guest()).stream()
+                        .filter(one -> Amount.currencyKey(one.currency()).equals(Amount.currencyKey(bill.currency())))
+                        .toList());
     }
 
     /** Records a part payment. The currency may be null, as for {@link #charge}. */
@@ -212,20 +236,24 @@ public final class Changes {
                 .map(one -> new Amount(one.balanceCents(), one.currency()))
                 .toList();
         if (!ledger.gaps().isEmpty() && due.stream().anyMatch(one -> one.cents() < 0)) {
-            throw new LedgerException(Kind.INVALID, guest.label() + " may have paid for lots that are missing from the "
-                    + "bill, so give no refund yet. " + ledger.gaps().get(0));
+            throw new LedgerException(
+                    Kind.INVALID,
+                    guest.label() + " may have paid for lots that are missing from the "
+                            + "bill, so give no refund yet. " + ledger.gaps().get(0));
         }
         if (due.isEmpty()) {
             boolean paid = bills.stream().anyMatch(one -> !one.payments().isEmpty());
             throw new LedgerException(
-                    Kind.NOTHING_TO_DO, guest.label() + (paid ? " has already paid" : " owes nothing") + "; take no money");
+                    Kind.NOTHING_TO_DO,
+                    guest.label() + (paid ? " has already paid" : " owes nothing") + "; take no money");
         }
         return payment(guest, method, due);
     }
 
     private Change payment(Guest guest, PaymentMethod method, List<Amount> amounts) {
         Bidder reference = ledger.guest(guest.reference()).orElse(guest).reference();
-        return checked(new Change.Payment(reference, method, amounts, ledger.entries().size()));
+        return checked(
+                new Change.Payment(reference, method, amounts, ledger.entries().size()));
     }
 
     /** Marks the lots that the guest has bought so far as collected. */

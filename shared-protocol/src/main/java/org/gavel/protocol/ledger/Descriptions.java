@@ -16,11 +16,14 @@ record Descriptions(Guests guests, List<SaleResult> sales) {
         } else if (change instanceof Change.Charge it) {
             return "charged " + label(it.guest()) + " " + it.amount().text() + " for " + it.title();
         } else if (change instanceof Change.Payment it) {
-            return label(it.guest()) + " " + Ledger.join(it.amounts(), Descriptions::paid) + " (" + it.method().word() + ")";
+            return label(it.guest()) + " " + Ledger.join(it.amounts(), Descriptions::paid) + " ("
+                    + it.method().word() + ")";
         } else if (change instanceof Change.Collection it) {
             return label(it.guest()) + " collected " + String.join(", ", it.lots());
         } else if (change instanceof Change.Exclusion it) {
-            return it.excluded() ? "left " + it.saleId() + " out of the bills" : "took " + it.saleId() + " back into the bills";
+            return it.excluded()
+                    ? "left " + it.saleId() + " out of the bills"
+                    : "took " + it.saleId() + " back into the bills";
         } else if (change instanceof Change.Title it) {
             return "set the event's title to " + it.title();
         }
@@ -28,13 +31,15 @@ record Descriptions(Guests guests, List<SaleResult> sales) {
     }
 
     private static String paid(Amount amount) {
-        return (amount.cents() < 0 ? "was refunded " : "paid ") + Amount.format(Math.abs(amount.cents()), amount.currency());
+        return (amount.cents() < 0 ? "was refunded " : "paid ")
+                + Amount.format(Math.abs(amount.cents()), amount.currency());
     }
 
     private static String naming(List<Change.NewName> names) {
         List<String> lines = names.stream()
-                .map(one -> (one.bidder().paddle() == 0 ? one.bidder().name() : "paddle " + one.bidder().paddle())
-                        + " as " + one.name())
+                .map(one -> (one.bidder().paddle() == 0
+                                ? one.bidder().name()
+                                : "paddle " + one.bidder().paddle()) + " as " + one.name())
                 .distinct()
                 .toList();
         return "named " + (lines.size() == 1 ? lines.get(0) : lines.size() + " paddles");
@@ -47,11 +52,13 @@ record Descriptions(Guests guests, List<SaleResult> sales) {
     }
 
     private String price(Hammer hammer, long cents) {
-        return Amount.format(cents, sales.stream()
-                .filter(one -> one.saleId().equals(hammer.saleId()))
-                .map(SaleResult::currency)
-                .findFirst()
-                .orElse(""));
+        return Amount.format(
+                cents,
+                sales.stream()
+                        .filter(one -> one.saleId().equals(hammer.saleId()))
+                        .map(SaleResult::currency)
+                        .findFirst()
+                        .orElse(""));
     }
 
     private String label(Bidder bidder) {

@@ -34,10 +34,12 @@ final class Effects {
     private void apply(Change change) {
         if (change instanceof Change.Correction it) {
             Corrected before = of(it.hammer());
-            corrections.put(it.hammer(), new Corrected(
-                    it.buyer() == null ? before.buyer : it.buyer(),
-                    it.priceCents() == null ? before.priceCents : it.priceCents(),
-                    before.voided && it.buyer() == null));
+            corrections.put(
+                    it.hammer(),
+                    new Corrected(
+                            it.buyer() == null ? before.buyer : it.buyer(),
+                            it.priceCents() == null ? before.priceCents : it.priceCents(),
+                            before.voided && it.buyer() == null));
         } else if (change instanceof Change.Voiding it) {
             Corrected before = of(it.hammer());
             corrections.put(it.hammer(), new Corrected(before.buyer, before.priceCents, true));

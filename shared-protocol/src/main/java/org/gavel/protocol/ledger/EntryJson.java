@@ -28,27 +28,54 @@ public final class EntryJson {
 
     public static JsonObject toJson(LedgerEntry entry) {
         return Json.object(
-                "number", entry.number(), "by", entry.by().toString(), "byName", entry.byName(), "atMs", entry.atMs(),
-                "reason", entry.reason(), "change", toJson(entry.change()));
+                "number",
+                entry.number(),
+                "by",
+                entry.by().toString(),
+                "byName",
+                entry.byName(),
+                "atMs",
+                entry.atMs(),
+                "reason",
+                entry.reason(),
+                "change",
+                toJson(entry.change()));
     }
 
     public static JsonObject toJson(Change change) {
         if (change instanceof Change.Correction it) {
             return Json.object(
-                    "kind", "correction", "hammer", toJson(it.hammer()),
-                    "buyer", it.buyer() == null ? null : toJson(it.buyer()), "priceCents", it.priceCents());
+                    "kind",
+                    "correction",
+                    "hammer",
+                    toJson(it.hammer()),
+                    "buyer",
+                    it.buyer() == null ? null : toJson(it.buyer()),
+                    "priceCents",
+                    it.priceCents());
         } else if (change instanceof Change.Voiding it) {
             return Json.object("kind", "void", "hammer", toJson(it.hammer()));
         } else if (change instanceof Change.Naming it) {
-            return Json.object("kind", "naming", "names",
+            return Json.object(
+                    "kind",
+                    "naming",
+                    "names",
                     Json.array(it.names(), one -> Json.object("bidder", toJson(one.bidder()), "name", one.name())));
         } else if (change instanceof Change.Charge it) {
             return Json.object(
                     "kind", "charge", "guest", toJson(it.guest()), "title", it.title(), "amount", toJson(it.amount()));
         } else if (change instanceof Change.Payment it) {
             return Json.object(
-                    "kind", "payment", "guest", toJson(it.guest()), "method", it.method().word(),
-                    "amounts", Json.array(it.amounts(), EntryJson::toJson), "seen", it.seen());
+                    "kind",
+                    "payment",
+                    "guest",
+                    toJson(it.guest()),
+                    "method",
+                    it.method().word(),
+                    "amounts",
+                    Json.array(it.amounts(), EntryJson::toJson),
+                    "seen",
+                    it.seen());
         } else if (change instanceof Change.Collection it) {
             return Json.object(
                     "kind", "collection", "guest", toJson(it.guest()), "lots", Json.array(it.lots(), lot -> lot));
@@ -62,8 +89,16 @@ public final class EntryJson {
 
     private static JsonObject toJson(Hammer it) {
         return Json.object(
-                "saleId", it.saleId(), "lot", it.lot(), "count", it.count(), "buyer", it.buyer().toString(),
-                "priceCents", it.priceCents());
+                "saleId",
+                it.saleId(),
+                "lot",
+                it.lot(),
+                "count",
+                it.count(),
+                "buyer",
+                it.buyer().toString(),
+                "priceCents",
+                it.priceCents());
     }
 
     private static JsonObject toJson(Bidder it) {
@@ -87,22 +122,25 @@ public final class EntryJson {
 
     public static Change change(JsonFields json) throws MalformedException {
         String kind = json.text("kind", TEXT_CHARS_MAX);
-        Change change = switch (kind) {
-            case "correction" -> correction(only(json, "kind", "hammer", "buyer", "priceCents"));
-            case "void" -> new Change.Voiding(hammer(only(json, "kind", "hammer")));
-            case "naming" ->
-                new Change.Naming(some(only(json, "kind", "names").list("names", NAMES_MAX, EntryJson::newName)));
-            case "charge" -> charge(only(json, "kind", "guest", "title", "amount"));
-            case "payment" -> payment(only(json, "kind", "guest", "method", "amounts", "seen"));
-            case "collection" -> collection(only(json, "kind", "guest", "lots"));
-            case "exclusion", "inclusion" ->
-                new Change.Exclusion(
-                        line(only(json, "kind", "saleId"), "saleId", ID_CHARS_MAX), kind.equals("exclusion"));
-            case "title" -> new Change.Title(line(only(json, "kind", "title"), "title", TEXT_CHARS_MAX));
-            case "reversal" ->
-                new Change.Reversal((int) number(only(json, "kind", "number"), "number", 1, Integer.MAX_VALUE));
-            default -> throw new MalformedException("the ledger has no entry of the kind " + PlainText.line(kind));
-        };
+        Change change =
+                switch (kind) {
+                    case "correction" -> correction(only(json, "kind", "hammer", "buyer", "priceCents"));
+                    case "void" -> new Change.Voiding(hammer(only(json, "kind", "hammer")));
+                    case "naming" ->
+                        new Change.Naming(
+                                some(only(json, "kind", "names").list("names", NAMES_MAX, EntryJson::newName)));
+                    case "charge" -> charge(only(json, "kind", "guest", "title", "amount"));
+                    case "payment" -> payment(only(json, "kind", "guest", "method", "amounts", "seen"));
+                    case "collection" -> collection(only(json, "kind", "guest", "lots"));
+                    case "exclusion", "inclusion" ->
+                        new Change.Exclusion(
+                                line(only(json, "kind", "saleId"), "saleId", ID_CHARS_MAX), kind.equals("exclusion"));
+                    case "title" -> new Change.Title(line(only(json, "kind", "title"), "title", TEXT_CHARS_MAX));
+                    case "reversal" ->
+                        new Change.Reversal((int) number(only(json, "kind", "number"), "number", 1, Integer.MAX_VALUE));
+                    default ->
+                        throw new MalformedException("the ledger has no entry of the kind " + PlainText.line(kind));
+                };
         if (JsonFields.bytes(toJson(change)).length > BYTES_MAX) {
             throw new MalformedException("an entry has at most " + BYTES_MAX + " bytes; split it into several");
         }

@@ -17,7 +17,8 @@ public final class EntryRules {
     /** Returns why this change cannot follow these entries, or an empty result if it can. */
     public static Optional<String> complaint(List<LedgerEntry> entries, Change change, String reason) {
         if (entries.size() >= ENTRIES_MAX) {
-            return Optional.of("the ledger is full with " + ENTRIES_MAX + " entries; start a new cluster for the event");
+            return Optional.of(
+                    "the ledger is full with " + ENTRIES_MAX + " entries; start a new cluster for the event");
         }
         if (reason.length() > EntryJson.TEXT_CHARS_MAX || reason.chars().anyMatch(Character::isISOControl)) {
             return Optional.of("the reason must be one line of at most " + EntryJson.TEXT_CHARS_MAX + " characters");
@@ -38,7 +39,8 @@ public final class EntryRules {
             return Optional.of("the payment is based on entries that the ledger does not have; look at the bill again");
         }
         return LedgerEntry.inEffect(entries.subList(payment.seen(), entries.size())).stream()
-                .filter(one -> one.change() instanceof Change.Payment other && mayBeSame(other.guest(), payment.guest()))
+                .filter(one ->
+                        one.change() instanceof Change.Payment other && mayBeSame(other.guest(), payment.guest()))
                 .findFirst()
                 .map(one -> "another desk has just recorded a payment for this guest (entry " + one.number()
                         + "); look at the bill again before you take any money");

@@ -41,19 +41,26 @@ final class Guests {
         all = collect();
         for (Guest guest : all) {
             guest.bidders().forEach(one -> byBidder.put(one.key(), guest));
-            guest.paddles().forEach(one -> byPaddle.computeIfAbsent(one, key -> new ArrayList<>()).add(guest));
+            guest.paddles().forEach(one -> byPaddle.computeIfAbsent(one, key -> new ArrayList<>())
+                    .add(guest));
         }
     }
 
     private void add(Bidder bidder, boolean withName) {
         String key = bidder.key();
-        bidders.merge(key, bidder, (old, next) -> old.paddle() == 0 && next.paddle() != 0
-                || withName && !next.isClient() && !next.name().isEmpty() ? next : old);
+        bidders.merge(
+                key,
+                bidder,
+                (old, next) -> old.paddle() == 0 && next.paddle() != 0
+                                || withName && !next.isClient() && !next.name().isEmpty()
+                        ? next
+                        : old);
         paddles.computeIfAbsent(key, any -> new TreeSet<>());
         if (bidder.paddle() != 0) {
             paddles.get(key).add(bidder.paddle());
         }
-        boolean placeholder = bidder.name().isEmpty() || bidder.name().equals(bidder.id().shortForm());
+        boolean placeholder =
+                bidder.name().isEmpty() || bidder.name().equals(bidder.id().shortForm());
         if (!names.containsKey(key) || withName && !placeholder) {
             names.put(key, bidder.name());
         }
@@ -62,7 +69,8 @@ final class Guests {
     /** A name from the ledger holds until the clerk gives the paddle another name in the sale itself. */
     private void rename(Change.NewName newName) {
         Bidder bidder = bidders.get(newName.bidder().key());
-        if (bidder != null && (bidder.isClient() || bidder.name().equals(newName.bidder().name()))) {
+        if (bidder != null
+                && (bidder.isClient() || bidder.name().equals(newName.bidder().name()))) {
             names.put(bidder.key(), newName.name());
         }
     }
@@ -99,27 +107,36 @@ final class Guests {
 
     private List<Guest> collect() {
         Map<String, List<Bidder>> groups = new LinkedHashMap<>();
-        bidders.forEach((key, one) -> groups.computeIfAbsent(root(key), any -> new ArrayList<>()).add(one));
+        bidders.forEach((key, one) ->
+                groups.computeIfAbsent(root(key), any -> new ArrayList<>()).add(one));
         List<Guest> guests = groups.values().stream().map(this::guest).toList();
         Map<String, Long> uses =
                 guests.stream().collect(Collectors.groupingBy(one -> Names.key(one.label()), Collectors.counting()));
         return guests.stream()
                 .map(one -> uses.get(Names.key(one.label())) == 1
                         ? one
-                        : new Guest(one.name(), one.paddles(),
-                                one.label() + " (" + one.reference().id().shortForm() + ")", one.bidders()))
-                .sorted(Comparator.comparing(Guest::label, String.CASE_INSENSITIVE_ORDER).thenComparing(Guest::id))
+                        : new Guest(
+                                one.name(),
+                                one.paddles(),
+                                one.label() + " (" + one.reference().id().shortForm() + ")",
+                                one.bidders()))
+                .sorted(Comparator.comparing(Guest::label, String.CASE_INSENSITIVE_ORDER)
+                        .thenComparing(Guest::id))
                 .toList();
     }
 
     private Guest guest(List<Bidder> group) {
         List<Bidder> sorted = group.stream()
-                .sorted(Comparator.comparing((Bidder one) -> names.get(one.key()).isEmpty())
+                .sorted(Comparator.comparing(
+                                (Bidder one) -> names.get(one.key()).isEmpty())
                         .thenComparing(one -> !one.isClient()))
                 .toList();
         String name = names.get(sorted.get(0).key());
-        List<Integer> held =
-                group.stream().flatMap(one -> paddles.get(one.key()).stream()).distinct().sorted().toList();
+        List<Integer> held = group.stream()
+                .flatMap(one -> paddles.get(one.key()).stream())
+                .distinct()
+                .sorted()
+                .toList();
         String numbers = held.stream().map(String::valueOf).collect(Collectors.joining(", "));
         String label = held.isEmpty() ? name : name.isEmpty() ? "paddle " + numbers : name + " (" + numbers + ")";
         return new Guest(name, held, label, sorted);
@@ -139,6 +156,8 @@ final class Guests {
     }
 
     List<Integer> sharedPaddles() {
-        return byPaddle.keySet().stream().filter(one -> byPaddle.get(one).size() > 1).toList();
+        return byPaddle.keySet().stream()
+                .filter(one -> byPaddle.get(one).size() > 1)
+                .toList();
     }
 }

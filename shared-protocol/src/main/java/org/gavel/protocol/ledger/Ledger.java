@@ -27,7 +27,8 @@ public final class Ledger {
         this.sales = List.copyOf(sales);
         this.entries = List.copyOf(entries);
         effects = new Effects(this.entries);
-        billing = new Billing(sales.stream().filter(one -> !isExcluded(one.saleId())).toList(), effects);
+        billing = new Billing(
+                sales.stream().filter(one -> !isExcluded(one.saleId())).toList(), effects);
     }
 
     /**
@@ -55,8 +56,15 @@ public final class Ledger {
         return new Ledger(
                 sales.stream()
                         .map(one -> one.single()
-                                ? new SaleResult(one.saleId(), one.title(), one.currency(), premiumPermille, true,
-                                        one.finished(), one.bidders(), one.lots())
+                                ? new SaleResult(
+                                        one.saleId(),
+                                        one.title(),
+                                        one.currency(),
+                                        premiumPermille,
+                                        true,
+                                        one.finished(),
+                                        one.bidders(),
+                                        one.lots())
                                 : one)
                         .toList(),
                 entries,
@@ -105,7 +113,9 @@ public final class Ledger {
         SaleResult sale = sale(saleId);
         return isExcluded(sale.saleId())
                 ? new Billing(List.of(sale), effects).rows
-                : rows().stream().filter(one -> one.saleId().equals(sale.saleId())).toList();
+                : rows().stream()
+                        .filter(one -> one.saleId().equals(sale.saleId()))
+                        .toList();
     }
 
     public SaleResult sale(String saleId) {
@@ -114,9 +124,10 @@ public final class Ledger {
                 .findFirst()
                 .orElseThrow(() -> new LedgerException(
                         LedgerException.Kind.UNKNOWN_SALE,
-                        "there is no sale " + saleId + (sales.isEmpty()
-                                ? "; no sale has been started yet"
-                                : "; choose one of " + join(sales, SaleResult::saleId))));
+                        "there is no sale " + saleId
+                                + (sales.isEmpty()
+                                        ? "; no sale has been started yet"
+                                        : "; choose one of " + join(sales, SaleResult::saleId))));
     }
 
     /** Returns the row of a lot. The lot number of a single auction may be empty. */
@@ -152,7 +163,8 @@ public final class Ledger {
         }
         return guests().stream()
                 .filter(one -> !text.isEmpty()
-                        && (Names.isSame(text, one.name()) || Names.isSame(text, one.label())
+                        && (Names.isSame(text, one.name())
+                                || Names.isSame(text, one.label())
                                 || one.reference().isClient() && text.equalsIgnoreCase(one.id())))
                 .toList();
     }
@@ -179,7 +191,9 @@ public final class Ledger {
 
     private static List<Guest> named(List<Guest> guests, String name) {
         return guests.stream()
-                .filter(one -> name == null || name.isBlank() || Names.isSame(name, one.name())
+                .filter(one -> name == null
+                        || name.isBlank()
+                        || Names.isSame(name, one.name())
                         || Names.isSame(name, one.label()))
                 .toList();
     }
@@ -217,7 +231,9 @@ public final class Ledger {
 
     /** Returns the bills on which more was paid than is due, or none while purchases are missing. */
     public List<Bill> refundsDue() {
-        return bills().stream().filter(one -> gaps.isEmpty() && one.balanceCents() < 0).toList();
+        return bills().stream()
+                .filter(one -> gaps.isEmpty() && one.balanceCents() < 0)
+                .toList();
     }
 
     /** Adds up one figure of these bills per currency, such as {@code totals(unpaid(), Bill::balanceCents)}. */
@@ -250,11 +266,14 @@ public final class Ledger {
                     + ". If they are one person, give them the same name.");
         }
         bills().stream()
-                .filter(bill -> bill.currency().isEmpty() && currencies().size() > 1 && bills(bill.guest()).size() > 1)
-                .forEach(bill -> warnings.add(
-                        "The amounts without a currency are on a separate bill for " + bill.guest().label() + "."));
-        refundsDue().forEach(bill -> warnings.add("A refund of " + bill.format(-bill.balanceCents()) + " is due to "
-                + bill.guest().label() + "."));
+                .filter(bill -> bill.currency().isEmpty()
+                        && currencies().size() > 1
+                        && bills(bill.guest()).size() > 1)
+                .forEach(bill -> warnings.add("The amounts without a currency are on a separate bill for "
+                        + bill.guest().label() + "."));
+        refundsDue()
+                .forEach(bill -> warnings.add("A refund of " + bill.format(-bill.balanceCents()) + " is due to "
+                        + bill.guest().label() + "."));
         for (LedgerEntry entry : effects.entries) {
             Bidder guest = entry.change() instanceof Change.Payment it
                     ? it.guest()
@@ -269,7 +288,8 @@ public final class Ledger {
 
     private boolean isBeforeExclusion(LedgerEntry entry, String saleId) {
         return effects.entries.stream()
-                .anyMatch(one -> one.number() > entry.number() && one.change().equals(new Change.Exclusion(saleId, true)));
+                .anyMatch(one ->
+                        one.number() > entry.number() && one.change().equals(new Change.Exclusion(saleId, true)));
     }
 
     static <T> String join(List<T> all, Function<T, String> text) {

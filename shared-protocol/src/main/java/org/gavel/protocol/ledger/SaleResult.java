@@ -38,7 +38,14 @@ public record SaleResult(
      * @param hammers a number that differs each time that the lot is sold again
      */
     public record Lot(
-            String lot, String title, String seller, State state, String reason, Bid winner, Bid runnerUp, long hammers) {
+            String lot,
+            String title,
+            String seller,
+            State state,
+            String reason,
+            Bid winner,
+            Bid runnerUp,
+            long hammers) {
         public static Lot sold(String lot, String title, String seller, Bid winner, Bid runnerUp, long hammers) {
             return new Lot(lot, title, seller, State.SOLD, "", winner, runnerUp, hammers);
         }

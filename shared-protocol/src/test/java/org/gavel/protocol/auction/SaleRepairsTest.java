@@ -22,9 +22,13 @@ class SaleRepairsTest {
     private void begin(SaleWay way) {
         SaleTerms terms = new SaleTerms(way, EACH_MS, 10_000, 0, 0, "", Steps.USUAL);
         Item item = Item.ofSale("evening", "Evening", terms);
-        sale.apply(0, CommandId.NONE, AuctionCommand.open(new AuctionTerms("evening-1", item, CLARA, "Clara", 86_400_000, 0)));
+        sale.apply(
+                0,
+                CommandId.NONE,
+                AuctionCommand.open(new AuctionTerms("evening-1", item, CLARA, "Clara", 86_400_000, 0)));
         clerk(SaleWord.lots(List.of(
-                new SaleLot("1", "Lamp", "", 10_00, 0, 50_00, "", ""), new SaleLot("2", "Jam", "", 2_00, 0, 0, "", ""))));
+                new SaleLot("1", "Lamp", "", 10_00, 0, 50_00, "", ""),
+                new SaleLot("2", "Jam", "", 2_00, 0, 0, "", ""))));
         clerk(SaleWord.begin());
     }
 
@@ -45,7 +49,8 @@ class SaleRepairsTest {
     }
 
     private void bid(Uid bidder, long cents) {
-        assertThat(send(bidder, SaleWord.bid("1", cents, 0).toBytes()).accepted()).isTrue();
+        assertThat(send(bidder, SaleWord.bid("1", cents, 0).toBytes()).accepted())
+                .isTrue();
     }
 
     private LotState lot(int number) {
@@ -67,8 +72,8 @@ class SaleRepairsTest {
         clerk(SaleWord.sold("1"));
         clerk(SaleWord.paddle(7, "Never Bids"));
         clerk(SaleWord.end());
-        AuctionSnapshot record = AuctionSnapshot.fromBytes(
-                SaleRecord.of(sale.resultJson()).getBytes(StandardCharsets.UTF_8));
+        AuctionSnapshot record =
+                AuctionSnapshot.fromBytes(SaleRecord.of(sale.resultJson()).getBytes(StandardCharsets.UTF_8));
         assertThat(record.sale().lots().get(0).runnerUp()).isEqualTo(new RunnerUp(ANNA, 20_00));
         assertThat(record.participants()).extracting(Participant::paddle).containsExactly(501, 502, 7);
     }

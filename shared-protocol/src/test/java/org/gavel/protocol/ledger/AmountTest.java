@@ -11,8 +11,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AmountTest {
     @ParameterizedTest
     @CsvSource({
-        "1250,€,€12.50", "-5,$,-$0.05", "100000,¥,¥1000", "100000,jpy,1000 jpy", "100050,JPY,1000.50 JPY",
-        "1250,CHF,12.50 CHF", "1250,'',12.50", "-100000,円,-1000 円"
+        "1250,€,€12.50",
+        "-5,$,-$0.05",
+        "100000,¥,¥1000",
+        "100000,jpy,1000 jpy",
+        "100050,JPY,1000.50 JPY",
+        "1250,CHF,12.50 CHF",
+        "1250,'',12.50",
+        "-100000,円,-1000 円"
     })
     void shouldShowTheDecimalsOfTheCurrency(long cents, String currency, String text) {
         assertThat(Amount.format(cents, currency)).isEqualTo(text);
@@ -20,7 +26,10 @@ class AmountTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1005,100,€,101", "1004,100,€,100", "100500,100,¥,10100", "100400,100,¥,10000",
+        "1005,100,€,101",
+        "1004,100,€,100",
+        "100500,100,¥,10100",
+        "100400,100,¥,10000",
         "9000000000000000,1000,JPY,9000000000000000"
     })
     void shouldRoundThePremiumToTheSmallestUnit(long price, int permille, String currency, long premium) {

@@ -11,7 +11,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that malformed entries are refused. {@link Evening} checks that valid ones survive the codec. */
 class EntryJsonTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             {'kind':'gift'}                                                             | no entry of the kind
             {'kind':'title','title':' '}                                                | one line
             {'kind':'title','title':'a\\nb'}                                            | one line

@@ -17,15 +17,25 @@ final class Evening {
     private long hammers;
 
     Evening sale(String saleId, String currency, int premiumPermille) {
-        sales.put(saleId, new SaleResult(saleId, saleId, currency, premiumPermille, false, false, List.of(), List.of()));
+        sales.put(
+                saleId, new SaleResult(saleId, saleId, currency, premiumPermille, false, false, List.of(), List.of()));
         return this;
     }
 
     Evening single(String itemId, Uid winner, String name, long cents) {
         String id = itemId + "-1";
         SaleResult.Bid bid = new SaleResult.Bid(new Bidder(id, winner, 0, name), cents);
-        sales.put(id, new SaleResult(
-                id, itemId, "", 0, true, true, List.of(), List.of(SaleResult.Lot.sold(itemId, itemId, "", bid, null, 0))));
+        sales.put(
+                id,
+                new SaleResult(
+                        id,
+                        itemId,
+                        "",
+                        0,
+                        true,
+                        true,
+                        List.of(),
+                        List.of(SaleResult.Lot.sold(itemId, itemId, "", bid, null, 0))));
         return this;
     }
 
@@ -34,7 +44,8 @@ final class Evening {
     }
 
     Evening sell(Bidder buyer, String lot, long cents) {
-        return lot(buyer.saleId(), SaleResult.Lot.sold(lot, "Lot", "", new SaleResult.Bid(buyer, cents), null, ++hammers));
+        return lot(
+                buyer.saleId(), SaleResult.Lot.sold(lot, "Lot", "", new SaleResult.Bid(buyer, cents), null, ++hammers));
     }
 
     /** Adds a lot, or replaces the lot with that number. */
@@ -55,8 +66,17 @@ final class Evening {
     }
 
     private Evening put(SaleResult sale, boolean finished, List<Bidder> bidders, List<SaleResult.Lot> lots) {
-        sales.put(sale.saleId(), new SaleResult(
-                sale.saleId(), sale.title(), sale.currency(), sale.premiumPermille(), false, finished, bidders, lots));
+        sales.put(
+                sale.saleId(),
+                new SaleResult(
+                        sale.saleId(),
+                        sale.title(),
+                        sale.currency(),
+                        sale.premiumPermille(),
+                        false,
+                        finished,
+                        bidders,
+                        lots));
         return this;
     }
 

@@ -28,7 +28,9 @@ class LedgerPropertyTest {
                 Map<String, Long> actual = new TreeMap<>();
                 accounts.evening.ledger().bills().stream()
                         .filter(bill -> bill.balanceCents() != 0)
-                        .forEach(bill -> assertThat(actual.put(bill.guest().paddle() + Amount.currencyKey(bill.currency()), bill.balanceCents()))
+                        .forEach(bill -> assertThat(actual.put(
+                                        bill.guest().paddle() + Amount.currencyKey(bill.currency()),
+                                        bill.balanceCents()))
                                 .isNull());
                 assertThat(actual).as("seed %d, step %d", seed, step).isEqualTo(accounts.balances());
             }
@@ -37,7 +39,8 @@ class LedgerPropertyTest {
 
     private static final class Accounts {
         private final Random random;
-        private final Evening evening = new Evening().sale("live", "€", 100).sale("silent", "eur", 0).sale("tokyo", "¥", 0);
+        private final Evening evening =
+                new Evening().sale("live", "€", 100).sale("silent", "eur", 0).sale("tokyo", "¥", 0);
         private final Map<String, Sold> lots = new HashMap<>();
         private final Map<String, Long> others = new HashMap<>();
         private final Set<Integer> excluded = new HashSet<>();
@@ -100,7 +103,9 @@ class LedgerPropertyTest {
             lots.values().stream()
                     .filter(one -> !excluded.contains(one.sale))
                     .forEach(one -> balances.merge(
-                            one.paddle + CURRENCIES.get(one.sale), one.cents * (one.sale == 0 ? 11 : 10) / 10, Long::sum));
+                            one.paddle + CURRENCIES.get(one.sale),
+                            one.cents * (one.sale == 0 ? 11 : 10) / 10,
+                            Long::sum));
             balances.values().removeIf(cents -> cents == 0);
             return balances;
         }

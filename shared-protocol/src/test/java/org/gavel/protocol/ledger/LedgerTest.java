@@ -19,7 +19,10 @@ class LedgerTest {
             new Evening().sale("live", "€", 100).sale("silent", "EUR", 0).sell("live", "1", 13, "Anna", 100_00);
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             13 | Anna | Anna (13) €130.00
             13 | ANNA | Anna (13) €130.00
             13 | ''   | Anna (13) €130.00
@@ -84,7 +87,8 @@ class LedgerTest {
     @Test
     void shouldKeepAGuestWhomTheFinishedSaleHasForgotten() {
         evening.bidders("silent", Bidder.inTheRoom("silent", 20, "Dora"));
-        evening.record(evening.changes().charge(evening.guest("20"), "Dinner", 30_00, null)).finish("silent");
+        evening.record(evening.changes().charge(evening.guest("20"), "Dinner", 30_00, null))
+                .finish("silent");
         assertThat(evening.balances()).contains("Dora (20) €30.00");
     }
 
@@ -96,7 +100,8 @@ class LedgerTest {
         event.single("lamp", cleo, "Cleo", 40_00);
         assertThat(event.balances()).containsExactly("Cleo (501, 502) 43.00");
         assertThat(event.guest("502").id()).isEqualTo(cleo.toString());
-        assertThat(event.ledger().withSinglePremium(100).bills().get(0).totalCents()).isEqualTo(47_00);
+        assertThat(event.ledger().withSinglePremium(100).bills().get(0).totalCents())
+                .isEqualTo(47_00);
     }
 
     @Test
@@ -104,7 +109,8 @@ class LedgerTest {
         Evening event = new Evening().single("lamp", new Uid(1L << 60), "Sam", 1_00);
         event.single("vase", new Uid(2L << 60), "Sam", 2_00);
         assertRefused(() -> event.guest("Sam"), Kind.AMBIGUOUS_GUEST);
-        event.record(event.changes().pay(event.guest(event.ledger().guests().get(0).label()), CASH));
+        event.record(
+                event.changes().pay(event.guest(event.ledger().guests().get(0).label()), CASH));
         assertThat(event.ledger().unpaid()).extracting(Bill::totalCents).containsExactly(2_00L);
     }
 
@@ -120,10 +126,17 @@ class LedgerTest {
     @Test
     void shouldSellAVoidedLotToTheRunnerUpAtTheirBid() {
         assertRefused(() -> evening.changes().sellToRunnerUp("live", "1"), Kind.UNKNOWN_GUEST);
-        evening.lot("live", SaleResult.Lot.sold("1", "Bicycle", "",
-                new SaleResult.Bid(Bidder.inTheRoom("live", 13, "Anna"), 100_00),
-                new SaleResult.Bid(Bidder.inTheRoom("live", 14, "Bob"), 90_00), 9));
-        evening.record(evening.changes().voidSale("live", "1")).record(evening.changes().sellToRunnerUp("live", "1"));
+        evening.lot(
+                "live",
+                SaleResult.Lot.sold(
+                        "1",
+                        "Bicycle",
+                        "",
+                        new SaleResult.Bid(Bidder.inTheRoom("live", 13, "Anna"), 100_00),
+                        new SaleResult.Bid(Bidder.inTheRoom("live", 14, "Bob"), 90_00),
+                        9));
+        evening.record(evening.changes().voidSale("live", "1"))
+                .record(evening.changes().sellToRunnerUp("live", "1"));
         assertThat(evening.balances()).containsExactly("Bob (14) €99.00");
     }
 
@@ -144,8 +157,12 @@ class LedgerTest {
         evening.sell("live", "2", 14, "Bob", 1_00);
         Change second = evening.changes().pay(evening.guest("13"), PaymentMethod.CARD);
         Change other = evening.changes().pay(evening.guest("14"), CASH);
-        evening.record(evening.changes().name(13, "Hanna")).record(evening.changes().pay(evening.guest("13"), CASH));
-        assertThat(EntryRules.complaint(evening.ledger().entries(), second, "")).get().asString().contains("entry 2");
+        evening.record(evening.changes().name(13, "Hanna"))
+                .record(evening.changes().pay(evening.guest("13"), CASH));
+        assertThat(EntryRules.complaint(evening.ledger().entries(), second, ""))
+                .get()
+                .asString()
+                .contains("entry 2");
         evening.record(other).record(evening.changes().reverse(2)).record(second);
         assertThat(evening.ledger().unpaid()).isEmpty();
     }
@@ -181,7 +198,8 @@ class LedgerTest {
 
     @Test
     void shouldWarnAboutAPaymentFromARehearsal() {
-        evening.record(evening.changes().pay(evening.guest("13"), CASH)).record(evening.changes().exclude("live", true));
+        evening.record(evening.changes().pay(evening.guest("13"), CASH))
+                .record(evening.changes().exclude("live", true));
         assertThat(evening.ledger().warnings()).anyMatch(one -> one.startsWith("Entry 1 (Anna (13) paid €110.00"));
     }
 
@@ -204,7 +222,9 @@ class LedgerTest {
         evening.record(evening.changes().collect(evening.guest("13")));
         assertThat(evening.ledger().bills().get(0).isCollected()).isTrue();
         evening.sell("silent", "1", 13, "", 1_00);
-        assertThat(evening.ledger().bills().get(0).purchases()).extracting(ResultRow::collected).containsExactly(true, false);
+        assertThat(evening.ledger().bills().get(0).purchases())
+                .extracting(ResultRow::collected)
+                .containsExactly(true, false);
     }
 
     @Test
@@ -244,14 +264,16 @@ class LedgerTest {
         assertRefused(() -> evening.changes().correct("live", "1", 0, null, null), Kind.INVALID);
         assertRefused(() -> evening.changes().correct("live", "1", null, null, null), Kind.INVALID);
         assertRefused(() -> evening.changes().reverse(1), Kind.INVALID);
-        assertThat(evening.record(evening.changes().title("Gala")).ledger().title()).isEqualTo("Gala");
-        assertThat(evening.record(evening.changes().reverse(1)).ledger().title()).isEmpty();
+        assertThat(evening.record(evening.changes().title("Gala")).ledger().title())
+                .isEqualTo("Gala");
+        assertThat(evening.record(evening.changes().reverse(1)).ledger().title())
+                .isEmpty();
         assertRefused(() -> evening.changes().reverse(1), Kind.INVALID);
         assertRefused(() -> evening.changes().reverse(2), Kind.INVALID);
     }
 
     private static void assertRefused(Runnable action, Kind kind) {
-        assertThatThrownBy(action::run)
-                .isInstanceOfSatisfying(LedgerException.class, e -> assertThat(e.kind()).isEqualTo(kind));
+        assertThatThrownBy(action::run).isInstanceOfSatisfying(LedgerException.class, e -> assertThat(e.kind())
+                .isEqualTo(kind));
     }
 }

@@ -33,7 +33,10 @@ record BillView(String guest, Message collection, List<Line> lines, List<Balance
             bill.extras().forEach(extra -> lines.add(new Line("", extra.title(), "", money(bill, extra.cents()))));
         }
         return new BillView(
-                guest.label(), collection(bills), lines, bills.stream().map(BillView::balance).toList());
+                guest.label(),
+                collection(bills),
+                lines,
+                bills.stream().map(BillView::balance).toList());
     }
 
     static String money(Bill bill, long cents) {
@@ -43,7 +46,10 @@ record BillView(String guest, Message collection, List<Line> lines, List<Balance
     private static Message collection(List<Bill> bills) {
         List<ResultRow> lots =
                 bills.stream().flatMap(bill -> bill.purchases().stream()).toList();
-        List<String> left = lots.stream().filter(row -> !row.collected()).map(ResultRow::lot).toList();
+        List<String> left = lots.stream()
+                .filter(row -> !row.collected())
+                .map(ResultRow::lot)
+                .toList();
         if (left.isEmpty()) {
             return lots.isEmpty() ? Message.NONE : Message.good("Collected");
         }

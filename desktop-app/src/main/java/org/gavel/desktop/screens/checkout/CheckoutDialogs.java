@@ -68,10 +68,13 @@ final class CheckoutDialogs {
                 "Name " + (guest == null ? "paddle " + paddle.orElseThrow() : guest.label()),
                 "The name appears on the guest's bill for all sales of this event.");
         TextField name = form.field("name", "Name", guest == null ? "" : guest.name());
-        form.show(desk, "Save the name", () -> recording(
-                guest == null
-                        ? changes().name(paddle.orElseThrow(), name.getText())
-                        : changes().rename(guest, name.getText())));
+        form.show(
+                desk,
+                "Save the name",
+                () -> recording(
+                        guest == null
+                                ? changes().name(paddle.orElseThrow(), name.getText())
+                                : changes().rename(guest, name.getText())));
     }
 
     void extra() {
@@ -156,7 +159,8 @@ final class CheckoutDialogs {
         table.setPlaceholder(Labels.of("Payments, corrections and names will be listed here.", "subtle"));
         TextTable.column(table, "No.", 45, entry -> Integer.toString(entry.number()));
         TextTable.column(table, "When", 110, entry -> TIME.format(Instant.ofEpochMilli(entry.atMs())));
-        TextTable.column(table, "Who", 90, entry -> entry.byName().isEmpty() ? entry.by().shortForm() : entry.byName());
+        TextTable.column(
+                table, "Who", 90, entry -> entry.byName().isEmpty() ? entry.by().shortForm() : entry.byName());
         TextTable.column(table, "What", 440, entry -> describe(ledger, entry));
         TextTable.column(table, "Why", 140, LedgerEntry::reason);
         List<LedgerEntry> entries = new ArrayList<>(ledger.entries());
@@ -164,7 +168,8 @@ final class CheckoutDialogs {
         table.getItems().setAll(entries);
         Overlay overlay = new Overlay("checkout-history-list", "History", table, HISTORY_WIDTH_EM);
         Button reverse = overlay.addButton(
-                "Reverse the entry…", () -> reverse(ledger, table.getSelectionModel().getSelectedItem()));
+                "Reverse the entry…",
+                () -> reverse(ledger, table.getSelectionModel().getSelectedItem()));
         reverse.setDisable(true);
         table.getSelectionModel()
                 .selectedItemProperty()

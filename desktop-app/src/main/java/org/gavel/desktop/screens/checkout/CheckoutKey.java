@@ -36,7 +36,8 @@ enum CheckoutKey {
 
     /** Returns the key's name as this operating system writes it. */
     String keyName() {
-        return KeyNames.in((keys.getCode().isFunctionKey() ? "" : "Ctrl+") + keys.getCode().getName());
+        return KeyNames.in(
+                (keys.getCode().isFunctionKey() ? "" : "Ctrl+") + keys.getCode().getName());
     }
 
     boolean matches(KeyEvent event) {

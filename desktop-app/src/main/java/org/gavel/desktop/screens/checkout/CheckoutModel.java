@@ -240,15 +240,15 @@ final class CheckoutModel {
         Guest guest = guest();
         return guest != null
                 && pending.stream()
-                        .anyMatch(change ->
-                                change instanceof Change.Payment payment && guest.bidders().contains(payment.guest()));
+                        .anyMatch(change -> change instanceof Change.Payment payment
+                                && guest.bidders().contains(payment.guest()));
     }
 
     /** Returns the text of a command's button, which speaks of a refund when the money goes to the guest. */
     String title(CheckoutKey key) {
         List<Bill> bills = bills();
-        boolean refund = bills.stream().allMatch(Bill::isPaid)
-                && bills.stream().anyMatch(bill -> bill.balanceCents() < 0);
+        boolean refund =
+                bills.stream().allMatch(Bill::isPaid) && bills.stream().anyMatch(bill -> bill.balanceCents() < 0);
         return refund ? key.title().replace("Paid", "Refund") : key.title();
     }
 
@@ -326,7 +326,10 @@ final class CheckoutModel {
 
     private String describe(Change change) {
         return change instanceof Change.Reversal reversal
-                ? "took back “" + ledger().describe(ledger().entries().get(reversal.number() - 1).change()) + "”"
+                ? "took back “"
+                        + ledger().describe(ledger().entries()
+                                .get(reversal.number() - 1)
+                                .change()) + "”"
                 : ledger().describe(change);
     }
 }

@@ -37,37 +37,98 @@ import org.gavel.protocol.ledger.PaymentMethod;
 public final class CheckoutScreen implements Screen {
     private static final Message NOTHING_RECORDED = new Message("Each payment is confirmed here.", "subtle");
 
-    @FXML private Label title;
-    @FXML private Button warnings;
-    @FXML private Button history;
-    @FXML private MenuButton print;
-    @FXML private MenuButton event;
-    @FXML private Label trouble;
-    @FXML private Node empty;
-    @FXML private Label emptyHeading;
-    @FXML private Label emptyText;
-    @FXML private Node emptyActions;
-    @FXML private Button toAuctions;
-    @FXML private Button importGuests;
-    @FXML private Node work;
-    @FXML private TextField search;
-    @FXML private Node hint;
-    @FXML private Label hintHeading;
-    @FXML private Label hintText;
-    @FXML private Node choice;
-    @FXML private Label choiceHeading;
-    @FXML private TableView<GuestRow> matches;
-    @FXML private Node bill;
-    @FXML private Label guest;
-    @FXML private Label collected;
-    @FXML private TableView<BillView.Line> lines;
-    @FXML private Pane balances;
-    @FXML private Pane mainKeys;
-    @FXML private Pane otherKeys;
-    @FXML private Label outcome;
-    @FXML private Label unpaidHeading;
-    @FXML private Label unpaidTotals;
-    @FXML private TableView<GuestRow> unpaid;
+    @FXML
+    private Label title;
+
+    @FXML
+    private Button warnings;
+
+    @FXML
+    private Button history;
+
+    @FXML
+    private MenuButton print;
+
+    @FXML
+    private MenuButton event;
+
+    @FXML
+    private Label trouble;
+
+    @FXML
+    private Node empty;
+
+    @FXML
+    private Label emptyHeading;
+
+    @FXML
+    private Label emptyText;
+
+    @FXML
+    private Node emptyActions;
+
+    @FXML
+    private Button toAuctions;
+
+    @FXML
+    private Button importGuests;
+
+    @FXML
+    private Node work;
+
+    @FXML
+    private TextField search;
+
+    @FXML
+    private Node hint;
+
+    @FXML
+    private Label hintHeading;
+
+    @FXML
+    private Label hintText;
+
+    @FXML
+    private Node choice;
+
+    @FXML
+    private Label choiceHeading;
+
+    @FXML
+    private TableView<GuestRow> matches;
+
+    @FXML
+    private Node bill;
+
+    @FXML
+    private Label guest;
+
+    @FXML
+    private Label collected;
+
+    @FXML
+    private TableView<BillView.Line> lines;
+
+    @FXML
+    private Pane balances;
+
+    @FXML
+    private Pane mainKeys;
+
+    @FXML
+    private Pane otherKeys;
+
+    @FXML
+    private Label outcome;
+
+    @FXML
+    private Label unpaidHeading;
+
+    @FXML
+    private Label unpaidTotals;
+
+    @FXML
+    private TableView<GuestRow> unpaid;
 
     private final Map<CheckoutKey, Button> buttons = new EnumMap<>(CheckoutKey.class);
     private Desk desk;

@@ -103,7 +103,8 @@ final class GuestImport {
 
     private void show(Path file, Preview preview) {
         Reading reading = preview.reading();
-        Label result = Labels.wrapping(preview.text(), "callout", preview.entries().isEmpty() ? "warning" : "good");
+        Label result =
+                Labels.wrapping(preview.text(), "callout", preview.entries().isEmpty() ? "warning" : "good");
         result.setMaxWidth(Double.MAX_VALUE);
         GridPane grid = new GridPane(GAP_PX, GAP_PX);
         Overlay overlay = new Overlay(ID, "Import " + file.getFileName(), new VBox(GAP_PX, result, grid), WIDTH_EM);
@@ -125,7 +126,8 @@ final class GuestImport {
         sheet.setOnAction(changed -> accept.setDisable(true));
         List<String> meanings = Meaning.OF_GUESTS.stream().map(Meaning::words).toList();
         for (Reading.Column column : reading.columns()) {
-            ChoiceBox<String> meaning = choice(column.label(), meanings, column.meaning().words());
+            ChoiceBox<String> meaning =
+                    choice(column.label(), meanings, column.meaning().words());
             columns.put(column.key(), column.meaning());
             meaning.setOnAction(changed -> {
                 columns.put(column.key(), Meaning.OF_GUESTS.get(meanings.indexOf(meaning.getValue())));

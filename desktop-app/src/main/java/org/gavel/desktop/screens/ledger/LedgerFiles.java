@@ -66,7 +66,8 @@ public final class LedgerFiles {
         desk.notifyFailure(
                 CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
                         .thenApply(all -> LotCards.html(
-                                title(ledger), sales.stream().map(CompletableFuture::join).toList()))
+                                title(ledger),
+                                sales.stream().map(CompletableFuture::join).toList()))
                         .thenAcceptAsync(html -> page("Save the lot cards", "lot-cards", html), desk.ui()),
                 NOT_SAVED);
     }

@@ -103,7 +103,9 @@ public final class LedgerModel {
                             }
                             reading = null;
                             reload();
-                            if (failure == null && written.entries().size() >= ledger.entries().size()) {
+                            if (failure == null
+                                    && written.entries().size()
+                                            >= ledger.entries().size()) {
                                 accept(written);
                             }
                         },

@@ -120,7 +120,8 @@ final class ClerkDialogs {
             send(SaleWord.openDesk());
             return;
         }
-        String text = "The organiser becomes the only clerk. Anybody else must be admitted, including the present clerks.";
+        String text =
+                "The organiser becomes the only clerk. Anybody else must be admitted, including the present clerks.";
         Dialogs.confirm(
                 desk,
                 new Question("sale-close-desk", "Close the desk?", text, "Close the desk", CANCEL),

@@ -108,7 +108,9 @@ final class ClerkLine {
 
     /** Tells an amount, which may follow its currency as in €130 or CHF 130, from a name. */
     private static boolean isAmount(String text, MoneyFormat money) {
-        String number = text.startsWith(money.currency()) ? text.substring(money.currency().length()) : text;
+        String number = text.startsWith(money.currency())
+                ? text.substring(money.currency().length())
+                : text;
         return number.matches("[\\p{Sc}\\s.,]*\\d.*");
     }
 

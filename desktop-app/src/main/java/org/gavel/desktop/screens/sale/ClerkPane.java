@@ -143,7 +143,8 @@ final class ClerkPane extends HBox implements SaleTab {
                 } else if (controller.type(line.getText())) {
                     line.clear();
                 }
-            } else if (event.getCode() == KeyCode.ESCAPE && (question.isVisible() || !line.getText().isEmpty())) {
+            } else if (event.getCode() == KeyCode.ESCAPE
+                    && (question.isVisible() || !line.getText().isEmpty())) {
                 event.consume();
                 controller.reply(false);
                 line.clear();

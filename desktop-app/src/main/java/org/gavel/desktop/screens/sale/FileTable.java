@@ -78,8 +78,8 @@ final class FileTable extends TableView<Row> {
     }
 
     private boolean hasMistake(Row row) {
-        return shown.columns().stream()
-                .anyMatch(column -> model.mistakeAt(row.number(), column.letter()).isPresent());
+        return shown.columns().stream().anyMatch(column -> model.mistakeAt(row.number(), column.letter())
+                .isPresent());
     }
 
     private static List<String> headings(Reading reading) {
@@ -92,7 +92,8 @@ final class FileTable extends TableView<Row> {
 
     private TableColumn<Row, String> rowNumbers() {
         TableColumn<Row, String> numbers = new TableColumn<>("Row");
-        numbers.setCellValueFactory(cell -> new ReadOnlyStringWrapper(Integer.toString(cell.getValue().number())));
+        numbers.setCellValueFactory(cell ->
+                new ReadOnlyStringWrapper(Integer.toString(cell.getValue().number())));
         numbers.getStyleClass().addAll("number", "row-number");
         return fixed(numbers, NUMBER_EM);
     }
@@ -100,7 +101,8 @@ final class FileTable extends TableView<Row> {
     private TableColumn<Row, String> column(Reading.Column source) {
         int index = source.letter().chars().reduce(0, (sum, letter) -> sum * 26 + letter - 'A' + 1) - 1;
         TableColumn<Row, String> column = new TableColumn<>();
-        column.setCellValueFactory(cell -> new ReadOnlyStringWrapper(PlainText.line(cell.getValue().cell(index).text())));
+        column.setCellValueFactory(cell -> new ReadOnlyStringWrapper(
+                PlainText.line(cell.getValue().cell(index).text())));
         column.setCellFactory(any -> new MarkedCell(source.letter()));
         Label header = Labels.of(heading(source), "caption");
         header.setTooltip(new Tooltip(header.getText()));

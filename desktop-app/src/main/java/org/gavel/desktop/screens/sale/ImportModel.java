@@ -171,7 +171,10 @@ final class ImportModel {
     List<String> errors() {
         return result.failure() == null || question().isPresent()
                 ? List.of()
-                : withShortName(result.failure().getMessage()).lines().map(String::strip).toList();
+                : withShortName(result.failure().getMessage())
+                        .lines()
+                        .map(String::strip)
+                        .toList();
     }
 
     /** Returns the file's name without its folder, or an empty string if there is no file. */
@@ -188,7 +191,8 @@ final class ImportModel {
         return Optional.ofNullable(result.failure()).stream()
                 .flatMap(failure -> failure.mistakes().stream())
                 .filter(mistake -> mistake.row() == row)
-                .filter(mistake -> mistake.letter().isEmpty() || mistake.letter().equals(letter))
+                .filter(mistake ->
+                        mistake.letter().isEmpty() || mistake.letter().equals(letter))
                 .map(mistake -> mistake.text())
                 .findFirst();
     }

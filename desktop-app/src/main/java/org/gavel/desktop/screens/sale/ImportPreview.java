@@ -113,13 +113,12 @@ final class ImportPreview extends VBox {
                 model.chooseSheet(now);
             }
         });
-        detailScroll
-                .prefViewportHeightProperty()
-                .bind(Bindings.min(details.heightProperty(), DETAILS_EM_MAX * emPx));
+        detailScroll.prefViewportHeightProperty().bind(Bindings.min(details.heightProperty(), DETAILS_EM_MAX * emPx));
     }
 
     /** Adds a column of text to a table of results. */
-    static <T> TableColumn<T, String> addColumn(TableView<T> table, String name, double width, Function<T, String> text) {
+    static <T> TableColumn<T, String> addColumn(
+            TableView<T> table, String name, double width, Function<T, String> text) {
         TableColumn<T, String> column = new TableColumn<>(name);
         column.setCellValueFactory(cell -> new ReadOnlyStringWrapper(text.apply(cell.getValue())));
         column.setSortable(false);

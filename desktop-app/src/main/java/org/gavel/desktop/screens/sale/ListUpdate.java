@@ -35,7 +35,9 @@ final class ListUpdate {
         return plan != null && (sameThings || risk().isEmpty());
     }
 
-    /** Returns the command, or an empty result if bids or lots that arrived during the review have outdated the plan. */
+    /**
+     * Returns the command, or an empty result if bids or lots that arrived during the review have outdated the plan.
+     */
     Optional<SaleWord> command() {
         return plan().filter(reviewed -> reviewed.covers(MergePlan.of(sale.info(), list)))
                 .map(MergePlan::command);

@@ -67,7 +67,9 @@ final class ListUpdateDialog {
                 changes,
                 "Title",
                 220,
-                change -> change.before() == null ? change.lot().title() : change.before().title());
+                change -> change.before() == null
+                        ? change.lot().title()
+                        : change.before().title());
         ImportPreview.addColumn(changes, "Details", 500, this::details);
     }
 
@@ -82,7 +84,9 @@ final class ListUpdateDialog {
     private String details(LotChange change) {
         long startCents = change.lot().startPriceCents();
         if (change.before() == null) {
-            return startCents == 0 ? "no start price" : "starts at " + sale.money().format(startCents);
+            return startCents == 0
+                    ? "no start price"
+                    : "starts at " + sale.money().format(startCents);
         }
         return sale.money().reformat(String.join("\n", change.details()));
     }

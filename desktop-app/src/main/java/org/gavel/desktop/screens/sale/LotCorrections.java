@@ -61,7 +61,9 @@ final class LotCorrections {
         if (!row.isSold()) {
             return "";
         }
-        return row.buyer().paddles().isEmpty() ? row.buyer().label() : Integer.toString(row.buyer().paddle());
+        return row.buyer().paddles().isEmpty()
+                ? row.buyer().label()
+                : Integer.toString(row.buyer().paddle());
     }
 
     private static String priceText(ResultRow row) {
@@ -95,8 +97,10 @@ final class LotCorrections {
         FormDialog form = form(
                 "results-void", "Void the sale of", row, "The lot comes off the buyer's bill and counts as not sold.");
         TextField reason = reason(form);
-        form.show(desk, "Void the sale", () -> recording(
-                source.ledger().changes().voidSale(row.saleId(), row.lot()), reason));
+        form.show(
+                desk,
+                "Void the sale",
+                () -> recording(source.ledger().changes().voidSale(row.saleId(), row.lot()), reason));
     }
 
     void sellToRunnerUp(ResultRow row) {
@@ -104,22 +108,31 @@ final class LotCorrections {
                 + LedgerModel.money(row.runnerUpCents(), row.currency()) + ".";
         FormDialog form = form("results-runner-up", "Change the buyer of", row, offer);
         TextField reason = reason(form);
-        form.show(desk, "Sell to the runner-up", () -> recording(
-                source.ledger().changes().sellToRunnerUp(row.saleId(), row.lot()), reason));
+        form.show(
+                desk,
+                "Sell to the runner-up",
+                () -> recording(source.ledger().changes().sellToRunnerUp(row.saleId(), row.lot()), reason));
     }
 
     void putUpAgain(ResultRow row) {
         FormDialog form = form(
-                "results-reoffer", "Reopen", row, "The lot comes off the buyer's bill and is offered again in this sale.");
+                "results-reoffer",
+                "Reopen",
+                row,
+                "The lot comes off the buyer's bill and is offered again in this sale.");
         TextField reason = reason(form);
         form.show(desk, "Put it up again", () -> {
             SaleWord command = SaleWord.reoffer(row.lot(), reason.getText().strip());
             return () -> desk.notifyFailure(
-                    desk.house().say(row.saleId(), command).thenAcceptAsync(
-                            answer -> desk.notify(answer.accepted()
-                                    ? Notice.of("Lot " + row.lot() + " is up again", row.title())
-                                    : Notice.warning("Not put up again", LedgerModel.sentence(answer.reason()))),
-                            desk.ui()),
+                    desk.house()
+                            .say(row.saleId(), command)
+                            .thenAcceptAsync(
+                                    answer -> desk.notify(
+                                            answer.accepted()
+                                                    ? Notice.of("Lot " + row.lot() + " is up again", row.title())
+                                                    : Notice.warning(
+                                                            "Not put up again", LedgerModel.sentence(answer.reason()))),
+                                    desk.ui()),
                     NOT_CONFIRMED);
         });
     }
@@ -135,8 +148,10 @@ final class LotCorrections {
 
     private Runnable recording(Change change, TextField reason) {
         return () -> {
-            CompletableFuture<Ledger> written = source.record(change, reason.getText().strip());
-            written.thenAccept(ledger -> desk.notify(Notice.of("Recorded", LedgerModel.sentence(ledger.describe(change)))));
+            CompletableFuture<Ledger> written =
+                    source.record(change, reason.getText().strip());
+            written.thenAccept(
+                    ledger -> desk.notify(Notice.of("Recorded", LedgerModel.sentence(ledger.describe(change)))));
             desk.notifyFailure(written, NOT_CONFIRMED);
         };
     }

@@ -37,7 +37,8 @@ final class ResultsPane extends VBox implements SaleTab {
     /** The columns that are aligned to the right. */
     private static final Set<String> NUMBERS = Set.of("Price", "To pay", "Sold", "Not sold", "Total", "Bids");
 
-    private static final Map<String, Integer> WIDTHS_PX = Map.of("Lot", 50, "Title", 200, "At the hammer", 190, "Seller", 90);
+    private static final Map<String, Integer> WIDTHS_PX =
+            Map.of("Lot", 50, "Title", 200, "At the hammer", 190, "Seller", 90);
     private static final int TEXT_PX = 160;
     private static final int NUMBER_PX = 95;
     private static final double GAP_PX = 8;
@@ -87,7 +88,8 @@ final class ResultsPane extends VBox implements SaleTab {
                 .addAll(
                         button("Save spreadsheet…", Ids.Sale.SAVE, () -> files.results(source.ledger())),
                         button("Save bills…", Ids.Sale.BILLS, () -> files.allBills(source.ledger())));
-        HBox row = new HBox(by, sum, saving, button("Checkout", "results-checkout", () -> desk.open(ScreenId.CHECKOUT)));
+        HBox row =
+                new HBox(by, sum, saving, button("Checkout", "results-checkout", () -> desk.open(ScreenId.CHECKOUT)));
         row.setAlignment(Pos.CENTER_LEFT);
         row.getStyleClass().add("row");
         return row;
@@ -196,7 +198,8 @@ final class ResultsPane extends VBox implements SaleTab {
     private void enableCorrections() {
         ResultRow row = selectedLot();
         hint.setVisible(row == null);
-        corrections.forEach((button, applies) -> button.setDisable(row == null || desk.readOnly() || !applies.test(row)));
+        corrections.forEach(
+                (button, applies) -> button.setDisable(row == null || desk.readOnly() || !applies.test(row)));
     }
 
     @Override

@@ -49,7 +49,8 @@ final class SaleDraft {
                 .filter(lot -> lot.startPriceCents() != null)
                 .mapToLong(Lot::startPriceCents)
                 .sum();
-        return list.lots().size() + (list.lots().size() == 1 ? " lot" : " lots")
+        return list.lots().size()
+                + (list.lots().size() == 1 ? " lot" : " lots")
                 + (sum == 0 ? " without start prices" : ", start prices total " + money().format(sum));
     }
 

@@ -124,7 +124,8 @@ public final class SaleForm extends VBox {
     }
 
     private void addAmounts(String name, Function<Lot, Long> cents) {
-        Function<Lot, String> text = cents.andThen(amount -> amount == null ? "" : draft.money().format(amount));
+        Function<Lot, String> text =
+                cents.andThen(amount -> amount == null ? "" : draft.money().format(amount));
         ImportPreview.addColumn(lots, name, 100, text).getStyleClass().add("number");
     }
 

@@ -53,7 +53,8 @@ final class SaleMenu extends MenuButton {
     }
 
     private boolean hasRunningClock() {
-        return sale.get().rows().stream().anyMatch(row -> row.lot().isOpen() && row.lot().endsAtMs() != 0);
+        return sale.get().rows().stream()
+                .anyMatch(row -> row.lot().isOpen() && row.lot().endsAtMs() != 0);
     }
 
     private MenuItem clerkItem(String text, BooleanSupplier applies, Runnable action) {

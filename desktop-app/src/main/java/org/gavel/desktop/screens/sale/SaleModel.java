@@ -364,7 +364,8 @@ public final class SaleModel {
     /** Returns the name that a paddle has in this sale, or else in the event, or an empty string. */
     String nameOf(int paddle) {
         BidderInfo holder = paddle(paddle);
-        return PlainText.line(holder == null || holder.name().isBlank() ? guests.getOrDefault(paddle, "") : holder.name());
+        return PlainText.line(
+                holder == null || holder.name().isBlank() ? guests.getOrDefault(paddle, "") : holder.name());
     }
 
     /** Returns the user's paddle number, or 0 before the user's first bid. */

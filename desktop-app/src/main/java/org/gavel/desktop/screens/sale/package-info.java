@@ -5,9 +5,9 @@
  * and corrects lots, share {@code ImportPreview}.
  *
  * <p>{@code SaleModel}, {@code SaleDraft}, {@code ProjectorView}, {@code ClerkLine}, {@code ClerkKey},
- * {@code ClerkAnswers}, {@code ImportModel}, {@code ListUpdate},
- * {@code LotMarks}, {@code LotText}, {@code LotViews} and {@code DisplayedPrice} use no controls. {@code LotBids},
- * {@code ClerkController} and {@code SaleStart} send the user's requests and handle the answers.
+ * {@code ClerkAnswers}, {@code ImportModel}, {@code ListUpdate}, {@code LotMarks}, {@code LotText}, {@code LotViews}
+ * and {@code DisplayedPrice} use no controls. {@code LotBids}, {@code ClerkController} and {@code SaleStart} send the
+ * user's requests and handle the answers.
  *
  * <p>An unchanged lot keeps its row. One click bids the amount that the user saw, on the lot that the user saw. The
  * clerk's focus stays in one input line, and rejections appear below it. A running sale never shows a reserve.

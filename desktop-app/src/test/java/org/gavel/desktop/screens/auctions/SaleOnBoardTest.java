@@ -183,7 +183,11 @@ class SaleOnBoardTest extends AuctionsWindow {
         openOn(SampleSale.waiting("live", 3, SampleSale.ME).open(1).info());
         robot.clickOn("#" + Ids.Sale.part("clerk"));
         TestWindow.await("the input line has the focus", () -> focused().equals(Ids.Sale.CLERK_LINE));
-        robot.write("17 900").push(KeyCode.ENTER).push(KeyCode.ENTER).push(KeyCode.S).push(KeyCode.ENTER);
+        robot.write("17 900")
+                .push(KeyCode.ENTER)
+                .push(KeyCode.ENTER)
+                .push(KeyCode.S)
+                .push(KeyCode.ENTER);
         assertThat(isThere("clerk-question")).isTrue();
         assertThat(house.said).isEmpty();
         robot.push(KeyCode.Y).push(KeyCode.ENTER);
@@ -256,9 +260,9 @@ class SaleOnBoardTest extends AuctionsWindow {
         house.sales.get(0).answer().complete(new StartResult("evening-1", 9, "127.0.0.1:1", "000000000000000b"));
         TestWindow.await("the list follows", () -> house.said.size() == 1);
         house.said.get(0).answer().complete(answer(2, "rejected", 0, "too many lots"));
-        TestWindow.await("the form gives the reason", () -> window.find(Ids.Sale.FORM_MESSAGE, Label.class)
-                .getText()
-                .endsWith("too many lots"));
+        TestWindow.await(
+                "the form gives the reason",
+                () -> window.find(Ids.Sale.FORM_MESSAGE, Label.class).getText().endsWith("too many lots"));
         assertThat(house.said).extracting(said -> said.word().type()).containsExactly("lots", "end");
     }
 

@@ -99,8 +99,7 @@ class CheckoutModelTest {
         cluster.append(cluster.ledger().changes().correct("live", "1", null, null, 110_00L), "");
         read();
         assertThat(model.bill().balances())
-                .containsExactly(
-                        new Balance("Remainder to pay", "Total €121, paid €110 (cash)", "€11", "warning"));
+                .containsExactly(new Balance("Remainder to pay", "Total €121, paid €110 (cash)", "€11", "warning"));
         cluster.append(cluster.ledger().changes().voidSale("live", "1"), "");
         read();
         assertThat(model.bill().balances()).extracting(Balance::heading).containsExactly("Refund due");
@@ -114,7 +113,9 @@ class CheckoutModelTest {
         model.type("17");
         model.pay(PaymentMethod.CASH);
         pay("1", PaymentMethod.CASH);
-        assertThat(model.outcome().text()).startsWith("Not confirmed: Zoë Berger (17)").contains("Another desk");
+        assertThat(model.outcome().text())
+                .startsWith("Not confirmed: Zoë Berger (17)")
+                .contains("Another desk");
     }
 
     @Test

@@ -114,7 +114,7 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
 
     /** Returns the sentence that warns of a {@link Kind#MOVES_BID} change. */
     String risk() {
-        return "Lot " + lot.number() + " has a bid of " + Money.format(before.priceCents()) + " for '"
-                + before.title() + "', and the list may make it a different thing (" + details.get(0) + ").";
+        return "Lot " + lot.number() + " has a bid of " + Money.format(before.priceCents()) + " for '" + before.title()
+                + "', and the list may make it a different thing (" + details.get(0) + ").";
     }
 }

@@ -27,8 +27,8 @@ public record MergePlan(List<LotChange> changes) {
 
     public static MergePlan of(SaleInfo sale, LotList list) {
         List<SaleLot> rows = list.lots().stream().map(Lot::toSell).toList();
-        Map<String, Long> lotsByTitle =
-                sale.lots().stream().collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
+        Map<String, Long> lotsByTitle = sale.lots().stream()
+                .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
         Map<String, Long> rowsByTitle =
                 rows.stream().collect(Collectors.groupingBy(row -> Titles.key(row.title()), Collectors.counting()));
         List<LotChange> changes = new ArrayList<>();

@@ -67,7 +67,8 @@ final class TitleMatching {
         }
         for (int i = 0; i < rows.size(); i++) {
             SaleLot row = rows.get(i);
-            Queue<String> candidates = unmatched.get(key.apply(new Texts(row.title(), row.seller(), row.description())));
+            Queue<String> candidates =
+                    unmatched.get(key.apply(new Texts(row.title(), row.seller(), row.description())));
             if (numbers.get(i) == null && candidates != null) {
                 numbers.set(i, candidates.poll());
             }

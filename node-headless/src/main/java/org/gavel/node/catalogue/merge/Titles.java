@@ -32,8 +32,7 @@ final class Titles {
     private static boolean isTypo(String one, String other) {
         String longer = one.length() >= other.length() ? one : other;
         String shorter = one.length() >= other.length() ? other : one;
-        if (longer.length() < CORRECTED_WORD_CHARS_MIN
-                || !(one + other).chars().allMatch(Character::isLetter)) {
+        if (longer.length() < CORRECTED_WORD_CHARS_MIN || !(one + other).chars().allMatch(Character::isLetter)) {
             return false;
         }
         return IntStream.range(1, longer.length() - 1).anyMatch(i -> {

@@ -60,7 +60,8 @@ public final class BillsPage {
 
     /** Returns a heading for an event without a title: the title of its only sale, if it has just one. */
     public static String fallbackTitle(Ledger ledger) {
-        List<String> titles = ledger.rows().stream().map(ResultRow::saleTitle).distinct().toList();
+        List<String> titles =
+                ledger.rows().stream().map(ResultRow::saleTitle).distinct().toList();
         return titles.size() == 1 ? titles.get(0) : "Auction";
     }
 
@@ -77,7 +78,8 @@ public final class BillsPage {
 
     private static String lines(Ledger ledger, Bill bill) {
         boolean premium = bill.premiumCents() > 0;
-        StringBuilder table = new StringBuilder("<table><thead><tr class=\"label\"><th class=\"lot\">Lot</th><th>Item</th>")
+        StringBuilder table = new StringBuilder(
+                        "<table><thead><tr class=\"label\"><th class=\"lot\">Lot</th><th>Item</th>")
                 .append(premium ? "<th class=\"n\">Price</th><th class=\"n\">Premium</th>" : "")
                 .append("<th class=\"n\">Amount</th></tr></thead><tbody>\n");
         String group = null;
@@ -115,7 +117,8 @@ public final class BillsPage {
 
     private static String totals(Bill bill) {
         StringBuilder rows = new StringBuilder("<table class=\"totals\">");
-        if (bill.premiumCents() > 0 || !bill.extras().isEmpty() && !bill.purchases().isEmpty()) {
+        if (bill.premiumCents() > 0
+                || !bill.extras().isEmpty() && !bill.purchases().isEmpty()) {
             rows.append(total("", "Lots", bill, bill.priceCents()))
                     .append(bill.premiumCents() > 0 ? total("", "Buyer's premium", bill, bill.premiumCents()) : "")
                     .append(bill.extras().isEmpty() ? "" : total("", "Extras", bill, bill.extraCents()));
@@ -124,7 +127,8 @@ public final class BillsPage {
             rows.append(total("sum", "Total", bill, bill.totalCents()));
         }
         for (Bill.Paid paid : bill.payments()) {
-            String what = (paid.cents() < 0 ? "Refunded (" : "Paid (") + paid.method().word() + ")";
+            String what =
+                    (paid.cents() < 0 ? "Refunded (" : "Paid (") + paid.method().word() + ")";
             rows.append(total("", what, bill, -paid.cents()));
         }
         long balanceCents = bill.balanceCents();
@@ -142,7 +146,8 @@ public final class BillsPage {
     private static String notes(Ledger ledger, Bill bill) {
         String paid = bill.balanceCents() == 0 && !bill.payments().isEmpty() ? "Paid in full. Thank you. " : "";
         String collected = bill.isCollected() ? "All lots on this bill have been collected. " : "";
-        String others = ledger.bills(bill.guest()).size() > 1 ? "Amounts in another currency are on a separate bill." : "";
+        String others =
+                ledger.bills(bill.guest()).size() > 1 ? "Amounts in another currency are on a separate bill." : "";
         return text("p", "note quiet", (paid + collected + others).strip())
                 + text("p", "note", String.join(" ", ledger.gaps()));
     }

@@ -50,7 +50,10 @@ public final class PaddleCards {
         for (Card card : cards) {
             body.append("<section class=\"card\"><p class=\"event quiet\">")
                     .append(PrintedPage.isolated(eventTitle.isEmpty() ? "Paddle" : eventTitle))
-                    .append(card.paddle() > LARGE_PADDLE_MAX ? "</p><p class=\"number wide\">" : "</p><p class=\"number\">")
+                    .append(
+                            card.paddle() > LARGE_PADDLE_MAX
+                                    ? "</p><p class=\"number wide\">"
+                                    : "</p><p class=\"number\">")
                     .append(card.paddle())
                     .append("</p>")
                     .append(card.name().isEmpty() ? "<p class=\"name blank\"></p>" : text("p", "name", card.name()))

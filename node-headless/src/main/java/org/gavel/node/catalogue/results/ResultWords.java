@@ -7,7 +7,9 @@ import org.gavel.protocol.ledger.ResultRow;
 public final class ResultWords {
     private ResultWords() {}
 
-    /** Returns {@code sold}, {@code corrected}, {@code voided}, {@code not sold} with its reason, or {@code pending}. */
+    /**
+     * Returns {@code sold}, {@code corrected}, {@code voided}, {@code not sold} with its reason, or {@code pending}.
+     */
     public static String status(ResultRow row) {
         return switch (row.status()) {
             case SOLD -> row.isCorrected() ? "corrected" : "sold";

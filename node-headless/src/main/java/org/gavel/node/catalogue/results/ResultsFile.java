@@ -28,8 +28,18 @@ public final class ResultsFile {
     static final String APPLICATION = "Gavel";
 
     private static final List<String> HEADERS = List.of(
-            "item", "title", "bidder", "price", "premium", "to pay", "seller",
-            "currency", "sale", "status", "hammer price", "hammer bidder");
+            "item",
+            "title",
+            "bidder",
+            "price",
+            "premium",
+            "to pay",
+            "seller",
+            "currency",
+            "sale",
+            "status",
+            "hammer price",
+            "hammer bidder");
     /** Files of earlier versions have only this many of the columns. */
     private static final int FIRST_COLUMNS = 7;
 
@@ -58,7 +68,9 @@ public final class ResultsFile {
     private static byte[] csv(Report report, Locale region) {
         RegionalCsv csv = new RegionalCsv(region);
         StringBuilder text = new StringBuilder(RegionalCsv.BYTE_ORDER_MARK).append(csv.row(HEADERS));
-        items(report).forEach(row -> text.append(csv.row(row.stream().map(cell -> field(csv, cell)).toList())));
+        items(report)
+                .forEach(row -> text.append(
+                        csv.row(row.stream().map(cell -> field(csv, cell)).toList())));
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -79,8 +91,19 @@ public final class ResultsFile {
         report.rows().forEach(row -> items.add(item(row)));
         for (Bill bill : report.bills()) {
             for (Bill.Extra extra : bill.extras()) {
-                items.add(cells(null, extra.title(), bill.guest().label(), null, null,
-                        new Amount(extra.cents(), bill.currency()), null, bill.currency(), null, "extra charge", null, null));
+                items.add(cells(
+                        null,
+                        extra.title(),
+                        bill.guest().label(),
+                        null,
+                        null,
+                        new Amount(extra.cents(), bill.currency()),
+                        null,
+                        bill.currency(),
+                        null,
+                        "extra charge",
+                        null,
+                        null));
             }
         }
         return items;
@@ -106,12 +129,18 @@ public final class ResultsFile {
 
     private static List<Object> bidder(Bill bill) {
         String currency = bill.currency();
-        return cells(bill.guest().label(), bill.purchases().size(), new Amount(bill.totalCents(), currency), currency,
-                new Amount(bill.paidCents(), currency), new Amount(bill.balanceCents(), currency));
+        return cells(
+                bill.guest().label(),
+                bill.purchases().size(),
+                new Amount(bill.totalCents(), currency),
+                currency,
+                new Amount(bill.paidCents(), currency),
+                new Amount(bill.balanceCents(), currency));
     }
 
     private static List<Object> seller(Proceeds one) {
-        return cells(one.seller(), one.sold(), one.unsold(), new Amount(one.priceCents(), one.currency()), one.currency());
+        return cells(
+                one.seller(), one.sold(), one.unsold(), new Amount(one.priceCents(), one.currency()), one.currency());
     }
 
     private static List<Object> cells(Object... cells) {
@@ -128,7 +157,10 @@ public final class ResultsFile {
                     report.bills().stream().map(ResultsFile::bidder).toList());
             List<Proceeds> sellers = Proceeds.of(report.rows());
             if (!sellers.isEmpty()) {
-                sheet(workbook.newWorksheet("Sellers"), SELLERS, sellers.stream().map(ResultsFile::seller).toList());
+                sheet(
+                        workbook.newWorksheet("Sellers"),
+                        SELLERS,
+                        sellers.stream().map(ResultsFile::seller).toList());
             }
         }
         return out.toByteArray();
@@ -143,7 +175,9 @@ public final class ResultsFile {
                 Object cell = rows.get(row - 1).get(column);
                 if (cell instanceof Amount amount) {
                     sheet.value(row, column, BigDecimal.valueOf(amount.cents(), 2));
-                    sheet.style(row, column).format(isWhole(amount) ? "#,##0" : "#,##0.00").set();
+                    sheet.style(row, column)
+                            .format(isWhole(amount) ? "#,##0" : "#,##0.00")
+                            .set();
                 } else if (cell instanceof Integer count) {
                     sheet.value(row, column, count);
                 } else if (cell != null) {

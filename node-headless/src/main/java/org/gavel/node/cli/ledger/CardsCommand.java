@@ -80,11 +80,16 @@ public final class CardsCommand extends ClientCommand {
         if (lots == null && paddles == null) {
             throw CliException.usage("choose the cards: --paddles FILE.html or --lots FILE.html");
         }
-        if (lots != null && paddles != null && lots.toAbsolutePath().normalize().equals(paddles.toAbsolutePath().normalize())) {
+        if (lots != null
+                && paddles != null
+                && lots.toAbsolutePath()
+                        .normalize()
+                        .equals(paddles.toAbsolutePath().normalize())) {
             throw CliException.usage("--lots and --paddles name the same file; give each its own");
         }
         if (numbers != null && (paddles == null || numbers.first() < 1 || numbers.last() > SaleWord.PADDLE_MAX)) {
-            throw CliException.usage("--numbers goes with --paddles, and takes paddles from 1 to " + SaleWord.PADDLE_MAX);
+            throw CliException.usage(
+                    "--numbers goes with --paddles, and takes paddles from 1 to " + SaleWord.PADDLE_MAX);
         }
     }
 

@@ -19,7 +19,11 @@ public final class ChargeCommand extends EntryCommand {
     @Parameters(index = "0", paramLabel = "PADDLE", description = "the guest's paddle or name, or both in quotes")
     String who;
 
-    @Parameters(index = "1", paramLabel = "AMOUNT", converter = AmountConverter.class, description = "the amount to add")
+    @Parameters(
+            index = "1",
+            paramLabel = "AMOUNT",
+            converter = AmountConverter.class,
+            description = "the amount to add")
     long amountCents;
 
     @Parameters(index = "2..*", arity = "1..*", paramLabel = "TEXT", description = "the line's text on the bill")

@@ -51,7 +51,10 @@ public final class CheckoutCommand extends EntryCommand {
             description = "with --paid: the amount, if the guest pays only a part")
     Long amountCents;
 
-    @Option(names = "--currency", paramLabel = "SYMBOL", description = "with --paid: pay only the bill in this currency")
+    @Option(
+            names = "--currency",
+            paramLabel = "SYMBOL",
+            description = "with --paid: pay only the bill in this currency")
     String currency;
 
     @Option(names = "--collected", description = "record that the guest has taken the lots")
@@ -111,7 +114,9 @@ public final class CheckoutCommand extends EntryCommand {
         if (amountCents != null) {
             return ledger.changes().pay(guest, method, amountCents, currency);
         }
-        return bill == null ? ledger.changes().pay(guest, method) : ledger.changes().pay(bill, method);
+        return bill == null
+                ? ledger.changes().pay(guest, method)
+                : ledger.changes().pay(bill, method);
     }
 
     private Bill billInCurrency(Ledger ledger, Guest guest) {
@@ -124,8 +129,11 @@ public final class CheckoutCommand extends EntryCommand {
 
     /** A guest who has nothing to collect can still pay with {@code --paid cash --collected}. */
     private Change collection(Ledger ledger, Guest guest) {
-        boolean nothingLeft = ledger.bills(guest).stream().allMatch(bill -> bill.purchases().isEmpty() || bill.isCollected());
-        return !collected || method != null && nothingLeft ? null : ledger.changes().collect(guest);
+        boolean nothingLeft =
+                ledger.bills(guest).stream().allMatch(bill -> bill.purchases().isEmpty() || bill.isCollected());
+        return !collected || method != null && nothingLeft
+                ? null
+                : ledger.changes().collect(guest);
     }
 
     private static Change reversal(Ledger ledger, Guest guest) {

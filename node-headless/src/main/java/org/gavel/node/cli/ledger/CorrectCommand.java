@@ -79,7 +79,10 @@ public final class CorrectCommand extends EntryCommand {
 
     private void requireOneAction() {
         boolean edited = paddle != null || guest != null || priceCents != null;
-        if (Stream.of(edited, runnerUp, voided || again).filter(chosen -> chosen).count() != 1) {
+        if (Stream.of(edited, runnerUp, voided || again)
+                        .filter(chosen -> chosen)
+                        .count()
+                != 1) {
             throw CliException.usage(
                     "choose one correction: --paddle N and/or --price AMOUNT, --void, --runner-up or --again");
         }
@@ -104,7 +107,9 @@ public final class CorrectCommand extends EntryCommand {
         if (paddle != null && ledger.guests(paddle).isEmpty()) {
             confirm("Paddle " + paddle + " has neither a name nor a bid so far.");
         }
-        if (priceCents != null && row.hammer() != null && priceCents > SUSPICIOUS_FACTOR * row.hammer().priceCents()) {
+        if (priceCents != null
+                && row.hammer() != null
+                && priceCents > SUSPICIOUS_FACTOR * row.hammer().priceCents()) {
             confirm(Amount.format(priceCents, row.currency()) + " is more than ten times the hammer price of "
                     + Amount.format(row.hammer().priceCents(), row.currency()) + ".");
         }

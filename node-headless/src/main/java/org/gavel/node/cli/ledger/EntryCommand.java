@@ -35,7 +35,9 @@ abstract class EntryCommand extends BidderCommand {
 
     /** Prints the warnings that a change has caused. */
     void warnOfChanges(Ledger before, Ledger after) {
-        after.warnings().stream().filter(one -> !before.warnings().contains(one)).forEach(this::notice);
+        after.warnings().stream()
+                .filter(one -> !before.warnings().contains(one))
+                .forEach(this::notice);
     }
 
     void notice(String sentence) {

@@ -84,28 +84,36 @@ public final class GuestsCommand extends EntryCommand {
         }
         for (GuestList.Guest listed : guests.guests()) {
             List<Guest> holders = before.guests(listed.paddle());
-            if (holders.size() == 1 && !List.of("", listed.name()).contains(holders.get(0).name())) {
-                notice("paddle " + listed.paddle() + " was renamed from " + holders.get(0).name() + " to " + listed.name());
+            if (holders.size() == 1
+                    && !List.of("", listed.name()).contains(holders.get(0).name())) {
+                notice("paddle " + listed.paddle() + " was renamed from "
+                        + holders.get(0).name() + " to " + listed.name());
             }
         }
         warnOfChanges(before, after);
     }
 
     private void show(Ledger ledger) {
-        List<Guest> guests = ledger.guests().stream().sorted(Comparator.comparingInt(Guest::paddle)).toList();
+        List<Guest> guests = ledger.guests().stream()
+                .sorted(Comparator.comparingInt(Guest::paddle))
+                .toList();
         if (json()) {
             guests.forEach(guest -> out(GSON.toJson(LedgerJson.guest(guest))));
         } else if (guests.isEmpty()) {
             out("there are no guests yet; 'guests 47 Anna Berger' adds one");
         } else {
-            LedgerTables.table(guests, List.of(
-                            new Column<>("PADDLE", guest -> guest.paddles().stream()
-                                    .map(String::valueOf)
-                                    .collect(Collectors.joining(", "))),
-                            new Column<>("NAME", guest -> guest.paddles().isEmpty() ? guest.label() : guest.name()),
-                            new Column<>("BILL", guest -> ledger.bills(guest).stream()
-                                    .map(bill -> bill.format(bill.totalCents()) + ", " + ResultWords.status(bill))
-                                    .collect(Collectors.joining("; ")))))
+            LedgerTables.table(
+                            guests,
+                            List.of(
+                                    new Column<>("PADDLE", guest -> guest.paddles().stream()
+                                            .map(String::valueOf)
+                                            .collect(Collectors.joining(", "))),
+                                    new Column<>(
+                                            "NAME", guest -> guest.paddles().isEmpty() ? guest.label() : guest.name()),
+                                    new Column<>("BILL", guest -> ledger.bills(guest).stream()
+                                            .map(bill ->
+                                                    bill.format(bill.totalCents()) + ", " + ResultWords.status(bill))
+                                            .collect(Collectors.joining("; ")))))
                     .forEach(this::out);
         }
         ledger.warnings().forEach(this::notice);

@@ -45,7 +45,9 @@ public final class LedgerCommand extends EntryCommand {
 
     @Override
     public int run(AuctionHouse house) {
-        long actions = Stream.of(reverse, title, exclude, include).filter(Objects::nonNull).count();
+        long actions = Stream.of(reverse, title, exclude, include)
+                .filter(Objects::nonNull)
+                .count();
         if (actions > 1) {
             throw CliException.usage("choose one of --reverse, --title, --exclude and --include");
         }

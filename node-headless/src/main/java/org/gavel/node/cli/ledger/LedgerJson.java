@@ -44,17 +44,36 @@ final class LedgerJson {
                 "paidCents", bill.paidCents(),
                 "dueCents", bill.balanceCents(),
                 "collected", bill.isCollected());
-        json.add("lots", array(bill.purchases(), row -> Json.object(
-                "auctionId", row.saleId(),
-                "itemId", row.lot(),
-                "title", row.title(),
-                "priceCents", row.priceCents(),
-                "premiumCents", row.premiumCents(),
-                "collected", row.collected())));
-        json.add("charges", array(bill.extras(), extra -> Json.object(
-                "entry", extra.entry(), "title", extra.title(), "amountCents", extra.cents())));
-        json.add("payments", array(bill.payments(), paid -> Json.object(
-                "entry", paid.entry(), "method", paid.method().word(), "amountCents", paid.cents(), "atMs", paid.atMs())));
+        json.add(
+                "lots",
+                array(
+                        bill.purchases(),
+                        row -> Json.object(
+                                "auctionId", row.saleId(),
+                                "itemId", row.lot(),
+                                "title", row.title(),
+                                "priceCents", row.priceCents(),
+                                "premiumCents", row.premiumCents(),
+                                "collected", row.collected())));
+        json.add(
+                "charges",
+                array(
+                        bill.extras(),
+                        extra -> Json.object(
+                                "entry", extra.entry(), "title", extra.title(), "amountCents", extra.cents())));
+        json.add(
+                "payments",
+                array(
+                        bill.payments(),
+                        paid -> Json.object(
+                                "entry",
+                                paid.entry(),
+                                "method",
+                                paid.method().word(),
+                                "amountCents",
+                                paid.cents(),
+                                "atMs",
+                                paid.atMs())));
         return json;
     }
 

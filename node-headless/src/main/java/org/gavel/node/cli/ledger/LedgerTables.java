@@ -21,26 +21,34 @@ final class LedgerTables {
 
     static <T> List<String> table(List<T> items, List<Column<T>> columns) {
         List<Column<T>> shown = columns.stream()
-                .filter(column -> items.stream().anyMatch(item -> !column.cell().apply(item).isEmpty()))
+                .filter(column -> items.stream()
+                        .anyMatch(item -> !column.cell().apply(item).isEmpty()))
                 .toList();
         List<List<String>> rows = new ArrayList<>();
         rows.add(shown.stream().map(Column::header).toList());
-        items.forEach(item -> rows.add(shown.stream().map(column -> column.cell().apply(item)).toList()));
+        items.forEach(item ->
+                rows.add(shown.stream().map(column -> column.cell().apply(item)).toList()));
         return Columns.aligned(rows);
     }
 
     static List<String> results(Ledger ledger, List<ResultRow> rows) {
         boolean severalSales = rows.stream().map(ResultRow::saleId).distinct().count() > 1
                 && rows.stream().anyMatch(row -> !ledger.sale(row.saleId()).single());
-        return table(rows, List.of(
-                new Column<>("ITEM", row -> severalSales ? address(ledger, row) : row.lot()),
-                new Column<>("TITLE", ResultRow::title),
-                new Column<>("PRICE", row -> row.isSold() ? Amount.format(row.priceCents(), row.currency()) : ""),
-                new Column<>("BIDDER", row -> row.isSold() ? row.buyer().label() : ""),
-                new Column<>("STATUS", ResultWords::status),
-                new Column<>("AT THE HAMMER", row -> ResultWords.differsFromHammer(row)
-                        ? Amount.format(row.hammer().priceCents(), row.currency()) + " by " + row.hammerBuyer().label()
-                        : "")));
+        return table(
+                rows,
+                List.of(
+                        new Column<>("ITEM", row -> severalSales ? address(ledger, row) : row.lot()),
+                        new Column<>("TITLE", ResultRow::title),
+                        new Column<>(
+                                "PRICE", row -> row.isSold() ? Amount.format(row.priceCents(), row.currency()) : ""),
+                        new Column<>("BIDDER", row -> row.isSold() ? row.buyer().label() : ""),
+                        new Column<>("STATUS", ResultWords::status),
+                        new Column<>(
+                                "AT THE HAMMER",
+                                row -> ResultWords.differsFromHammer(row)
+                                        ? Amount.format(row.hammer().priceCents(), row.currency()) + " by "
+                                                + row.hammerBuyer().label()
+                                        : "")));
     }
 
     /** Returns the lot as {@code correct} accepts it. */
@@ -49,11 +57,15 @@ final class LedgerTables {
     }
 
     static List<String> bills(List<Bill> bills, boolean withStatus) {
-        return table(bills, List.of(
-                new Column<>("BIDDER", bill -> bill.guest().label()),
-                new Column<>("ITEMS", bill -> Integer.toString(bill.purchases().size())),
-                new Column<>("TO PAY", bill -> bill.format(bill.totalCents())),
-                new Column<>("STATUS", bill -> withStatus ? ResultWords.status(bill) : "")));
+        return table(
+                bills,
+                List.of(
+                        new Column<>("BIDDER", bill -> bill.guest().label()),
+                        new Column<>(
+                                "ITEMS",
+                                bill -> Integer.toString(bill.purchases().size())),
+                        new Column<>("TO PAY", bill -> bill.format(bill.totalCents())),
+                        new Column<>("STATUS", bill -> withStatus ? ResultWords.status(bill) : "")));
     }
 
     /** Returns one guest's bill, whose last line says what the cashier must take or give back. */
@@ -69,14 +81,17 @@ final class LedgerTables {
                     bill.format(row.totalCents()),
                     row.collected() ? "yes" : ""));
         }
-        bill.extras().forEach(extra -> items.add(
-                List.of("entry " + extra.entry(), extra.title(), "", "", bill.format(extra.cents()), "")));
+        bill.extras()
+                .forEach(extra -> items.add(
+                        List.of("entry " + extra.entry(), extra.title(), "", "", bill.format(extra.cents()), "")));
         List<String> headers = List.of("ITEM", "TITLE", "PRICE", "PREMIUM", "AMOUNT", "COLLECTED");
         List<String> lines = new ArrayList<>(List.of("Bill for " + bill.guest().label()));
         if (!items.isEmpty()) {
-            lines.addAll(table(items, headers.stream()
-                    .map(header -> new Column<List<String>>(header, item -> item.get(headers.indexOf(header))))
-                    .toList()));
+            lines.addAll(table(
+                    items,
+                    headers.stream()
+                            .map(header -> new Column<List<String>>(header, item -> item.get(headers.indexOf(header))))
+                            .toList()));
         }
         for (Bill.Paid paid : bill.payments()) {
             lines.add((paid.cents() < 0 ? "Refunded " : "Paid ") + bill.format(Math.abs(paid.cents())) + " ("

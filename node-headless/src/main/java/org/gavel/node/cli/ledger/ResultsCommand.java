@@ -36,10 +36,7 @@ import picocli.CommandLine.Parameters;
             "  gavel-node results --premium 10 --save results.xlsx --bills bills.html"
         })
 public final class ResultsCommand extends ClientCommand {
-    @Parameters(
-            paramLabel = "AUCTION",
-            arity = "0..1",
-            description = "show only this sale")
+    @Parameters(paramLabel = "AUCTION", arity = "0..1", description = "show only this sale")
     String sale;
 
     @Option(
@@ -69,7 +66,8 @@ public final class ResultsCommand extends ClientCommand {
     @Override
     public int run(AuctionHouse house) {
         Ledger ledger = await(house.ledger()).withSinglePremium(premiumPermille);
-        if (sale != null && ledger.sales().stream().noneMatch(one -> one.saleId().equals(sale))) {
+        if (sale != null
+                && ledger.sales().stream().noneMatch(one -> one.saleId().equals(sale))) {
             await(house.sale(sale)); // The cluster's refusal lets the caller resolve a title or suggest an ID.
         }
         Report report = sale == null ? Report.ofEvent(ledger) : Report.ofSale(ledger, sale);
@@ -85,7 +83,8 @@ public final class ResultsCommand extends ClientCommand {
             files.save(context, save, () -> ResultsFile.write(save, report, Locale.getDefault(Locale.Category.FORMAT)));
         }
         if (bills != null) {
-            String page = BillsPage.html(ledger, billsToPrint(ledger), BillsPage.fallbackTitle(ledger), LocalDate.now());
+            String page =
+                    BillsPage.html(ledger, billsToPrint(ledger), BillsPage.fallbackTitle(ledger), LocalDate.now());
             files.save(context, bills, () -> ExportFile.writePage(bills, page));
         }
         return ExitCode.DONE;
@@ -94,7 +93,9 @@ public final class ResultsCommand extends ClientCommand {
     /** A guest gets one bill for the event, so a sale only selects whose bills are printed. */
     private List<Bill> billsToPrint(Ledger ledger) {
         return ledger.bills().stream()
-                .filter(bill -> sale == null || bill.purchases().stream().anyMatch(row -> row.saleId().equals(sale)))
+                .filter(bill -> sale == null
+                        || bill.purchases().stream()
+                                .anyMatch(row -> row.saleId().equals(sale)))
                 .toList();
     }
 

@@ -34,10 +34,27 @@ public final class Settings implements IDefaultValueProvider {
     /** This file name turns settings files off. Programs that start their own nodes pass every option explicitly. */
     static final String NONE = "none";
     /** These options apply to a single run. As settings they would be harmful or useless. */
-    private static final Set<String> COMMAND_LINE_ONLY =
-            Set.of("config", "help", "version", "moved", "yes", "exit-with-parent",
-                    "paddle", "guest", "price", "void", "runner-up", "again", "paid", "amount", "collected",
-                    "undo-payment", "reverse", "exclude", "include", "import");
+    private static final Set<String> COMMAND_LINE_ONLY = Set.of(
+            "config",
+            "help",
+            "version",
+            "moved",
+            "yes",
+            "exit-with-parent",
+            "paddle",
+            "guest",
+            "price",
+            "void",
+            "runner-up",
+            "again",
+            "paid",
+            "amount",
+            "collected",
+            "undo-payment",
+            "reverse",
+            "exclude",
+            "include",
+            "import");
     /**
      * Options that share a setting's name but mean something else, and so never take its value: a sale's name, a
      * scratch folder, histories that are overwritten instead of appended to, and the sizes of clusters made for one

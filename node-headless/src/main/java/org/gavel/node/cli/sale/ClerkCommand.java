@@ -158,7 +158,8 @@ public final class ClerkCommand extends BidderCommand {
         String remedy = info.deskClosed()
                 ? "run 'join " + sale + "' and ask a clerk to enter 'admit " + options.as() + "'"
                 : "become one with 'clerk " + sale + " desk', which all participants can see";
-        return refuse(options.as() + " is not a clerk of " + sale + "; " + remedy + ", or give a clerk's name with --as");
+        return refuse(
+                options.as() + " is not a clerk of " + sale + "; " + remedy + ", or give a clerk's name with --as");
     }
 
     private boolean sendIfConfirmed(AuctionHouse house, SaleInfo info, SaleWord command) {
@@ -219,7 +220,9 @@ public final class ClerkCommand extends BidderCommand {
     /** Says how a lot can still be changed after the sale has refused to change it because it is sold. */
     private static Optional<String> lateRemedy(SaleWord command, SaleInfo sale) {
         LotInfo lot = lotOf(command, sale);
-        if (lot == null || !lot.isSold() || !List.of("undo", "withdraw", "next").contains(command.type())
+        if (lot == null
+                || !lot.isSold()
+                || !List.of("undo", "withdraw", "next").contains(command.type())
                 || command.type().equals("next") && command.lot().isEmpty()) {
             return Optional.empty();
         }

@@ -41,7 +41,8 @@ final class ClerkLedger {
     /** Reads the guests again the first time that a paddle without a name turns up. */
     void lookUp(int paddle, SaleInfo sale) {
         boolean named = names.containsKey(paddle)
-                || sale.bidders().stream().anyMatch(one -> one.paddle() == paddle && !one.name().isEmpty());
+                || sale.bidders().stream()
+                        .anyMatch(one -> one.paddle() == paddle && !one.name().isEmpty());
         if (paddle != 0 && !named && lookedUp.add(paddle)) {
             readInPassing();
         }
@@ -53,7 +54,8 @@ final class ClerkLedger {
     }
 
     private Optional<Ledger> readInPassing() {
-        CompletableFuture<Ledger> read = house.ledger().thenApply(this::remember).exceptionally(failure -> null);
+        CompletableFuture<Ledger> read =
+                house.ledger().thenApply(this::remember).exceptionally(failure -> null);
         return Optional.ofNullable(await(read.completeOnTimeout(null, LOOKUP_MS_MAX, TimeUnit.MILLISECONDS)));
     }
 
@@ -94,6 +96,7 @@ final class ClerkLedger {
     }
 
     private Recorded record(Change change, String reason) {
-        return new Recorded(change, remember(await(house.record(change, reason))).describe(change));
+        return new Recorded(
+                change, remember(await(house.record(change, reason))).describe(change));
     }
 }

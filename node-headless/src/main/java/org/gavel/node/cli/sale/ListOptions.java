@@ -56,7 +56,8 @@ public final class ListOptions {
     @Option(
             names = "--column",
             paramLabel = "HEADER=MEANING",
-            description = "what a column holds, by its header or letter, such as \"Opening=start price\" or C=ignore; repeat it for each column")
+            description =
+                    "what a column holds, by its header or letter, such as \"Opening=start price\" or C=ignore; repeat it for each column")
     List<String> columns = List.of();
 
     /** Reads a list of lots, and refuses it if a sale would. */
@@ -98,8 +99,9 @@ public final class ListOptions {
             Meaning meaning = possible.stream()
                     .filter(each -> equals > 0 && each.words().equalsIgnoreCase(words))
                     .findFirst()
-                    .orElseThrow(() -> CliException.usage("--column must be HEADER=MEANING, not '" + column
-                            + "'; the meanings are " + possible.stream().map(Meaning::words).collect(Collectors.joining(", "))));
+                    .orElseThrow(() -> CliException.usage(
+                            "--column must be HEADER=MEANING, not '" + column + "'; the meanings are "
+                                    + possible.stream().map(Meaning::words).collect(Collectors.joining(", "))));
             String header = column.substring(0, equals).strip();
             if (meanings.put(header, meaning) != null) {
                 throw CliException.usage("--column names '" + header + "' twice; give each column one meaning");

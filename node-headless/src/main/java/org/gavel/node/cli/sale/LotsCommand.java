@@ -24,7 +24,13 @@ import picocli.CommandLine.ParentCommand;
             "Previews a list of lots as Gavel reads it. Needs no cluster and changes nothing.",
             "Reads CSV, TSV and xlsx files as spreadsheets save them. Columns are recognized by common headings, in any order."
         },
-        footer = {"", "Examples:", "  gavel-node lots \"Silent auction.xlsx\"", "  gavel-node lots list.csv --column \"Price=ignore\" --column \"D=start price\"", "  gavel-node lots list.csv --json"})
+        footer = {
+            "",
+            "Examples:",
+            "  gavel-node lots \"Silent auction.xlsx\"",
+            "  gavel-node lots list.csv --column \"Price=ignore\" --column \"D=start price\"",
+            "  gavel-node lots list.csv --json"
+        })
 public final class LotsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "the list of lots")
     Path file;

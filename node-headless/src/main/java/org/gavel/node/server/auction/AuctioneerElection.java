@@ -39,7 +39,12 @@ public final class AuctioneerElection extends LeaderElection {
 
     AuctioneerElection(
             NodeContext context, long number, ReplicatedGroup log, Roster roster, BooleanSupplier isReplacedInRing) {
-        super(context, log, number, context.links(), context.settings().timeouts().auctioneerRetry());
+        super(
+                context,
+                log,
+                number,
+                context.links(),
+                context.settings().timeouts().auctioneerRetry());
         this.number = number;
         this.log = log;
         this.roster = roster;

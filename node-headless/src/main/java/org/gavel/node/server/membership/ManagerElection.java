@@ -18,7 +18,12 @@ public final class ManagerElection extends LeaderElection {
     private int timeouts;
 
     ManagerElection(NodeContext context, RingGroup ring) {
-        super(context, ring.group(), Links.RING_GROUP, ring.links(), context.settings().timeouts().managerRetry());
+        super(
+                context,
+                ring.group(),
+                Links.RING_GROUP,
+                ring.links(),
+                context.settings().timeouts().managerRetry());
         this.ring = ring;
     }
 

@@ -175,7 +175,8 @@ final class SequentialLot implements SequentialObject<LotPosition> {
             case WITHDRAW -> at.is(Phase.SOLD) ? null : at.withPhase(Phase.WITHDRAWN);
             case ACCEPT ->
                 at.now().bids() > 0 && !at.is(Phase.SOLD) && !at.is(Phase.WITHDRAWN) ? at.withPhase(Phase.SOLD) : null;
-            case REOFFER -> at.is(Phase.SOLD) || at.is(Phase.PASSED) || at.phase().isByClock() ? startOver(at) : null;
+            case REOFFER ->
+                at.is(Phase.SOLD) || at.is(Phase.PASSED) || at.phase().isByClock() ? startOver(at) : null;
             case RESTORE -> at.is(Phase.WITHDRAWN) ? restore(at, command.answer()) : null;
             case PAUSE -> at.paused() ? null : at.withPaused(true);
             case RESUME -> at.paused() ? at.withPaused(false) : null;

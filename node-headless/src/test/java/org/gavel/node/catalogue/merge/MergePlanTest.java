@@ -64,9 +64,12 @@ class MergePlanTest {
                 row("1", "voucher", "Florist").toSell(),
                 row("2", "Voucher", "Bakery").toSell(),
                 row("3", "Voucher", "Cinema").toSell());
-        List<LotInfo> lots = List.of(lot("7", "Voucher", "Cinema", "open", 1), lot("12a", "Voucher", "Bakery", "open", 1));
+        List<LotInfo> lots =
+                List.of(lot("7", "Voucher", "Cinema", "open", 1), lot("12a", "Voucher", "Bakery", "open", 1));
 
-        assertThat(TitleMatching.numbered(rows, lots)).extracting(SaleLot::number).containsExactly("13", "12a", "7");
+        assertThat(TitleMatching.numbered(rows, lots))
+                .extracting(SaleLot::number)
+                .containsExactly("13", "12a", "7");
     }
 
     @Test
@@ -74,7 +77,9 @@ class MergePlanTest {
         Lot jam = row("1", "Jam", null);
         MergePlan shown = plan(jam, lot("1", "Bicycle", null, "open", 0));
 
-        assertThat(shown.covers(plan(jam, lot("1", "Bicycle", null, "open", 0)))).isTrue();
-        assertThat(shown.covers(plan(jam, lot("1", "Bicycle", null, "open", 1)))).isFalse();
+        assertThat(shown.covers(plan(jam, lot("1", "Bicycle", null, "open", 0))))
+                .isTrue();
+        assertThat(shown.covers(plan(jam, lot("1", "Bicycle", null, "open", 1))))
+                .isFalse();
     }
 }

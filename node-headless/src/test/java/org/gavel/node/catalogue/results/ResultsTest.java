@@ -35,7 +35,20 @@ class ResultsTest {
 
     private static AuctionInfo auction(String item, String state, long priceCents, String winner, String name) {
         return new AuctionInfo(
-                item + "-1", 7, item, "The " + item, state, null, List.of(), priceCents, name, 3, 0, null, null, winner);
+                item + "-1",
+                7,
+                item,
+                "The " + item,
+                state,
+                null,
+                List.of(),
+                priceCents,
+                name,
+                3,
+                0,
+                null,
+                null,
+                winner);
     }
 
     private static Ledger evening() {
@@ -57,7 +70,10 @@ class ResultsTest {
                 .extracting(bill -> bill.guest().label(), Bill::totalCents)
                 .containsExactlyInAnyOrder(
                         tuple("Anna (aa00)", 4_006L), tuple("Anna (bb00)", 2_000L), tuple(FORMULA, 100L));
-        assertThat(report.rows()).filteredOn(row -> !row.isSold()).extracting(ResultRow::lot).containsExactly("vase");
+        assertThat(report.rows())
+                .filteredOn(row -> !row.isSold())
+                .extracting(ResultRow::lot)
+                .containsExactly("vase");
     }
 
     /** 12.5% of 10.05 is 1.25625, and 12.5% of 30.01 is 3.75125. */
@@ -108,7 +124,8 @@ class ResultsTest {
 
     @Test
     void shouldTreatEverythingElseAsTheUsersFile() throws IOException {
-        Files.writeString(folder.resolve("edited.csv"), "\ufeffitem,title,bidder,price,premium,to pay,seller,notes\r\n");
+        Files.writeString(
+                folder.resolve("edited.csv"), "\ufeffitem,title,bidder,price,premium,to pay,seller,notes\r\n");
         Files.writeString(folder.resolve("page.html"), "<!doctype html><title>Bills, Gavel</title>");
         Files.writeString(folder.resolve("damaged.xlsx"), "Gavel");
         try (OutputStream out = Files.newOutputStream(folder.resolve("lots.xlsx"));

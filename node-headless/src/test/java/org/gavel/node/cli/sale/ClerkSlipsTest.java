@@ -22,11 +22,13 @@ class ClerkSlipsTest {
     @BeforeEach
     void startTheCluster() throws IOException {
         program.opener = new SimulatedHouse(5)::open;
-        Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,reserve\n1,Lamp,40,\n2,Sofa,100,150\n3,Jam,2,\n");
+        Files.writeString(
+                folder.resolve("lots.csv"), "lot,title,start price,reserve\n1,Lamp,40,\n2,Sofa,100,150\n3,Jam,2,\n");
     }
 
     private void sellTheLampAndBidOnTheSofa() {
-        assertThat(program.run("sell", folder.resolve("lots.csv").toString(), "--way", "live", "--as", "clara")).isZero();
+        assertThat(program.run("sell", folder.resolve("lots.csv").toString(), "--way", "live", "--as", "clara"))
+                .isZero();
         for (String command : new String[] {"47", "sold", "next", "48"}) {
             assertThat(clerk(command)).isZero();
         }
@@ -51,8 +53,21 @@ class ClerkSlipsTest {
     void aWordThatCouldMeanSomethingElseIsRefused() {
         sellTheLampAndBidOnTheSofa();
         for (String slip : List.of(
-                "end 2", "pause 2", "begin 3", "resume 2", "once 3", "desk Ben", "undo wrong paddle", "undo 2 48",
-                "withdraw 2 3", "withdraw 2 and 3", "49 120 130", "name 49 130", "extend 2 10", "correct 1 48", "void 1 2")) {
+                "end 2",
+                "pause 2",
+                "begin 3",
+                "resume 2",
+                "once 3",
+                "desk Ben",
+                "undo wrong paddle",
+                "undo 2 48",
+                "withdraw 2 3",
+                "withdraw 2 and 3",
+                "49 120 130",
+                "name 49 130",
+                "extend 2 10",
+                "correct 1 48",
+                "void 1 2")) {
             assertThat(clerk(slip)).as(slip).isEqualTo(2);
         }
         assertThat(clerk("undo because 48 only waved")).isZero();
@@ -95,7 +110,14 @@ class ClerkSlipsTest {
     @Test
     void thePromptCorrectsVoidsAndNamesThroughTheLedger() {
         sellTheLampAndBidOnTheSofa();
-        prompt(false, "correct sale-1/1 --paddle 48 --price 45", "void 3", "accept", "void 2 because she left", "end", "name 48 Ben");
+        prompt(
+                false,
+                "correct sale-1/1 --paddle 48 --price 45",
+                "void 3",
+                "accept",
+                "void 2 because she left",
+                "end",
+                "name 48 Ben");
         assertThat(program.err).singleElement().asString().contains("sale-1/3 is not sold yet");
         program.out.clear();
         program.run("checkout", "48", "--json");
@@ -107,7 +129,17 @@ class ClerkSlipsTest {
         program.opener = new SimulatedHouse(8)::open;
         sellTheLampAndBidOnTheSofa();
         clerk("name 47 Anna");
-        program.run("sell", folder.resolve("lots.csv").toString(), "--way", "silent", "--each", "1h", "--name", "tables", "--as", "clara");
+        program.run(
+                "sell",
+                folder.resolve("lots.csv").toString(),
+                "--way",
+                "silent",
+                "--each",
+                "1h",
+                "--name",
+                "tables",
+                "--as",
+                "clara");
         program.out.clear();
         program.run("clerk", "tables-2", "bid 3 47 5", "--as", "clara");
         assertThat(program.out).containsExactly("lot 3 Jam, 5.00 by Anna (47): asking 5.50");

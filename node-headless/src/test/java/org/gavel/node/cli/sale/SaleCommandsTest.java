@@ -26,9 +26,10 @@ class SaleCommandsTest {
 
     private void type(String expected) {
         Path file = folder.resolve("Our lots.csv");
-        String reading =
-                file + ": columns: lot = lot, title = title, start price = start price, reserve = reserve, donor = seller";
-        new Transcript(program).check(expected.replace("FILE", "\"" + file + "\"").replace("READING", reading));
+        String reading = file
+                + ": columns: lot = lot, title = title, start price = start price, reserve = reserve, donor = seller";
+        new Transcript(program)
+                .check(expected.replace("FILE", "\"" + file + "\"").replace("READING", reading));
     }
 
     @Test

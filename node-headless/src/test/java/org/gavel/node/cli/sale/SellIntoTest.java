@@ -65,8 +65,7 @@ class SellIntoTest {
         List<String> shown = List.copyOf(program.out);
 
         assertThat(lots()).containsExactly("1 Bicycle 90.00", "2 Lamp 45.00", "3 Jar of jam 3.00", "4 Cake 5.00");
-        assertThat(shown)
-                .contains("add lot 3 Jar of jam", "change lot 2 Lamp: the start price 40.00 becomes 45.00");
+        assertThat(shown).contains("add lot 3 Jar of jam", "change lot 2 Lamp: the start price 40.00 becomes 45.00");
     }
 
     @Test
@@ -134,7 +133,8 @@ class SellIntoTest {
             List<String> refusal = List.copyOf(program.err);
             program.err.clear();
 
-            assertThat(program.run("lots", folder.resolve("list.csv").toString())).isEqualTo(ExitCode.USAGE);
+            assertThat(program.run("lots", folder.resolve("list.csv").toString()))
+                    .isEqualTo(ExitCode.USAGE);
             assertThat(program.err).isEqualTo(refusal);
         }
         program.run("list");

@@ -9,8 +9,8 @@ import org.gavel.node.cli.Program;
 
 /**
  * Compares commands with a transcript. A command such as {@code $ bid lamp-1 50} is followed by its output, its error
- * lines prefixed with {@code !}, and its exit code as in {@code [4]} unless that is 0. A time of under a
- * second depends on the simulated network's delays, and is written as {@code MOMENTS}.
+ * lines prefixed with {@code !}, and its exit code as in {@code [4]} unless that is 0. A time of under a second depends
+ * on the simulated network's delays, and is written as {@code MOMENTS}.
  */
 public final class Transcript {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|\\S+");

@@ -26,7 +26,9 @@ class LedgerOfRingTest {
     }
 
     private void desk(String requestId, String saleId, CheckoutDesk.Action action, Uid clerk) {
-        assertThat(lab.say(new RingCommand.Desk(requestId, saleId, action, clerk)).accepted()).isTrue();
+        assertThat(lab.say(new RingCommand.Desk(requestId, saleId, action, clerk))
+                        .accepted())
+                .isTrue();
     }
 
     @Test
@@ -62,7 +64,8 @@ class LedgerOfRingTest {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         JsonObject old = JsonFields.element(new String(ring.snapshot(), StandardCharsets.UTF_8), "the snapshot")
                 .getAsJsonObject();
-        List.of("ledger", "desks", "paddles").forEach(field -> assertThat(old.remove(field)).isNotNull());
+        List.of("ledger", "desks", "paddles")
+                .forEach(field -> assertThat(old.remove(field)).isNotNull());
 
         RingState restored = new RingState();
         restored.restore(JsonFields.bytes(old));
@@ -113,7 +116,8 @@ class LedgerOfRingTest {
     @Test
     void shouldCountTheAuctionsThatItHasForgotten() {
         for (int i = 1; i <= AuctionDirectory.OVER_MAX + 2; i++) {
-            String auctionId = lab.say(RingLab.claim("lamp", "r" + i, 2, 3, 4, 5)).auctionId();
+            String auctionId =
+                    lab.say(RingLab.claim("lamp", "r" + i, 2, 3, 4, 5)).auctionId();
             lab.say(new RingCommand.Settle(auctionId, RingLab.closed(false)));
             lab.say(new RingCommand.Freed(auctionId));
         }

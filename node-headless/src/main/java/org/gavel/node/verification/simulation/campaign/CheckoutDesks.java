@@ -67,14 +67,17 @@ final class CheckoutDesks {
     // Each answer is handled in a step of its own, because a future would swallow a violation.
     private void read(SimulatedClient client) {
         busy.add(client.name());
-        client.host().execute(() -> client.client().ledger().whenComplete((ledger, failure) -> world.in(0, () -> {
-            busy.remove(client.name());
-            if (failure == null) {
-                check.onLedger(ledger);
-                coverage.count("bills compared with the model", ledger.bills().size());
-                act(client, ledger);
-            }
-        })));
+        client.host().execute(() -> client.client()
+                .ledger()
+                .whenComplete((ledger, failure) -> world.in(0, () -> {
+                    busy.remove(client.name());
+                    if (failure == null) {
+                        check.onLedger(ledger);
+                        coverage.count(
+                                "bills compared with the model", ledger.bills().size());
+                        act(client, ledger);
+                    }
+                })));
     }
 
     private void act(SimulatedClient client, Ledger ledger) {
@@ -92,7 +95,8 @@ final class CheckoutDesks {
 
     private Optional<Change> choose(Ledger ledger) {
         Changes changes = ledger.changes();
-        Optional<ResultRow> lot = any(ledger.rows().stream().filter(one -> one.hammer() != null).toList());
+        Optional<ResultRow> lot =
+                any(ledger.rows().stream().filter(one -> one.hammer() != null).toList());
         Optional<Guest> guest = any(ledger.guests());
         Optional<Bill> bill = any(ledger.bills());
         int paddle = 1 + random.nextInt(PADDLES);
@@ -117,13 +121,15 @@ final class CheckoutDesks {
     private void record(SimulatedClient client, Change change) {
         String reason = check.onSend(change);
         busy.add(client.name());
-        client.host().execute(() -> client.client().record(change, reason).whenComplete((ledger, failure) -> world.in(0, () -> {
-            busy.remove(client.name());
-            coverage.count("ledger " + change.getClass().getSimpleName().toLowerCase(Locale.ROOT)
-                    + (failure == null ? " recorded" : " refused"));
-            if (failure == null) {
-                check.onAcknowledged(reason, ledger);
-            }
-        })));
+        client.host().execute(() -> client.client()
+                .record(change, reason)
+                .whenComplete((ledger, failure) -> world.in(0, () -> {
+                    busy.remove(client.name());
+                    coverage.count("ledger " + change.getClass().getSimpleName().toLowerCase(Locale.ROOT)
+                            + (failure == null ? " recorded" : " refused"));
+                    if (failure == null) {
+                        check.onAcknowledged(reason, ledger);
+                    }
+                })));
     }
 }

@@ -117,7 +117,8 @@ final class ClerkBehaviour {
         if (sale.bidders().isEmpty() || onceIn(2)) {
             return sale.deskClosed() ? SaleWord.openDesk() : SaleWord.closeDesk();
         }
-        return SaleWord.admit(sale.bidders().get(random.nextInt(sale.bidders().size())).uid());
+        return SaleWord.admit(
+                sale.bidders().get(random.nextInt(sale.bidders().size())).uid());
     }
 
     private SaleWord randomCommand(SaleInfo sale) {

@@ -74,9 +74,12 @@ public final class LedgerCheck implements OperationObserver {
                 throw new Violation(InvariantNames.ENTRY_KEPT, "clients saw both " + known.get(i) + " and " + entry);
             }
         }
-        ledger.sales().stream().filter(one -> one.finished() && finished.containsKey(one.saleId())).forEach(this::checkSale);
+        ledger.sales().stream()
+                .filter(one -> one.finished() && finished.containsKey(one.saleId()))
+                .forEach(this::checkSale);
         List<LedgerModel.Account> expected = LedgerModel.bills(ledger.sales(), ledger.entries());
-        List<LedgerModel.Account> actual = ledger.bills().stream().map(LedgerCheck::account).toList();
+        List<LedgerModel.Account> actual =
+                ledger.bills().stream().map(LedgerCheck::account).toList();
         if (actual.size() != expected.size() || !actual.containsAll(expected)) {
             throw new Violation(InvariantNames.BILLS_RIGHT, "the bills are " + actual + ", but should be " + expected);
         }
@@ -106,7 +109,8 @@ public final class LedgerCheck implements OperationObserver {
                 .toList();
         List<String> billed = sale.lots().stream()
                 .filter(one -> one.winner() != null)
-                .map(one -> one.lot() + " " + one.winner().bidder().id() + " " + one.winner().priceCents())
+                .map(one -> one.lot() + " " + one.winner().bidder().id() + " "
+                        + one.winner().priceCents())
                 .toList();
         if (!billed.equals(heard)) {
             throw new Violation(
@@ -116,7 +120,8 @@ public final class LedgerCheck implements OperationObserver {
 
     static LedgerModel.Account account(Bill bill) {
         Stream<Integer> entries = Stream.concat(
-                bill.extras().stream().map(Bill.Extra::entry), bill.payments().stream().map(Bill.Paid::entry));
+                bill.extras().stream().map(Bill.Extra::entry),
+                bill.payments().stream().map(Bill.Paid::entry));
         return new LedgerModel.Account(
                 bill.guest().name().toLowerCase(Locale.ROOT),
                 Set.copyOf(bill.guest().paddles()),
@@ -138,9 +143,11 @@ public final class LedgerCheck implements OperationObserver {
             if (node.inside().isMember()) {
                 List<String> stored = stored(node);
                 for (String reason : sent.keySet()) {
-                    long times = stored.stream().filter(one -> one.contains(reason)).count();
+                    long times =
+                            stored.stream().filter(one -> one.contains(reason)).count();
                     if (times > 1 || times == 0 && acknowledgedAtMs.containsKey(reason)) {
-                        throw new Violation(InvariantNames.ENTRY_KEPT, node + " has " + reason + " " + times + " times");
+                        throw new Violation(
+                                InvariantNames.ENTRY_KEPT, node + " has " + reason + " " + times + " times");
                     }
                 }
             }

@@ -53,13 +53,15 @@ final class LedgerModel {
 
     static List<Account> bills(List<SaleResult> sales, List<LedgerEntry> entries) {
         LedgerModel model = new LedgerModel(entries);
-        List<SaleResult> billed = sales.stream().filter(one -> model.counts(one.saleId())).toList();
+        List<SaleResult> billed =
+                sales.stream().filter(one -> model.counts(one.saleId())).toList();
         billed.forEach(model::meetBidders);
         model.valid.forEach(model::postMoney);
-        model.newNames().filter(one -> model.counts(one.bidder().saleId())).forEach(one -> model.meet(one.bidder(), false));
-        billed.forEach(sale -> sale.lots().stream()
-                .filter(lot -> lot.winner() != null)
-                .forEach(lot -> model.postLot(sale, lot)));
+        model.newNames()
+                .filter(one -> model.counts(one.bidder().saleId()))
+                .forEach(one -> model.meet(one.bidder(), false));
+        billed.forEach(sale ->
+                sale.lots().stream().filter(lot -> lot.winner() != null).forEach(lot -> model.postLot(sale, lot)));
         model.newNames().forEach(model::rename);
         model.group();
         return model.accounts();
@@ -103,7 +105,8 @@ final class LedgerModel {
         if (bidder.paddle() > 0) {
             person.paddles.add(bidder.paddle());
         }
-        boolean realName = !bidder.name().isEmpty() && !bidder.name().equals(bidder.id().shortForm());
+        boolean realName =
+                !bidder.name().isEmpty() && !bidder.name().equals(bidder.id().shortForm());
         if (person.name.isEmpty() || realName && (inSale || !person.namedBySale)) {
             person.name = bidder.name();
             person.ownName = bidder.name();
@@ -114,7 +117,8 @@ final class LedgerModel {
 
     private void rename(Change.NewName newName) {
         Person person = people.get(key(newName.bidder()));
-        if (person != null && (person.client || person.ownName.equals(newName.bidder().name()))) {
+        if (person != null
+                && (person.client || person.ownName.equals(newName.bidder().name()))) {
             person.name = newName.name();
         }
     }
@@ -122,10 +126,15 @@ final class LedgerModel {
     private void postMoney(LedgerEntry entry) {
         String line = "entry " + entry.number();
         if (entry.change() instanceof Change.Charge it) {
-            postings.add(new Posting(meet(it.guest(), false), it.amount().currency(), line, it.amount().cents()));
+            postings.add(new Posting(
+                    meet(it.guest(), false),
+                    it.amount().currency(),
+                    line,
+                    it.amount().cents()));
         } else if (entry.change() instanceof Change.Payment it) {
-            it.amounts().forEach(
-                    one -> postings.add(new Posting(meet(it.guest(), false), one.currency(), line, -one.cents())));
+            it.amounts()
+                    .forEach(one ->
+                            postings.add(new Posting(meet(it.guest(), false), one.currency(), line, -one.cents())));
         }
     }
 
@@ -137,7 +146,8 @@ final class LedgerModel {
         for (LedgerEntry entry : valid) {
             if (entry.change() instanceof Change.Voiding it && it.hammer().equals(hammer)) {
                 sold = false;
-            } else if (entry.change() instanceof Change.Correction it && it.hammer().equals(hammer)) {
+            } else if (entry.change() instanceof Change.Correction it
+                    && it.hammer().equals(hammer)) {
                 sold |= it.buyer() != null;
                 buyer = Objects.requireNonNullElse(it.buyer(), buyer);
                 price = Objects.requireNonNullElse(it.priceCents(), price);
@@ -170,7 +180,8 @@ final class LedgerModel {
     private boolean isOneGuest(Person one, Person other) {
         return one.paddles.stream()
                 .filter(other.paddles::contains)
-                .anyMatch(paddle -> one.name.equalsIgnoreCase(other.name) || one.name.isEmpty() && namesOn(paddle) == 1);
+                .anyMatch(
+                        paddle -> one.name.equalsIgnoreCase(other.name) || one.name.isEmpty() && namesOn(paddle) == 1);
     }
 
     private long namesOn(int paddle) {
@@ -191,10 +202,14 @@ final class LedgerModel {
     }
 
     private Account account(List<Posting> lines) {
-        List<Person> guest =
-                people.values().stream().filter(one -> one.guest == lines.get(0).person.guest).toList();
+        List<Person> guest = people.values().stream()
+                .filter(one -> one.guest == lines.get(0).person.guest)
+                .toList();
         return new Account(
-                guest.stream().map(one -> one.name.toLowerCase(Locale.ROOT)).max(Comparator.naturalOrder()).orElseThrow(),
+                guest.stream()
+                        .map(one -> one.name.toLowerCase(Locale.ROOT))
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
                 guest.stream().flatMap(one -> one.paddles.stream()).collect(Collectors.toSet()),
                 lines.get(0).currency,
                 lines.stream().map(Posting::line).sorted().toList(),

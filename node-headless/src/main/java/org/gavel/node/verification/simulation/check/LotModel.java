@@ -168,15 +168,16 @@ final class LotModel {
     /** @param leaderName the high bidder's current name */
     String digest(boolean clocked, String leaderName) {
         return SaleDigest.lot(
-                number(),
-                state,
-                validBids.size(),
-                priceCents(),
-                minimumCents(),
-                leader(),
-                leaderName,
-                calls,
-                clocked ? endsAtMs : 0) + runnerUpDigest();
+                        number(),
+                        state,
+                        validBids.size(),
+                        priceCents(),
+                        minimumCents(),
+                        leader(),
+                        leaderName,
+                        calls,
+                        clocked ? endsAtMs : 0)
+                + runnerUpDigest();
     }
 
     private String runnerUpDigest() {

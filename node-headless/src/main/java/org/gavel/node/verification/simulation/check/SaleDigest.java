@@ -64,15 +64,16 @@ final class SaleDigest {
     private static String lot(LotInfo lot) {
         LotInfo.Bid second = lot.runnerUp();
         return lot(
-                lot.lot(),
-                lot.state(),
-                lot.bids(),
-                lot.priceCents(),
-                lot.minimumCents(),
-                lot.leader() == null ? Uid.NOBODY : Uid.parseHex(lot.leader()),
-                lot.leaderName(),
-                lot.calls(),
-                lot.endsAtMs()) + (second == null ? "" : runnerUp(second.bidder(), second.amountCents()));
+                        lot.lot(),
+                        lot.state(),
+                        lot.bids(),
+                        lot.priceCents(),
+                        lot.minimumCents(),
+                        lot.leader() == null ? Uid.NOBODY : Uid.parseHex(lot.leader()),
+                        lot.leaderName(),
+                        lot.calls(),
+                        lot.endsAtMs())
+                + (second == null ? "" : runnerUp(second.bidder(), second.amountCents()));
     }
 
     /** Renders a node's state of a sale. */
@@ -99,15 +100,15 @@ final class SaleDigest {
     private static String lot(LotState lot, boolean clocked) {
         Standing now = lot.standing();
         return lot(
-                lot.lot().number(),
-                lot.phase().word(),
-                now.bids(),
-                now.priceCents(),
-                now.minimumCents(),
-                now.leader(),
-                now.leaderName(),
-                lot.calls(),
-                clocked && lot.phase() == LotPhase.OPEN ? now.endsAtMs() : 0)
+                        lot.lot().number(),
+                        lot.phase().word(),
+                        now.bids(),
+                        now.priceCents(),
+                        now.minimumCents(),
+                        now.leader(),
+                        now.leaderName(),
+                        lot.calls(),
+                        clocked && lot.phase() == LotPhase.OPEN ? now.endsAtMs() : 0)
                 + runnerUp(lot.runnerUp().bidder().toString(), lot.runnerUp().amountCents());
     }
 }

@@ -234,7 +234,8 @@ final class SaleModel {
                             lot.settle();
                         });
             case "close-lots" -> closeLots(text(command, "lot"), nowMs);
-            case "accept" -> target != null && (open || target.is("passed")) && target.bids() > 0 ? end(target, true) : REFUSED;
+            case "accept" ->
+                target != null && (open || target.is("passed")) && target.bids() > 0 ? end(target, true) : REFUSED;
             case "reoffer" -> reoffer(lot(text(command, "lot")), nowMs);
             case "restore" -> restore(lot(text(command, "lot")), nowMs);
             case "move-end" -> moveEnd(text(command, "lot"), number(command, "byMs"), nowMs);

@@ -34,7 +34,8 @@ final class SaleParticipants {
     void join(Uid who, String name, int allotted) {
         if (allotted != 0 && !people.containsKey(who)) {
             boolean free = allotted > 0 && people.values().stream().noneMatch(one -> one.paddle == allotted);
-            people.put(who, new Person(free ? allotted : Math.max(FIRST_SPARE_PADDLE, nextOwnPaddle()), who.shortForm()));
+            people.put(
+                    who, new Person(free ? allotted : Math.max(FIRST_SPARE_PADDLE, nextOwnPaddle()), who.shortForm()));
         }
         join(who, name);
     }

@@ -33,7 +33,8 @@ class ResumeAfterOneWayCutTest {
         world.run(1_000);
         followers.forEach(follower -> world.restart(follower, true, true));
 
-        assertThat(world.runUntil(() -> world.active(auctionId) != null, 30_000)).isTrue();
+        assertThat(world.runUntil(() -> world.active(auctionId) != null, 30_000))
+                .isTrue();
         assertThat(check.judge(id -> false)).isEqualTo(1);
     }
 }

@@ -24,10 +24,14 @@ class LedgerModelTest {
     void shouldAgreeOnWhoIsOneGuestAndLoseNoMoneyByRenaming() {
         for (int seed = 1; seed <= 200; seed++) {
             Random random = new Random(seed);
-            List<SaleResult> sales = IntStream.range(0, 4).mapToObj(i -> sale("sale-" + i, random)).toList();
+            List<SaleResult> sales = IntStream.range(0, 4)
+                    .mapToObj(i -> sale("sale-" + i, random))
+                    .toList();
             List<LedgerEntry> entries = new ArrayList<>();
             Ledger ledger = Ledger.of(sales, entries);
-            long dueCents = Ledger.totals(ledger.bills(), bill -> bill.balanceCents()).get(0).cents();
+            long dueCents = Ledger.totals(ledger.bills(), bill -> bill.balanceCents())
+                    .get(0)
+                    .cents();
             for (int number = 1; number <= 8; number++) {
                 Guest guest = ledger.guests().get(random.nextInt(ledger.guests().size()));
                 boolean pays = random.nextBoolean();
@@ -37,9 +41,15 @@ class LedgerModelTest {
                 dueCents -= pays ? 1_00 : 0;
                 entries.add(new LedgerEntry(number, new Uid(1), "", 0, "", change));
                 ledger = Ledger.of(sales, entries);
-                List<LedgerModel.Account> bills = ledger.bills().stream().map(LedgerCheck::account).toList();
-                assertThat(bills).as("seed %d", seed).containsExactlyInAnyOrderElementsOf(LedgerModel.bills(sales, entries));
-                assertThat(bills.stream().mapToLong(LedgerModel.Account::balanceCents).sum()).isEqualTo(dueCents);
+                List<LedgerModel.Account> bills =
+                        ledger.bills().stream().map(LedgerCheck::account).toList();
+                assertThat(bills)
+                        .as("seed %d", seed)
+                        .containsExactlyInAnyOrderElementsOf(LedgerModel.bills(sales, entries));
+                assertThat(bills.stream()
+                                .mapToLong(LedgerModel.Account::balanceCents)
+                                .sum())
+                        .isEqualTo(dueCents);
             }
         }
     }
@@ -50,7 +60,8 @@ class LedgerModelTest {
             Bidder buyer = random.nextInt(6) == 0
                     ? new Bidder(saleId, new Uid(1 + random.nextInt(2)), paddle, "Dora")
                     : Bidder.inTheRoom(saleId, paddle, NAMES.get(random.nextInt(NAMES.size())));
-            lots.add(SaleResult.Lot.sold("" + paddle, "Lot", "", new SaleResult.Bid(buyer, random.nextInt(99_00)), null, 1));
+            lots.add(SaleResult.Lot.sold(
+                    "" + paddle, "Lot", "", new SaleResult.Bid(buyer, random.nextInt(99_00)), null, 1));
         }
         return new SaleResult(saleId, saleId, "EUR", 125, false, true, List.of(), lots);
     }
