@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +40,7 @@ final class ProcessCluster implements AutoCloseable {
     private final BindAddress bind = BindAddress.resolve("loopback");
     private final int port = NodeProcesses.freePort();
     private final String name = "it-" + Long.toHexString(new SecureRandom().nextLong());
-    private final List<Runnable> closers = new ArrayList<>();
+    private final List<Runnable> closers = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
     private final SecureRandom random = new SecureRandom();
     private final WatchedCluster watched;
