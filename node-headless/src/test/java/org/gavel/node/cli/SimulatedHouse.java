@@ -34,9 +34,14 @@ public final class SimulatedHouse {
     }
 
     public SimulatedHouse(World world) {
+        this(world, world::isSettled);
+    }
+
+    /** Uses a cluster that may never settle, such as one without a quorum. */
+    SimulatedHouse(World world, BooleanSupplier isReady) {
         this.world = world;
         world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
-        runUntil(world::isSettled);
+        runUntil(isReady);
     }
 
     private void runUntil(BooleanSupplier condition) {
