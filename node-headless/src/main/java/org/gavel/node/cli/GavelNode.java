@@ -34,6 +34,7 @@ import org.gavel.node.cli.ledger.CardsCommand;
 import org.gavel.node.cli.ledger.ChargeCommand;
 import org.gavel.node.cli.ledger.CheckoutCommand;
 import org.gavel.node.cli.ledger.CorrectCommand;
+import org.gavel.node.cli.ledger.EraseNamesCommand;
 import org.gavel.node.cli.ledger.GuestsCommand;
 import org.gavel.node.cli.ledger.LedgerCommand;
 import org.gavel.node.cli.ledger.ResultsCommand;
@@ -149,7 +150,7 @@ public final class GavelNode {
         return List.of(new StatusCommand(), new ListCommand(), new StartCommand(), new JoinCommand(), new BidCommand(), new LeaveCommand(), new KillCommand(),
                 new PauseCommand(), new IsolateCommand(), new ForgetCommand(), new ReleaseCommand(), new MoveNameCommand(), new SellCommand(), new SaleCommand(),
                 new ClerkCommand(), new ResultsCommand(), new CorrectCommand(), new CheckoutCommand(), new GuestsCommand(), new ChargeCommand(),
-                new LedgerCommand(), new CardsCommand(), new ExplainCommand());
+                new LedgerCommand(), new CardsCommand(), new EraseNamesCommand(), new ExplainCommand());
     }
 
     /** The client's words, without the program's name. */

@@ -8,6 +8,7 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.NodeInfo;
@@ -104,6 +105,14 @@ public interface AuctionHouse extends AutoCloseable {
      */
     default CompletableFuture<Ledger> checkout(String guest, PaymentMethod method) {
         return recordPrepared(ledger -> ledger.changes().pay(ledger.guest(guest), method), "");
+    }
+
+    /**
+     * Replaces the names of all guests and bidders with pseudonyms on every node, which cannot be undone. It is refused
+     * while an auction runs, and needs an operator if the cluster has any.
+     */
+    default CompletableFuture<Erasure> eraseNames() {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support erasing names"));
     }
 
     private CompletableFuture<Ledger> recordPrepared(Function<Ledger, Change> prepare, String reason) {

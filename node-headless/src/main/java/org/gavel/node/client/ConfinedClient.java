@@ -15,6 +15,7 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.NodeInfo;
@@ -134,6 +135,11 @@ public class ConfinedClient implements AuctionHouse {
     @Override
     public CompletableFuture<Ledger> recordAll(List<Change> changes, String reason) {
         return call(c -> c.recordAll(changes, reason));
+    }
+
+    @Override
+    public CompletableFuture<Erasure> eraseNames() {
+        return call(AuctionClient::eraseNames);
     }
 
     @Override

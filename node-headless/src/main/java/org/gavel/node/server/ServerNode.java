@@ -294,6 +294,7 @@ public final class ServerNode {
             auctions.beat();
             api.replicas().beat();
             api.lostMachines().beat();
+            api.eraser().beat();
             api.status().publish();
         }
     }

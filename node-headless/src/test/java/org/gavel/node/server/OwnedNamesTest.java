@@ -176,6 +176,25 @@ class OwnedNamesTest {
         assertThat(answer(anna.client().record(title, "")).entries()).hasSize(2);
     }
 
+    @Test
+    void shouldLetOnlyAnOperatorEraseNames() {
+        start(new Operator("anna", LAPTOP.open()));
+        SimulatedClient anna = client("anna", LAPTOP);
+        answer(anna.client().record(new Change.Title("Spring fair"), ""));
+        assertThatThrownBy(() -> answer(client("bertram", PHONE).client().record(new Change.Title("Fair"), "")))
+                .hasMessageContaining("operator (anna)");
+        assertThatThrownBy(() -> answer(anna.client().moveName("bertram"))).hasMessageContaining("nobody else");
+        assertThatThrownBy(() -> answer(client("bertram", PHONE).client().eraseNames()))
+                .hasMessageContaining("operator (anna)");
+        assertThat(world.manager().inside().ringState().snapshot()).asString().contains("bertram");
+
+        assertThat(answer(anna.client().eraseNames()).confirmed()).hasSize(6);
+        assertThat(world.manager().inside().ringState().snapshot())
+                .asString()
+                .doesNotContain("bertram")
+                .contains("erase-names");
+    }
+
     /** Another person sets up a new machine under the same name. */
     @Test
     void shouldKeepANodesNameForItsMachine() {

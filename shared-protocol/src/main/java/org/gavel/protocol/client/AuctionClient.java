@@ -52,6 +52,7 @@ public final class AuctionClient {
     private final NameClaim name;
     private final LedgerReader ledgerReader;
     private final LedgerWriter ledgerWriter;
+    private final ErasureCalls erasures;
     private final Map<String, AuctionSession> sessions = new LinkedHashMap<>();
     private final Map<Long, AuctionSession> sessionsByGroup = new LinkedHashMap<>();
     private boolean closed;
@@ -65,7 +66,9 @@ public final class AuctionClient {
         calls = new ServerCalls(host, links, settings);
         faults = new FaultCalls(host, links, settings);
         name = new NameClaim(host, calls, settings.name());
-        ledgerReader = new LedgerReader(host, calls, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting());
+        ledgerReader = new LedgerReader(host, calls, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
+                this::forgetEndedSessions);
+        erasures = new ErasureCalls(host, links, settings, calls);
         ledgerWriter = new LedgerWriter(calls, ledgerReader, settings.name());
     }
 
@@ -197,6 +200,11 @@ public final class AuctionClient {
         return name.afterClaim(() -> ledgerWriter.record(changes, reason));
     }
 
+    /** Replaces the names of all guests and bidders with pseudonyms, and reports which nodes have rewritten their logs. */
+    public CompletableFuture<Erasure> eraseNames() {
+        return erasures.erase(this::status);
+    }
+
     /** Leaves: ends all sessions of this bidder in that auction. */
     public CompletableFuture<LeaveResult> leave(String auctionId) {
         return withSession(auctionId, AuctionSession::leave);
@@ -239,6 +247,7 @@ public final class AuctionClient {
         closed = true;
         calls.close();
         faults.close();
+        erasures.close();
         eachSession(AuctionSession::close);
     }
 
@@ -291,7 +300,10 @@ public final class AuctionClient {
             calls.onHeard();
             switch (message.type()) {
                 case LOOKUP_REPLY -> onLookupReply((Message.LookupReply) message);
-                case REPLY -> calls.onReply(from, (Message.Reply) message);
+                case REPLY -> {
+                    calls.onReply(from, (Message.Reply) message);
+                    erasures.onReply(from, (Message.Reply) message);
+                }
                 case FAULT_REPLY -> faults.onReply((Message.FaultReply) message);
                 case REFUSED -> calls.onRefused((Message.Refused) message);
                 case PROBE -> answerProbe(from, address, group, (Message.Probe) message);

@@ -27,8 +27,9 @@ public record LedgerPage(
      * @param foundation identifies the ring that they came from
      * @param epoch the epoch of that ring's view when they were read
      * @param lastRequestId the request that added the last of them, or an empty string
+     * @param erasure the ID of the latest erasure of names that they reflect, or an empty string
      */
-    public record Position(long foundation, long epoch, int entries, String lastRequestId) {
-        static final Position START = new Position(0, 0, 0, "");
+    public record Position(long foundation, long epoch, int entries, String lastRequestId, String erasure) {
+        static final Position START = new Position(0, 0, 0, "", "");
     }
 }

@@ -48,6 +48,8 @@ final class LedgerReader {
     private final ServerCalls calls;
     private final Function<String, CompletableFuture<SaleInfo>> sales;
     private final Predicate<String> isReconnecting;
+    /** Makes the client forget the finished sales, whose names are out of date. */
+    private final Runnable onErased;
     /** The last known state of each sale, by the number of its group, because another ring may reuse a sale's ID. */
     private final Map<Long, SaleResult> known = new HashMap<>();
 
@@ -58,7 +60,9 @@ final class LedgerReader {
             Host host,
             ServerCalls calls,
             Function<String, CompletableFuture<SaleInfo>> sales,
-            Predicate<String> isReconnecting) {
+            Predicate<String> isReconnecting,
+            Runnable onErased) {
+        this.onErased = onErased;
         this.host = host;
         this.calls = calls;
         this.sales = sales;
@@ -79,6 +83,10 @@ final class LedgerReader {
         return calls.call("ledger", GSON.toJson(before.next())).thenCompose(body -> {
             LedgerPage page = AuctionClient.read(body, LedgerPage.class);
             Copy after = extend(before, page);
+            if (!after.next().erasure().equals(before.next().erasure())) {
+                known.clear();
+                onErased.run();
+            }
             if (copy == before || after.entries().size() > copy.entries().size()) {
                 copy = after; // A slow answer must not replace the result of a later reading.
             }

@@ -82,7 +82,7 @@ final class ServerCalls {
     }
 
     /**
-     * @param kind     list, status, start, forget, release, name, move-name, ledger, record, desk or paddle
+     * @param kind     list, status, start, forget, release, name, move-name, ledger, record, desk, paddle or erase-names
      * @param argument JSON
      * @return the answer's JSON
      */

@@ -136,6 +136,11 @@ public final class MemoryStore implements Store {
     }
 
     @Override
+    public void purge(Set<Long> keptGroups, Runnable onStored) {
+        complete(onStored, () -> disk.groups.keySet().retainAll(keptGroups));
+    }
+
+    @Override
     public Optional<Recovered> recover(long group) {
         return Optional.ofNullable(disk.groups.get(group)).map(GroupLog::recovered);
     }

@@ -2,6 +2,7 @@ package org.gavel.protocol.host;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The logs of one node, one per replicated group, and its facts. Whatever promises or acknowledges waits for {@code onStored}: it is called on the host's thread in
@@ -39,6 +40,9 @@ public interface Store {
 
     /** Forgets all about a group. */
     void drop(long group, Runnable onStored);
+
+    /** Drops every group except these, and removes all bytes that were superseded, such as entries before a snapshot and former facts. */
+    void purge(Set<Long> keptGroups, Runnable onStored);
 
     /** What a group's last start left, or empty. The last entry may be torn: its process ended within the write, and has acknowledged nothing of it. */
     Optional<Recovered> recover(long group);

@@ -23,8 +23,8 @@ import org.gavel.protocol.wire.MessageCodec;
  * command, and the protocols receive it as if there had been no challenge.
  */
 final class OperatorAuthenticator {
-    /** These requests stop waiting for missing nodes or reassign a user's name. */
-    private static final Set<String> REQUESTS = Set.of("forget", "release", "move-name");
+    /** These requests stop waiting for missing nodes, reassign a user's name or erase all names. */
+    private static final Set<String> REQUESTS = Set.of("forget", "release", "move-name", "erase-names");
 
     private static final byte[] PURPOSE = "gavel operator's word ".getBytes(StandardCharsets.UTF_8);
     /** The number of recently sent commands that are kept in case a node asks for a signature. */

@@ -118,6 +118,11 @@ public final class EventHistory {
 
     // ---------------------------------------------------------------- Eviction
 
+    /** Evicts everything except the events of elections and failovers, which name only nodes. */
+    void keepOnlyElections() {
+        evict(event -> !event.isOfLeadership());
+    }
+
     private void evictOldestElection() {
         TraceEvent oldest = kept.stream()
                 .map(Kept::event)

@@ -97,6 +97,11 @@ public final class Watchers {
         links.send(node, Links.NODE_GROUP, new Message.Recalled(recall.before(), piece.next(), MonitorJson.write(piece.events())));
     }
 
+    /** Drops the remembered events that may name a bidder. */
+    public void forgetAllButElections() {
+        memory.keepOnlyElections();
+    }
+
     /** Remembers an event, and keeps it for the next batch if anybody watches; the oldest goes when the queue is full. */
     public void offer(TraceEvent event) {
         memory.add(event);

@@ -28,7 +28,7 @@ final class LedgerPages {
         ViewId view = state.view().id();
         LedgerEntries ledger = state.ledger();
         LedgerPage.Position known = RequestArguments.ledgerPosition(request);
-        int after = isReusable(known, view, ledger) ? known.entries() : 0;
+        int after = isReusable(known, view, ledger, state.erasure()) ? known.entries() : 0;
         List<JsonObject> entries = ledger.page(after);
         int end = after + entries.size();
         boolean more = end < ledger.size();
@@ -37,7 +37,8 @@ final class LedgerPages {
                 entries,
                 end > ledger.size()
                         ? known
-                        : new LedgerPage.Position(view.foundation(), view.epoch(), end, ledger.requestOf(end)),
+                        : new LedgerPage.Position(
+                                view.foundation(), view.epoch(), end, ledger.requestOf(end), state.erasure()),
                 more,
                 more ? List.of() : reporter.auctions(true),
                 state.auctions().stream()
@@ -51,12 +52,12 @@ final class LedgerPages {
      * A client keeps its entries if they match this node's, or if this node lags behind. A node with a later view
      * cannot lag, so the entries that it lacks were lost when an operator forgot their nodes.
      */
-    private static boolean isReusable(LedgerPage.Position known, ViewId view, LedgerEntries ledger) {
+    private static boolean isReusable(LedgerPage.Position known, ViewId view, LedgerEntries ledger, String erasure) {
         if (known.foundation() != view.foundation() || known.entries() < 0) {
             return false;
         }
         return known.entries() > ledger.size()
                 ? view.epoch() <= known.epoch()
-                : ledger.requestOf(known.entries()).equals(known.lastRequestId());
+                : ledger.requestOf(known.entries()).equals(known.lastRequestId()) && erasure.equals(known.erasure());
     }
 }

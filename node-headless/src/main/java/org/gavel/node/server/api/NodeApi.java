@@ -18,7 +18,8 @@ public record NodeApi(
         RingHealth health,
         ReplicaReports replicas,
         LeftoverNodes leftovers,
-        LostMachines lostMachines) {
+        LostMachines lostMachines,
+        DiskEraser eraser) {
 
     /** Constructs the services and gives each the collaborators that it needs. */
     public static NodeApi create(
@@ -34,9 +35,10 @@ public record NodeApi(
         LeftoverNodes leftovers = new LeftoverNodes(context);
         LostMachines lostMachines = new LostMachines(context, current);
         ClusterReporter reporter = new ClusterReporter(context, current, health, replicas, lostMachines);
+        DiskEraser eraser = new DiskEraser(context, current, auctions, watchers);
         return new NodeApi(
                 new LookupHandler(context, current, auctions, health, replicas, leftovers),
-                new RequestHandler(context, current, health, reporter),
+                new RequestHandler(context, current, health, reporter, eraser),
                 new FaultHandler(context, control),
                 new OperatorAudit(context, current),
                 new StatusPublisher(context, current, auctions, health, watchers, detector, links),
@@ -44,6 +46,7 @@ public record NodeApi(
                 health,
                 replicas,
                 leftovers,
-                lostMachines);
+                lostMachines,
+                eraser);
     }
 }

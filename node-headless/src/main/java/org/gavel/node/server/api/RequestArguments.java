@@ -22,7 +22,8 @@ final class RequestArguments {
                 Long.parseLong(field(request, "foundation")),
                 Long.parseLong(field(request, "epoch")),
                 Integer.parseInt(field(request, "entries")),
-                field(request, "lastRequestId"));
+                field(request, "lastRequestId"),
+                field(request, "erasure"));
     }
 
     static String field(Message.Request request, String name) {

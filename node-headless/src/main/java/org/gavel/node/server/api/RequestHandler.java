@@ -20,8 +20,11 @@ public final class RequestHandler {
     private final RingHealth health;
     private final ClusterReporter reporter;
     private final LedgerPages ledgerPages;
+    private final DiskEraser eraser;
 
-    RequestHandler(NodeContext context, CurrentRing current, RingHealth health, ClusterReporter reporter) {
+    RequestHandler(
+            NodeContext context, CurrentRing current, RingHealth health, ClusterReporter reporter, DiskEraser eraser) {
+        this.eraser = eraser;
         this.context = context;
         this.current = current;
         this.health = health;
@@ -33,7 +36,7 @@ public final class RequestHandler {
         RequestKind kind = RequestKind.of(request);
         boolean hasQuorum =
                 current.isManager() && current.view() != null && !current.ring().isPaused();
-        if (!health.answersForRing() && !hasQuorum) {
+        if (!health.answersForRing() && !hasQuorum && kind != RequestKind.ERASED) {
             return;
         }
         if (kind == RequestKind.PADDLE && current.desk().ledger().giveAllottedPaddle(client, request)) {
@@ -70,6 +73,8 @@ public final class RequestHandler {
             case RECORD -> current.desk().ledger().onRecord(client, request);
             case DESK -> current.desk().ledger().onDesk(client, request);
             case PADDLE -> current.desk().ledger().onPaddle(client, request);
+            case ERASE_NAMES -> current.desk().ledger().onErase(client, request);
+            case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
     }

@@ -16,6 +16,9 @@ enum RequestKind {
     RECORD("record"),
     DESK("desk"),
     PADDLE("paddle"),
+    ERASE_NAMES("erase-names"),
+    /** Asks a node which erasure it has completed on its own disk. Every node answers it. */
+    ERASED("erased"),
     /** Stands for every kind that this version does not know. */
     UNKNOWN("");
 
@@ -34,6 +37,6 @@ enum RequestKind {
 
     /** Returns true if the request changes nothing, so that a node can answer it without a quorum. */
     boolean isQuery() {
-        return this == LIST || this == STATUS || this == LEDGER;
+        return this == LIST || this == STATUS || this == LEDGER || this == ERASED;
     }
 }

@@ -71,6 +71,11 @@ public final class LedgerService {
         });
     }
 
+    /** Erases the guests' names. In a cluster with operators, the link layer has already demanded one's signature. */
+    public void onErase(NodeRef client, Message.Request request) {
+        decide(client, request, RingCommand.Erase::read);
+    }
+
     /** Answers with the bidder's paddle, and returns false if the bidder has none yet. */
     public boolean giveAllottedPaddle(NodeRef client, Message.Request request) {
         OptionalInt paddle = ring.state().paddles().of(request.client());
@@ -92,6 +97,8 @@ public final class LedgerService {
             answers.onDecided(enter.requestId());
         } else if (command instanceof RingCommand.Desk desk) {
             answers.onDecided(desk.requestId());
+        } else if (command instanceof RingCommand.Erase erase) {
+            answers.onDecided(erase.requestId());
         } else if (command instanceof RingCommand.Paddle request) {
             OptionalInt paddle = ring.state().paddles().of(request.bidder());
             if (paddle.isPresent()) {

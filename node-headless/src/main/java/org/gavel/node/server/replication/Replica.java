@@ -277,6 +277,14 @@ final class Replica implements EntrySource {
         nextSnapshot = presentImage();
     }
 
+    /** Replaces all committed entries with a snapshot of the present state. */
+    void compact() {
+        flush();
+        keep(presentImage());
+        log.compactTo(commitIndex);
+        nextSnapshot = null;
+    }
+
     /** All that the committed entries have come to; nothing else, whatever the log holds behind them. */
     SnapshotImage presentImage() {
         return new SnapshotImage(commitIndex, log.epochAt(commitIndex), log.checksumAt(commitIndex), log.timeAt(commitIndex),

@@ -52,6 +52,11 @@ public final class ReplicatedGroup implements EntrySource {
         replica.whenAppliedIsStored(done);
     }
 
+    /** Replaces all committed entries with a snapshot, in memory and in the store. Peers that lack them get the snapshot. */
+    public void compact() {
+        replica.compact();
+    }
+
     // ---------------------------------------------------------------- messages
 
     /**

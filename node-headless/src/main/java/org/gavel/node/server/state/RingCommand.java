@@ -198,6 +198,27 @@ public sealed interface RingCommand {
         }
     }
 
+    /**
+     * Replaces the names of all guests and bidders with pseudonyms.
+     *
+     * @param erasure a random ID by which nodes confirm this erasure, and clients notice it
+     */
+    record Erase(String requestId, String erasure) implements RingCommand {
+        /** Reads the field that a client's request and the log entry share. */
+        public static Erase read(JsonFields in, String requestId) throws MalformedException {
+            String erasure = in.text("erasure", REQUEST_ID_CHARS_MAX);
+            if (erasure.isEmpty()) {
+                throw new MalformedException("the erasure has no ID");
+            }
+            return new Erase(requestId, erasure);
+        }
+
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "requestId", requestId, "erasure", erasure);
+        }
+    }
+
     /** This ring, which has sold nothing, gives itself up for another foundation of the same cluster. Concerns the nodes, not the state. */
     record Dissolve(String reason) implements RingCommand {
         @Override
@@ -228,6 +249,7 @@ public sealed interface RingCommand {
             case "enter" -> Enter.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("by"), in.number("atMs"));
             case "desk" -> Desk.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
             case "paddle" -> new Paddle(in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("bidder"));
+            case "erase" -> Erase.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
             case "dissolve" -> new Dissolve(in.textOr("reason", TEXT_CHARS_MAX, ""));
             default -> throw new MalformedException("unknown ring command");
         };

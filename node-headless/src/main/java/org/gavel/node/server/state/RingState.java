@@ -1,6 +1,7 @@
 package org.gavel.node.server.state;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class RingState implements StateMachine {
     private boolean founded;
     private boolean dissolved;
     private long auctionsStarted;
+    private String erasure = "";
 
     /** What {@code replication} puts into a config entry as its payload. */
     public static String payload(RingView view) {
@@ -101,6 +103,7 @@ public final class RingState implements StateMachine {
             case "enter" -> once(((RingCommand.Enter) command).requestId(), command, () -> enter((RingCommand.Enter) command));
             case "desk" -> once(((RingCommand.Desk) command).requestId(), command, () -> outcome(command, checkoutDesk.apply((RingCommand.Desk) command)));
             case "paddle" -> outcome(command, paddles.allot(((RingCommand.Paddle) command).bidder()));
+            case "erase" -> once(((RingCommand.Erase) command).requestId(), command, () -> erase((RingCommand.Erase) command));
             case "dissolve" -> dissolve();
             default -> throw new IllegalStateException("a parsed command has no handler");
         };
@@ -148,6 +151,19 @@ public final class RingState implements StateMachine {
 
     private RingOutcome enter(RingCommand.Enter command) {
         return outcome(command, dissolved ? Optional.of(MERGING) : ledger.append(command));
+    }
+
+    private RingOutcome erase(RingCommand.Erase command) {
+        Optional<String> refusal = NameEraser.refusal(directory.all());
+        if (refusal.isEmpty()) {
+            try {
+                restore(JsonFields.bytes(NameEraser.erase(toJson())));
+                erasure = command.erasure();
+            } catch (MalformedException e) {
+                return RingOutcome.rejected(command.type(), "no name was erased, because " + e.getMessage());
+            }
+        }
+        return outcome(command, refusal);
     }
 
     private static RingOutcome outcome(RingCommand command, Optional<String> refusal) {
@@ -236,6 +252,11 @@ public final class RingState implements StateMachine {
     /** True once any auction was started or any ledger entry was made in this foundation: it never dissolves into another. */
     public boolean sold() {
         return auctionsStarted > 0 || ledger.size() > 0;
+    }
+
+    /** Returns the ID of the latest erasure of names, or an empty string if there was none. */
+    public String erasure() {
+        return erasure;
     }
 
     public LedgerEntries ledger() {
@@ -344,9 +365,14 @@ public final class RingState implements StateMachine {
 
     @Override
     public byte[] snapshot() {
-        return JsonFields.bytes(Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved, "auctionsStarted", auctionsStarted, "items", items.toJson(),
+        return JsonFields.bytes(toJson());
+    }
+
+    private JsonObject toJson() {
+        return Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved, "auctionsStarted", auctionsStarted, "items", items.toJson(),
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
-            "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson()));
+            "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
+            "erasure", erasure.isEmpty() ? null : erasure);
     }
 
     @Override
@@ -364,7 +390,9 @@ public final class RingState implements StateMachine {
         EventPaddles restoredPaddles = EventPaddles.of(in.uids("paddles", EventPaddles.LAST));
         boolean restoredFounded = in.flagOr("founded", false);
         boolean restoredDissolved = in.flagOr("dissolved", false);
+        String restoredErasure = in.textOr("erasure", RingCommand.REQUEST_ID_CHARS_MAX, "");
         auctionsStarted = in.number("auctionsStarted");
+        erasure = restoredErasure;
         founded = restoredFounded;
         dissolved = restoredDissolved;
         view = restored;

@@ -65,6 +65,25 @@ class LedgerCommandsTest {
     }
 
     @Test
+    void shouldEraseNamesOnlyAfterTheSaleAndAConfirmation() {
+        succeed("guests 47 Anna Berger");
+        assertThat(run("erase-names --yes")).isNotZero();
+        assertThat(program.err.toString()).contains("evening-1 is still running");
+        clerk("evening-1", "next", "passed");
+        run("clerk evening-1 end");
+        assertThat(run("erase-names")).isNotZero();
+        assertThat(program.err.toString()).contains("1 bill is unpaid", "results --save", "--yes");
+
+        // Each attempt advances the simulated time, until the sale's nodes are free.
+        for (int attempt = 0; attempt < 2_000 && run("erase-names --yes") != 0; attempt++) {
+            assertThat(program.err.toString()).contains("has just ended");
+        }
+        assertThat(program.out.toString()).contains("Erased on: ", "What remains:");
+        assertThat(succeed("checkout 47").toString()).contains("Guest ", "66.00 EUR").doesNotContain("Berger");
+        assertThat(json("erase-names --yes").get(0).getAsJsonArray("confirmed")).hasSize(5);
+    }
+
+    @Test
     void shouldCorrectALotAndCheckOutItsBuyerAfterTheSale() {
         clerk("evening-1", "next", "passed");
         run("clerk evening-1 end");

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -45,9 +46,15 @@ public final class FileStore implements Store, AutoCloseable {
 
     public static final String FACTS_FILE = "node.log";
     private static final Pattern NAME = Pattern.compile("(?:group-([0-9a-f]{1,16})|node)\\.log");
+    /** Matches the files that were set aside as damaged, and those of an interrupted rewrite. */
+    private static final Pattern LEFTOVER = Pattern.compile(NAME.pattern() + "\\.(?:damaged-[0-9]+|new)");
 
     /** A queued write, which may wait {@code delayMs} for others. If {@code changes} is null, the file is deleted. */
-    private record Write(long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs) {
+    private record Write(long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs, boolean purges) {
+        Write(long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs) {
+            this(group, whole, changes, onStored, delayMs, false);
+        }
+
         Write(long group, boolean whole, List<Change> changes, Runnable onStored) {
             this(group, whole, changes, onStored, 0);
         }
@@ -58,7 +65,9 @@ public final class FileStore implements Store, AutoCloseable {
     private final Executor hostThread;
     private final Consumer<IOException> onFailure;
     /** Mirrors what the files will contain once all queued writes are complete. */
-    private final MemoryStore memory = new MemoryStore(new MemoryStore.Disk(), Runnable::run);
+    private final MemoryStore.Disk mirror = new MemoryStore.Disk();
+
+    private final MemoryStore memory = new MemoryStore(mirror, Runnable::run);
 
     private final Map<String, String> facts = new LinkedHashMap<>();
     private final Map<Long, Long> addedBytes = new HashMap<>();
@@ -363,6 +372,20 @@ public final class FileStore implements Store, AutoCloseable {
         writes.add(new Write(group, true, null, onStored));
     }
 
+    /** Rewrites every file that is kept, and deletes the others, including those that were set aside as damaged. */
+    @Override
+    public void purge(Set<Long> keptGroups, Runnable onStored) {
+        for (long group : mirror.groups()) {
+            if (keptGroups.contains(group)) {
+                writes.add(new Write(group, true, whole(group), null));
+            } else {
+                drop(group, null);
+            }
+        }
+        addedBytes.clear();
+        writes.add(new Write(FACTS, true, whole(FACTS), onStored, 0, true));
+    }
+
     @Override
     public Optional<Recovered> recover(long group) {
         return memory.recover(group);
@@ -452,6 +475,9 @@ public final class FileStore implements Store, AutoCloseable {
             if (write.whole) {
                 added.remove(write.group); // The rewrite or deletion supersedes earlier appends.
                 replace(write);
+                if (write.purges) {
+                    deleteLeftovers();
+                }
             } else {
                 added.computeIfAbsent(write.group, group -> new ArrayList<>()).addAll(write.changes);
             }
@@ -493,6 +519,17 @@ public final class FileStore implements Store, AutoCloseable {
         if (removed != null) {
             removed.delete();
         }
+    }
+
+    private void deleteLeftovers() throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
+            for (Path file : all.toList()) {
+                if (LEFTOVER.matcher(file.getFileName().toString()).matches()) {
+                    FileNames.delete(file);
+                }
+            }
+        }
+        FileNames.forceDirectory(directory, disk);
     }
 
     private Journal journal(long group) throws IOException {

@@ -115,6 +115,15 @@ final class SimulatedStore implements Store {
     }
 
     @Override
+    public void purge(Set<Long> keptGroups, Runnable onStored) {
+        underWay.add(NOTHING_LEFT);
+        memory.purge(keptGroups, () -> {
+            disk.torn.clear();
+            onStored.run();
+        });
+    }
+
+    @Override
     public Optional<Recovered> recover(long group) {
         byte[] tail = disk.torn.get(group);
         if (tail == null) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Store;
@@ -225,6 +226,11 @@ final class SmallHost implements Host, Links, Store {
     @Override
     public void storeSnapshot(long group, long index, byte[] snapshot, Runnable onStored) {
         write("snapshot", onStored);
+    }
+
+    @Override
+    public void purge(Set<Long> keptGroups, Runnable onStored) {
+        throw new UnsupportedOperationException("the model checker does not erase names");
     }
 
     @Override

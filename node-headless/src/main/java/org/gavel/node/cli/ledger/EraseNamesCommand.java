@@ -1,0 +1,91 @@
+package org.gavel.node.cli.ledger;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.command.Question;
+import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.Erasure;
+import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.wire.Json;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Removes the guests' names from every node's disk, and says what remains. */
+@Command(
+        name = "erase-names",
+        description = {
+            "Removes the names of guests and bidders from every node's disk after the event, and says what remains.",
+            "Paddles and amounts stay. This cannot be undone, so save the results first."
+        },
+        footer = {"", "Example:", "  gavel-node results --save results.csv", "  gavel-node erase-names"})
+public final class EraseNamesCommand extends ClientCommand {
+    private static final String RISK = "Erasing the guests' names cannot be undone. If you still need them, "
+            + "save them first with 'results --save FILE'.";
+    private static final List<String> REMAINS = List.of(
+            "paddles, bidder IDs, amounts and times",
+            "the lots with their donors' names, and the texts of extra charges",
+            "the names of operators and nodes",
+            "all names on any node that is not listed as erased; it erases them when it rejoins this cluster",
+            "backups, console logs, recordings, guest lists, and saved results, bills and cards",
+            "whatever is stored on each bidder's and clerk's own computer",
+            "deleted data that a recovery tool may find on a disk that is not encrypted");
+
+    @Option(names = "--yes", description = "erase without asking")
+    boolean yes;
+
+    @Override
+    public int run(AuctionHouse house) {
+        Ledger ledger = await(house.ledger());
+        for (SaleResult sale : ledger.sales()) {
+            if (!sale.finished()) {
+                throw new CliException(
+                        ExitCode.REFUSED, sale.saleId() + " is still running; erase the names after it has ended");
+            }
+        }
+        warn(ledger.unpaid().size(), "unpaid");
+        warn(ledger.refundsDue().size(), "due a refund");
+        if (!yes) {
+            Question.ask(context, RISK, "Erase the names?");
+        }
+        report(await(house.eraseNames()));
+        return ExitCode.DONE;
+    }
+
+    private void warn(int bills, String state) {
+        if (bills > 0) {
+            context.lines()
+                    .err((bills == 1 ? "1 bill is " : bills + " bills are ") + state
+                            + " (see 'checkout'). Without names, only the paddle identifies the guest.");
+        }
+    }
+
+    private void report(Erasure erasure) {
+        if (json()) {
+            out(
+                    Json.object(
+                            "confirmed", Json.array(erasure.confirmed(), NodeInfo::name),
+                            "unconfirmed", Json.array(erasure.unconfirmed(), NodeInfo::name),
+                            "remains", Json.array(REMAINS, line -> line)),
+                    "");
+            return;
+        }
+        out("The guests are now called Guest A, Guest B and so on.");
+        if (!erasure.confirmed().isEmpty()) {
+            out("Erased on: " + names(erasure.confirmed()));
+        }
+        if (!erasure.unconfirmed().isEmpty()) {
+            out("Not confirmed by: " + names(erasure.unconfirmed()) + ". Switch them on and run this command again.");
+        }
+        out("What remains:");
+        REMAINS.forEach(line -> out("- " + line));
+    }
+
+    private static String names(List<NodeInfo> nodes) {
+        return nodes.stream().map(NodeInfo::name).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,64 @@
+package org.gavel.node.server.api;
+
+import java.util.Set;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Auctions;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.Watchers;
+
+/**
+ * Removes the names from this node's disk and event history once the ring's state has none. It does so again after
+ * every start and every join, which completes an erasure that a crash interrupted.
+ */
+public final class DiskEraser {
+    /** One erasure in one replica of the ring's log. */
+    private record Task(RingGroup ring, String erasure) {}
+
+    private final NodeContext context;
+    private final CurrentRing current;
+    private final Auctions auctions;
+    private final Watchers watchers;
+    private Task started;
+    private String completed = "";
+
+    DiskEraser(NodeContext context, CurrentRing current, Auctions auctions, Watchers watchers) {
+        this.context = context;
+        this.current = current;
+        this.auctions = auctions;
+        this.watchers = watchers;
+    }
+
+    /** Returns the ID of the latest erasure that is complete on this node's disk, or an empty string. */
+    String completed() {
+        return completed;
+    }
+
+    /** Carries out the ring's latest erasure, unless that has been done. */
+    public void beat() {
+        RingGroup ring = current.ring();
+        if (ring == null || ring.state().erasure().isEmpty()) {
+            return;
+        }
+        Task task = new Task(ring, ring.state().erasure());
+        AuctionGroup auction = auctions.current();
+        // All auctions were freed before the erasure, so a busy one is newer. The node is about to drop any other.
+        if (task.equals(started) || auction != null && !isBusy(ring, auction)) {
+            return;
+        }
+        started = task;
+        ring.group().compact();
+        watchers.forgetAllButElections();
+        Set<Long> kept = auction == null ? Set.of(Links.RING_GROUP) : Set.of(Links.RING_GROUP, auction.number());
+        context.host().store().purge(kept, () -> completed = task.erasure());
+    }
+
+    private static boolean isBusy(RingGroup ring, AuctionGroup auction) {
+        return ring.state()
+                .auctionOfGroup(auction.number())
+                .filter(DirectoryEntry::isBusy)
+                .isPresent();
+    }
+}

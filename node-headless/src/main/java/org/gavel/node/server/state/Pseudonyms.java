@@ -1,0 +1,38 @@
+package org.gavel.node.server.state;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.gavel.protocol.text.Names;
+
+/**
+ * Hands out the names Guest A, Guest B and so on, in the order of asking. The ledger compares names both exactly and by
+ * {@link Names#key}, so other spellings of one name get the same pseudonym in another letter case.
+ */
+final class Pseudonyms {
+    private static final int LETTERS = 26;
+
+    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, Integer> spellings = new HashMap<>();
+    private final Map<String, String> given = new HashMap<>();
+
+    String of(String name) {
+        return given.computeIfAbsent(name, this::next);
+    }
+
+    private String next(String name) {
+        String key = Names.key(name);
+        numbers.putIfAbsent(key, numbers.size());
+        int spelling = spellings.merge(key, 1, Integer::sum) - 1;
+        StringBuilder pseudonym = new StringBuilder("G");
+        for (char letter : "uest".toCharArray()) {
+            pseudonym.append(spelling % 2 == 0 ? letter : Character.toUpperCase(letter));
+            spelling /= 2;
+        }
+        return pseudonym + " " + letters(numbers.get(key));
+    }
+
+    /** Counts with letters, because a number would be mistaken for a paddle. */
+    private static String letters(int number) {
+        return (number < LETTERS ? "" : letters(number / LETTERS - 1)) + (char) ('A' + number % LETTERS);
+    }
+}

@@ -1,0 +1,155 @@
+package org.gavel.node.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.server.SimulatedCluster.Bidder;
+import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.Erasure;
+import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.host.Store;
+import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.ledger.Changes;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.link.Links;
+import org.junit.jupiter.api.Test;
+
+/** Erases names in a cluster with disks, and searches the stored logs for them. */
+class EraseNamesTest {
+    private static final String[] NAMES = {"clara", "mika", "berger", "okafor", "novak", "lindqvist"};
+
+    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final Bidder clara = cluster.bidder("clara");
+    private final Bidder mika = cluster.bidder("mika");
+
+    private <T> T await(CompletableFuture<T> answer) {
+        return cluster.await("an answer", answer, 30_000);
+    }
+
+    private void say(Bidder who, String sale, SaleWord command) {
+        assertThat(await(who.client.say(sale, command)).accepted()).as(command.type()).isTrue();
+    }
+
+    /** Sells lot 1 to paddle 13, and lot 2 to mika. */
+    private String sell(String name, String holderOf13) {
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 100, "EUR", Steps.USUAL);
+        String sale = await(clara.client.startSale(SaleRequest.of(name, name, terms))).auctionId();
+        say(clara, sale, SaleWord.lots(List.of(lot("1"), lot("2"))));
+        say(clara, sale, SaleWord.begin());
+        say(clara, sale, SaleWord.paddle(13, holderOf13));
+        say(clara, sale, SaleWord.bid("1", 50_00, 13));
+        say(clara, sale, SaleWord.sold(""));
+        say(clara, sale, SaleWord.next(""));
+        say(clara, sale, SaleWord.bid("2", 5_00, 14));
+        say(mika, sale, SaleWord.bid("2", 20_00, 0));
+        return sale;
+    }
+
+    private static SaleLot lot(String number) {
+        return new SaleLot(number, "Lot " + number, "", 1_00, 0, 0, "The bakery", "");
+    }
+
+    private void finish(String sale) {
+        say(clara, sale, SaleWord.sold(""));
+        await(clara.client.say(sale, SaleWord.end()));
+        cluster.await("free nodes", () -> cluster.auction(sale).freed(), 120_000);
+    }
+
+    private static String stored(Running node) {
+        StringBuilder text = new StringBuilder();
+        for (long group : node.host.storedGroups()) {
+            Store.Recovered log = node.host.store().recover(group).orElseThrow();
+            text.append(log.snapshot() == null ? "" : new String(log.snapshot(), UTF_8));
+            log.entries().forEach(entry -> text.append(new String(entry, UTF_8)));
+        }
+        return text.toString().toLowerCase(Locale.ROOT);
+    }
+
+    private void assertErasedEverywhere() {
+        assertThat(cluster.alive()).allSatisfy(node -> {
+            assertThat(stored(node)).doesNotContain(NAMES).contains("the bakery");
+            assertThat(node.host.storedGroups()).containsExactly(Links.RING_GROUP);
+        });
+    }
+
+    private static List<String> figures(Ledger ledger) {
+        return ledger.bills().stream()
+                .map(bill -> bill.guest().paddles() + " " + bill.totalCents() + " " + bill.paidCents())
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void shouldKeepTheBillsAndLeaveNoNameOnAnyDisk() {
+        cluster.sellLamp(7, 10_000, mika);
+        cluster.bid(mika, "lamp-1", 900_00);
+        cluster.run(60_000);
+        finish(sell("first", "Anna Berger"));
+        finish(sell("second", "ANNA BERGER"));
+        String third = sell("third", "Ben Okafor");
+        assertThat(cluster.refusal(clara.client.eraseNames())).contains(third + " is still running");
+        Running away = cluster.active(third);
+        away.host.powerOff();
+        cluster.run(20_000);
+        finish(third);
+        Ledger ledger = await(clara.client.ledger());
+        await(clara.client.recordAll(ledger.changes().guestList(List.of(new Changes.Listed(14, "Eva Novak"))), ""));
+        Ledger before = await(clara.client.record(
+                ledger.changes().pay(ledger.guest("Ben Okafor"), PaymentMethod.CASH), "Mrs Lindqvist paid"));
+        assertThat(stored(cluster.inm())).contains(NAMES);
+        await(mika.client.ledger());
+
+        Erasure erasure = await(clara.client.eraseNames());
+        assertThat(erasure.confirmed()).hasSize(6);
+        assertErasedEverywhere();
+        for (Bidder reader : List.of(clara, mika, cluster.bidder("late"))) {
+            Ledger after = await(reader.client.ledger());
+            assertThat(figures(after)).isEqualTo(figures(before));
+            assertThat(after.guests(13)).hasSize(2);
+            assertThat((after.sales() + " " + after.entries()).toLowerCase(Locale.ROOT))
+                    .doesNotContain(NAMES);
+        }
+
+        cluster.restartWithDisk(away);
+        cluster.startNode(0x7777);
+        cluster.run(30_000);
+        assertThat(cluster.alive()).hasSize(8);
+        assertErasedEverywhere();
+
+        cluster.losePower(cluster.alive(), 10_000);
+        cluster.settle();
+        assertErasedEverywhere();
+        assertThat(figures(await(cluster.bidder("next").client.ledger()))).isEqualTo(figures(before));
+        finish(sell("fourth", "Anna Berger"));
+        assertThat(await(clara.client.eraseNames()).confirmed()).hasSize(8);
+        assertErasedEverywhere();
+    }
+
+    @Test
+    void shouldReportAMemberThatDoesNotConfirm() {
+        cluster.start(5).settle();
+        finish(sell("first", "Anna Berger"));
+        Running away = cluster.alive().stream()
+                .filter(node -> node != cluster.inm())
+                .findFirst()
+                .orElseThrow();
+        away.host.powerOff();
+        Erasure erasure = await(clara.client.eraseNames());
+        assertThat(erasure.unconfirmed())
+                .extracting(NodeInfo::name)
+                .containsExactly(away.node.self().name());
+        cluster.restartWithDisk(away);
+        cluster.run(30_000);
+        assertErasedEverywhere();
+    }
+}

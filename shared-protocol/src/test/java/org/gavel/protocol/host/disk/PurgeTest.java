@@ -1,0 +1,75 @@
+package org.gavel.protocol.host.disk;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that a purge leaves no superseded bytes in the store's real files. */
+class PurgeTest {
+    private final List<Object> problems = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    private FileStore open() throws IOException {
+        return FileStore.open(folder, Runnable::run, problems::add, problems::add);
+    }
+
+    private String everything() throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                text.append(Files.readString(file, ISO_8859_1));
+            }
+        }
+        return text.toString();
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(ISO_8859_1);
+    }
+
+    @Test
+    void shouldKeepOnlyTheCurrentStateOfTheGivenGroups() throws Exception {
+        String[] names = {"Berger", "Okafor", "Novak", "Lindqvist", "Moreau"};
+        try (FileStore store = open()) {
+            store.storePromise(1, 3, 7, () -> {});
+            store.storeEntries(1, 1, List.of(bytes("Berger"), bytes("later entry")), () -> {});
+            store.storeSnapshot(1, 1, bytes("Guest A"), () -> {});
+            store.storeEntries(2, 1, List.of(bytes("Okafor")), () -> {});
+            store.storeFact("auction", "Novak", () -> {});
+            store.storeFact("auction", null, () -> {});
+            store.storeFact("ring", "kept", () -> {});
+        }
+        Files.writeString(folder.resolve("group-1.log.damaged-17"), "Lindqvist");
+        Files.writeString(folder.resolve("group-5.log.new"), "Moreau");
+        Files.writeString(folder.resolve("notes.txt"), "not a file of the store");
+        assertThat(everything()).contains(names);
+
+        try (FileStore store = open()) {
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            store.purge(Set.of(1L), () -> done.complete(null));
+            done.get(30, TimeUnit.SECONDS);
+            assertThat(everything()).doesNotContain(names).contains("not a file of the store");
+        }
+        try (FileStore store = open()) {
+            assertThat(store.recover(1).orElseThrow().promisedEpoch()).isEqualTo(3);
+            assertThat(store.recover(1).orElseThrow().snapshot()).isEqualTo(bytes("Guest A"));
+            assertThat(store.recover(1).orElseThrow().entries()).containsExactly(bytes("later entry"));
+            assertThat(store.recover(2)).isEmpty();
+            assertThat(store.fact("ring")).contains("kept");
+        }
+        assertThat(problems).isEmpty();
+    }
+}
