@@ -11,6 +11,7 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.NodeInfo;
@@ -131,6 +132,11 @@ final class RenamableClient implements AuctionHouse {
     @Override
     public CompletableFuture<NodeInfo> forget(String node) {
         return commandClient.forget(node);
+    }
+
+    @Override
+    public CompletableFuture<Erasure> eraseNames() {
+        return commandClient.eraseNames();
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.cli.sale.Transcript;
+import org.gavel.node.verification.simulation.World;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,13 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the ledger's commands against simulated nodes. Paddle 47 has bought lot 1, and paddle 48 came second. */
 class LedgerCommandsTest {
     private final Program program = new Program();
+    private final World world = new World(1).startNodes(5);
 
     @TempDir
     Path folder;
 
     @BeforeEach
     void sellTheFirstLot() throws IOException {
-        program.opener = new SimulatedHouse(5)::open;
+        program.opener = new SimulatedHouse(world)::open;
         Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,reserve\n1,Lamp,40,\n2,Sofa,100,777\n");
         succeed("sell @lots.csv --way live --name Evening --premium 10 --currency EUR");
         clerk("evening-1", "48 50", "47 60", "sold");
@@ -74,10 +76,10 @@ class LedgerCommandsTest {
         assertThat(run("erase-names")).isNotZero();
         assertThat(program.err.toString()).contains("1 bill is unpaid", "results --save", "--yes");
 
-        // Each attempt advances the simulated time, until the sale's nodes are free.
-        for (int attempt = 0; attempt < 2_000 && run("erase-names --yes") != 0; attempt++) {
-            assertThat(program.err.toString()).contains("has just ended");
-        }
+        assertThat(run("erase-names --yes")).isNotZero();
+        assertThat(program.err.toString()).contains("has just ended");
+        world.run(60_000);
+        succeed("erase-names --yes");
         assertThat(program.out.toString()).contains("Erased on: ", "What remains:");
         assertThat(succeed("checkout 47").toString()).contains("Guest ", "66.00 EUR").doesNotContain("Berger");
         assertThat(json("erase-names --yes").get(0).getAsJsonArray("confirmed")).hasSize(5);
