@@ -150,6 +150,7 @@ final class Columns {
         List<Column> texts = unknown().stream().filter(column -> column.content().isText()).toList();
         if (has(Meaning.TITLE)) {
             askWhetherTitleIsSeller();
+            askWhetherLotIsTitle();
         } else if (description != null && !chosenByUser.contains(description)) {
             assigned.put(Meaning.TITLE, assigned.remove(Meaning.DESCRIPTION));
         } else if (texts.size() == 1 && header.score() > 0) {
@@ -164,14 +165,53 @@ final class Columns {
                             ? column.content().isNumbers()
                             : !column.match().known() && column.content().isMoney())
                     .findFirst()
-                    .ifPresent(column -> ask("has amounts in '" + column.label()
-                            + "' that could be the start prices", "choose what they are, for example with "
-                            + option(column, Meaning.START_PRICE) + " or " + option(column, Meaning.IGNORE), List.of(column)));
+                    .ifPresent(this::askWhetherStartPrice);
             free().stream()
                     .filter(column -> column.content().isNumbers())
                     .findFirst()
                     .ifPresent(column -> notes.add("no column gives start prices; to take them from '" + column.label()
                             + "', add " + option(column, Meaning.START_PRICE)));
+        } else if (!isDefinite(Meaning.START_PRICE)) {
+            questionVaguePrice();
+        }
+        if (has(Meaning.START_PRICE) && !has(Meaning.RESERVE)) {
+            unknown().stream()
+                    .filter(column -> column.content().isAmounts())
+                    .forEach(column -> notes.add("the numbers in '" + column.label()
+                            + "' were left out; if they are reserves, add " + option(column, Meaning.RESERVE)));
+        }
+    }
+
+    /** 'Price' is the start price only if no unknown word qualifies it and no other amounts could be. */
+    private void questionVaguePrice() {
+        Column price = assigned.get(Meaning.START_PRICE);
+        if (!questions.isEmpty() || price.content().isEmpty()) {
+            return;
+        }
+        free().stream()
+                .filter(column -> !column.match().known() || column.match().score(Meaning.START_PRICE) > 0)
+                .filter(column -> column.content().isAmounts())
+                .findFirst()
+                .ifPresent(rival -> doubt(Meaning.START_PRICE, price, rival));
+        if (questions.isEmpty() && !price.match().whole()) {
+            askWhetherStartPrice(price);
+        }
+    }
+
+    private void askWhetherStartPrice(Column column) {
+        ask("has amounts in '" + column.label() + "' that could be the start prices",
+                "choose what they are, for example with " + option(column, Meaning.START_PRICE) + " or "
+                        + option(column, Meaning.IGNORE),
+                List.of(column));
+    }
+
+    /** Words under 'Lot' may be labels, such as the colours of tables, or they may be the titles. */
+    private void askWhetherLotIsTitle() {
+        Column lot = assigned.get(Meaning.LOT);
+        if (lot != null && !chosenByUser.contains(lot) && !chosenByUser.contains(assigned.get(Meaning.TITLE))
+                && lot.content().isWords()) {
+            ask("has words in '" + lot.label() + "' that could be titles or lot numbers", "choose with "
+                    + option(lot, Meaning.TITLE) + " or " + option(lot, Meaning.LOT), List.of(lot));
         }
     }
 
@@ -279,6 +319,11 @@ final class Columns {
 
     Row.Cell in(Row row, Meaning meaning) {
         return has(meaning) ? row.cell(assigned.get(meaning).index()) : Row.EMPTY;
+    }
+
+    /** Returns the cell to the right of the one with this meaning. */
+    Row.Cell after(Row row, Meaning meaning) {
+        return has(meaning) ? row.cell(assigned.get(meaning).index() + 1) : Row.EMPTY;
     }
 
     String letter(Meaning meaning) {

@@ -9,11 +9,16 @@ import org.gavel.node.catalogue.lots.table.Row;
 /** Judges from the cells of a column which meanings it can have. */
 final class Content {
     private static final Pattern NUMBER =
-            Pattern.compile("(?:[A-Z]{0,3} ?\\p{Sc}|[A-Z]{3} )?\\h?\\d[\\d.,'\\h]{0,20}-?\\h?(?:\\p{Sc}|[A-Z]{3}|円)?");
+            Pattern.compile("(?:[A-Z]{0,3} ?\\p{Sc}|[A-Z]{3} )?\\h?\\d[\\d.,'\\h]{0,20}(?::?-)?\\h?(?:\\p{Sc}|[A-Z]{3}|円)?");
     private static final Pattern MONEY = Pattern.compile(".*(?:\\p{Sc}|円|[A-Z]{3}|[.,]\\d\\d$).*");
     private static final Pattern CODE =
             Pattern.compile("[A-Z]|(?i:(?:lot|los|no|nr|live|silent)\\.?[- ]?|[a-z]{1,3}[-.]?)?#?\\d{1,8}(?:[-./]\\d{1,4})?[-.]?[a-zA-Z]?");
     private static final Pattern PLAIN_INTEGER = Pattern.compile("\\d{1,6}");
+    private static final Pattern WORDS = Pattern.compile("\\D*\\p{Ll}{2}\\D*");
+    /** A form's 'Title' column may hold these. */
+    private static final Pattern FORM_OF_ADDRESS =
+            Pattern.compile("(?i)(?:mrs?|ms|mx|miss|dr|prof|rev|sir|herr|frau|mme|mlle|sra?|dhr|mevr)\\.?");
+
     private static final int CONTRADICTED = 45;
     private static final int DOUBTFUL = 20;
     private static final int UNUSED = 30;
@@ -46,7 +51,8 @@ final class Content {
         }
         return switch (meaning) {
             case LOT, PADDLE -> (mostly(Content::isCode) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
-            case TITLE, NAME -> (isText() ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
+            case TITLE, NAME -> (isText() && !mostlyMatch(FORM_OF_ADDRESS) ? 0 : CONTRADICTED)
+                    + (repeats() ? DOUBTFUL : 0);
             case START_PRICE, STEP, RESERVE -> mostly(cell -> isNumber(cell) || Prices.isEmpty(cell)) ? 0 : DOUBTFUL / 2;
             case SELLER, DESCRIPTION -> isText() ? 0 : DOUBTFUL;
             default -> 0;
@@ -61,8 +67,18 @@ final class Content {
         return mostly(cell -> !isNumber(cell) && !isCode(cell) && cell.kind() != Row.Kind.DATE);
     }
 
+    /** Returns whether the cells are words without any digit. */
+    boolean isWords() {
+        return mostlyMatch(WORDS);
+    }
+
     boolean isNumbers() {
         return mostly(Content::isNumber);
+    }
+
+    /** Returns whether the cells are numbers that do not merely count the rows. */
+    boolean isAmounts() {
+        return isNumbers() && !isNumbering();
     }
 
     /** Returns whether the cells have a currency or two decimals. */
@@ -86,6 +102,10 @@ final class Content {
     private boolean repeats() {
         return cells.size() >= REPETITION_CELLS_MIN
                 && cells.stream().map(Row.Cell::text).distinct().count() * 2 <= cells.size();
+    }
+
+    private boolean mostlyMatch(Pattern pattern) {
+        return mostly(cell -> pattern.matcher(cell.text()).matches());
     }
 
     private boolean mostly(Predicate<Row.Cell> test) {

@@ -64,6 +64,7 @@ final class LotRows {
                 lots.add(lot(rows.get(index)));
             }
         }
+        SplitAmounts.report(columns, findings);
         findings.requireNoMistakes(name, reading);
         if (lots.isEmpty()) {
             throw new LotsFileException(name + " has no lots below its header row", reading);

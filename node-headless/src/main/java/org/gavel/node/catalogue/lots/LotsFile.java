@@ -147,6 +147,8 @@ public final class LotsFile {
     private enum Likeness {
         NONE,
         POSSIBLE,
+        /** The sheet has names and prices under vague headers, as a list of ticket holders has too. */
+        PRICED,
         CLEAR
     }
 
@@ -154,10 +156,13 @@ public final class LotsFile {
         if (sheet.rows().isEmpty() || !sheet.has(Meaning.TITLE) && !sheet.has(Meaning.PADDLE)) {
             return Likeness.NONE;
         }
-        boolean clear = sheet.has(Meaning.START_PRICE)
+        boolean clear = sheet.isDefinite(Meaning.START_PRICE)
                 || sheet.has(Meaning.RESERVE)
-                || sheet.isDefinite(Meaning.TITLE) && sheet.isDefinite(Meaning.LOT)
+                || sheet.isDefinite(Meaning.TITLE) && (sheet.isDefinite(Meaning.LOT) || sheet.has(Meaning.START_PRICE))
                 || sheet.has(Meaning.PADDLE) && sheet.questions().isEmpty();
-        return clear ? Likeness.CLEAR : Likeness.POSSIBLE;
+        if (clear) {
+            return Likeness.CLEAR;
+        }
+        return sheet.has(Meaning.START_PRICE) ? Likeness.PRICED : Likeness.POSSIBLE;
     }
 }

@@ -18,6 +18,8 @@ final class Prices {
     private static final Pattern DECIMALS = Pattern.compile("\\D*(?:.*\\d)?([.,])\\d{1,2}\\D*");
     private static final Pattern GROUPS = Pattern.compile(".*\\d([.,])\\d{3}\\1\\d{3}\\D*");
     private static final Pattern AMBIGUOUS = Pattern.compile("(\\D*[1-9]\\d{0,2})([.,])(\\d{3}\\D*)");
+    /** In Sweden, a whole amount is written as 50:-. */
+    private static final Pattern WHOLE_CROWNS = Pattern.compile("(?<=\\d):-$");
     /** A smaller difference from whole cents is treated as the spreadsheet's floating-point error. */
     private static final BigDecimal ROUNDING = new BigDecimal("0.0001");
 
@@ -96,11 +98,12 @@ final class Prices {
         if (cell.number() != null) {
             return cents(cell.number(), cell.text());
         }
-        Matcher ambiguous = AMBIGUOUS.matcher(cell.text());
+        String text = WHOLE_CROWNS.matcher(cell.text()).replaceFirst("");
+        Matcher ambiguous = AMBIGUOUS.matcher(text);
         boolean grouped = decimalMark != UNKNOWN
                 && ambiguous.matches()
                 && ambiguous.group(2).charAt(0) != decimalMark;
-        return Amounts.parse(grouped ? ambiguous.group(1) + ambiguous.group(3) : cell.text(), Money.AMOUNT_CENTS_MAX);
+        return Amounts.parse(grouped ? ambiguous.group(1) + ambiguous.group(3) : text, Money.AMOUNT_CENTS_MAX);
     }
 
     /** Returns whether the cell is empty, a dash, a currency symbol alone, or words such as 'no reserve'. */

@@ -54,6 +54,13 @@ class ColumnsTest {
             Kavel;Omschrijving;Waarde;Inzet~1;Vlieger;20;€ 1.000                         | 1 Vlieger 100000
             Item,Donor,Start~Toys,,~Kite,Total,8~Drum,Band,5~Total so far,,99            | 1 Kite 800~2 Drum 500
             Item,Start~TOYS,~Kite,8~Drum,~Total body workout,5                           | 1 Kite 800~2 Drum null~3 Total body workout 500
+            Title,Surname,Item,Start~Dr.,One,Kite,8~Ms,Two,Drum,5                        | 1 Kite 800~2 Drum 500
+            Item,Price,Lowest bid,Reserved price~Kite,20,8,9                             | 1 Kite 800 900
+            Item,Value,Price~Kite,20,8                                                   | 1 Kite 800
+            Job title,Item,Start~Baker,Kite,8                                            | 1 Kite 800
+            Item,Start,Not to be sold under~Kite,8,9                                     | 1 Kite 800 900
+            Föremål;Utropspris~Drake;80:-                                                | 1 Drake 8000
+            Item,Start,Reserve~Kite,$8,~Boat,$90,200                                     | 1 Kite 800~2 Boat 9000 20000
             Lot,Item,Start~1,Kite,8~Lot,Item,Start~2,Drum,5~3,,0                         | 1 Kite 800~2 Drum 500
             """)
     void shouldReadAListAsItsOwnerMeansIt(String rows, String lots) throws IOException, LotsFileException {
@@ -64,9 +71,15 @@ class ColumnsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             Item,Starting bid,Minimum bid~Kite,8,9                  | --column "Starting bid=start price"
             Name,Email,Description~Toy shop,toys@example.org,Kite   | --column "Name=seller"
+            Item,Guide price~Kite,20                                | --column "Guide price=start price"
+            Item,Price,Bid~Kite,20,8                                | the start price, 'Price' and 'Bid'
+            Item,Price,Kick-off~Kite,20,8                           | the start price, 'Price' and 'Kick-off'
             Lot,Item,Bid~1,Kite,8                                   | --column "Bid=start price"
             Item,Start~Kite,$1,500                                  | row 2: has 3 cells
             Item,Start,Reserve~Kite,8,9~Boat,$1,500,~Drum,5,        | row 3: has 4 cells
+            Item,Start,Donor~Kite,$8,Shop~Boat,$1,500               | row 3, Start: '$1' and '500'
+            Item,Start,Reserve~Kite,8~Boat,£2,000~Car,£3,250.00     | row 4, Start: '£3' and '250.00'
+            Lot,Item,Start~Kite,Red with a long tail,8              | --column "Lot=title"
             Item,Start~"Kite,8~Drum,5                               | row 2: has a quote
             Item,Text,Start~"Kite,red,8~Drum 14",old,5              | row 2: has a quote
             Lot,Item,Start~1,Kite,8~Lot,Start,Item~2,5,Drum         | row 3: begins a second table
@@ -86,6 +99,14 @@ class ColumnsTest {
                         line -> assertThat(line).isEqualTo("columns: Item = title, Start = start price, Qty = quantity"),
                         line -> assertThat(line).isEqualTo("ignored columns: Value"),
                         line -> assertThat(line).contains("quantity: lot 2 (3)"));
+    }
+
+    @Test
+    void shouldNoteAmountsThatCouldBeReserves() throws IOException, LotsFileException {
+        assertThat(read("Item,Start,Value,Threshold~Kite,8,20,12", Map.of()).notes())
+                .singleElement()
+                .asString()
+                .contains("--column \"Threshold=reserve\"");
     }
 
     @Test
@@ -117,15 +138,16 @@ class ColumnsTest {
                 .hasMessageContaining("has no column 'Limit'; its columns are 'Item', 'Start'");
     }
 
-    @Test
-    void shouldAskOnlyBetweenSheetsThatAreBothLists() throws IOException, LotsFileException {
+    @ParameterizedTest
+    @CsvSource({"Number", "Ticket price"})
+    void shouldAskOnlyBetweenSheetsThatAreBothLists(String helpersHeader) throws IOException, LotsFileException {
         Path file = folder.resolve("evening.xlsx");
         try (OutputStream out = Files.newOutputStream(file);
                 Workbook workbook = new Workbook(out, "Test", "1.0")) {
             for (String name : new String[] {"Helpers", "Hall", "Foyer"}) {
                 Worksheet sheet = workbook.newWorksheet(name);
                 sheet.value(0, 0, "Name");
-                sheet.value(0, 1, name.equals("Helpers") ? "Number" : "Opening bid");
+                sheet.value(0, 1, name.equals("Helpers") ? helpersHeader : "Opening bid");
                 sheet.value(1, 0, name + " clock");
                 sheet.value(1, 1, 8);
             }
