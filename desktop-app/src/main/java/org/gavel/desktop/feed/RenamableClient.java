@@ -22,6 +22,7 @@ import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.PaymentMethod;
 
 /**
  * The client of a bidder who may change their name. Watched auctions stay watched, and requests in flight still get
@@ -117,6 +118,22 @@ final class RenamableClient implements AuctionHouse {
     @Override
     public CompletableFuture<Ledger> recordAll(List<Change> changes, String reason) {
         return commandClient.recordAll(changes, reason);
+    }
+
+    @Override
+    public CompletableFuture<Ledger> correct(
+            String saleId, String lot, Integer paddle, Long priceCents, String reason) {
+        return commandClient.correct(saleId, lot, paddle, priceCents, reason);
+    }
+
+    @Override
+    public CompletableFuture<Ledger> voidSale(String saleId, String lot, String reason) {
+        return commandClient.voidSale(saleId, lot, reason);
+    }
+
+    @Override
+    public CompletableFuture<Ledger> checkout(String guest, PaymentMethod method) {
+        return commandClient.checkout(guest, method);
     }
 
     @Override
