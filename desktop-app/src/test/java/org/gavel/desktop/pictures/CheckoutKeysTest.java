@@ -3,6 +3,7 @@ package org.gavel.desktop.pictures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.testing.TestWindow;
@@ -31,6 +32,9 @@ class CheckoutKeysTest {
 
             robot.write("17", 0).push(KeyCode.F6);
             awaitOutcome(studio, "Recorded: Ada (17) paid €30.00 (cash).");
+            assertThat(TestWindow.call(() -> bottom(studio, "checkout-outcome")))
+                    .as("the confirmation is in the upper half, clear of notifications")
+                    .isLessThan(350);
             robot.write("4", 0)
                     .push(KeyCode.F3)
                     .write("Raffle", 0)
@@ -54,6 +58,11 @@ class CheckoutKeysTest {
 
     private static void awaitOutcome(Studio studio, String outcome) {
         studio.passUntil(outcome, () -> text(studio, "checkout-outcome").equals(outcome));
+    }
+
+    private static double bottom(Studio studio, String id) {
+        Node node = studio.app().scene().lookup("#" + id);
+        return node.localToScene(node.getLayoutBounds()).getMaxY();
     }
 
     private static String text(Studio studio, String id) {

@@ -68,7 +68,10 @@ final class ItemCard extends VBox {
         badgeIcon.setIconCode(item.badge().icon());
         BiddingStyles.set(badge, "label", "chip", item.badge().tone(), item.badge() == Badge.WON ? "solid" : "tinted");
         price.setText(item.price().amount());
-        bids.setText(item.price().bidsText());
+        // An ended item's price is named, because the bills may hold a corrected one.
+        boolean closedWithBids =
+                item.clock().section() == ItemView.Section.ENDED && item.price().bids() > 0;
+        bids.setText(closedWithBids ? item.price().caption() : item.price().bidsText());
         time.setText(item.clock().phrase());
         BiddingStyles.set(time, "label", "item-time", item.clock().needsAttention() ? "soon" : "later");
         setAccessibleText(item.spoken());

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.gavel.desktop.screens.ledger.LedgerModel;
@@ -30,6 +31,7 @@ final class CheckoutModel {
 
     private final LedgerModel source;
     private final BooleanSupplier readOnly;
+    private final Consumer<Runnable> withName;
     private final Runnable onChange;
     private final List<Change> pending = new ArrayList<>();
     /** The numbers of this desk's entries, newest first. */
@@ -44,9 +46,11 @@ final class CheckoutModel {
     /** Whether the outcome is a failure, which the answer to another entry under way must not replace. */
     private boolean failed;
 
-    CheckoutModel(LedgerModel source, BooleanSupplier readOnly, Runnable onChange) {
+    /** @param withName runs an action once the cashier has a name, and not at all if the cashier declines to give one */
+    CheckoutModel(LedgerModel source, BooleanSupplier readOnly, Consumer<Runnable> withName, Runnable onChange) {
         this.source = source;
         this.readOnly = readOnly;
+        this.withName = withName;
         this.onChange = onChange;
     }
 
@@ -285,12 +289,17 @@ final class CheckoutModel {
     /** Records several entries, each after the one before it, and stops at the first failure. */
     void recordAll(List<Change> changes, String reason) {
         if (!changes.isEmpty()) {
-            record(changes.get(0), reason).thenRun(() -> recordAll(changes.subList(1, changes.size()), reason));
+            withName.accept(() ->
+                    send(changes.get(0), reason).thenRun(() -> recordAll(changes.subList(1, changes.size()), reason)));
         }
     }
 
     /** Records an entry and reports what became of it. The cashier can serve the next guest in the meantime. */
-    CompletableFuture<Ledger> record(Change change, String reason) {
+    void record(Change change, String reason) {
+        recordAll(List.of(change), reason);
+    }
+
+    private CompletableFuture<Ledger> send(Change change, String reason) {
         Guest guest = guest();
         chosen = guest == null ? null : guest.reference();
         String description = describe(change);
@@ -309,7 +318,8 @@ final class CheckoutModel {
     private void report(Change change, String description, Ledger written, Throwable failure) {
         if (failure != null) {
             failed = true;
-            outcome = Message.bad("Not confirmed: " + description + ". " + LedgerModel.sentence(failure));
+            outcome = Message.bad(subject(change, description) + " " + LedgerModel.fate(failure) + ". "
+                    + LedgerModel.sentence(failure));
             return;
         }
         if (!(change instanceof Change.Reversal)) {
@@ -322,6 +332,15 @@ final class CheckoutModel {
         if (!failed) {
             outcome = Message.good("Recorded: " + description + ".");
         }
+    }
+
+    /** Names an entry that failed. A payment's description would say that the guest has paid. */
+    private String subject(Change change, String description) {
+        if (change instanceof Change.Payment payment) {
+            return "The payment for "
+                    + ledger().guest(payment.guest()).map(Guest::label).orElse("this guest");
+        }
+        return "The entry “" + description + "”";
     }
 
     private String describe(Change change) {

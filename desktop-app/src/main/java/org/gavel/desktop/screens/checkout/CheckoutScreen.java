@@ -149,7 +149,7 @@ public final class CheckoutScreen implements Screen {
     public Parent build(Desk window) {
         desk = window;
         source = new LedgerModel(desk::house, desk.ui(), this::refresh);
-        model = new CheckoutModel(source, desk::readOnly, this::refresh);
+        model = new CheckoutModel(source, desk::readOnly, then -> desk.feeds().withName(then), this::refresh);
         dialogs = new CheckoutDialogs(desk, source, model);
         files = new LedgerFiles(desk);
         Parent root = Fxml.load(this, "checkout.fxml");
@@ -168,6 +168,8 @@ public final class CheckoutScreen implements Screen {
         search.addEventFilter(KeyEvent.KEY_PRESSED, this::onSearchKey);
         root.addEventFilter(KeyEvent.KEY_PRESSED, this::onCommandKey);
         root.addEventFilter(KeyEvent.KEY_RELEASED, released -> held = null);
+        // A dialog, such as the question for the cashier's name, receives the release of the key that opened it.
+        search.focusedProperty().addListener((property, before, focused) -> held = focused ? held : null);
         root.focusedProperty().addListener((property, before, focused) -> {
             if (focused && work.isVisible()) {
                 readyForNextGuest();
@@ -246,11 +248,10 @@ public final class CheckoutScreen implements Screen {
         for (CheckoutKey key : CheckoutKey.values()) {
             if (key.matches(pressed)) {
                 pressed.consume();
+                held = key.isMain() || key == CheckoutKey.UNDO ? key : null;
                 if (key != before && model.allows(key)) {
                     run(key);
                 }
-                // A dialog receives the release of the key that opened it.
-                held = key.isMain() || key == CheckoutKey.UNDO ? key : null;
             }
         }
     }

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -119,6 +120,14 @@ public final class LedgerModel {
             trouble = "";
             onChange.run();
         }
+    }
+
+    /** Says what became of an entry that failed. Only a refusal proves that the cluster does not have it. */
+    public static String fate(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
+        return cause instanceof RefusedException || cause instanceof IllegalArgumentException
+                ? "was not recorded"
+                : "may not have been recorded";
     }
 
     /** Returns the message of a failure as a sentence. */

@@ -123,7 +123,7 @@ final class LotCorrections {
         TextField reason = reason(form);
         form.show(desk, "Put it up again", () -> {
             SaleWord command = SaleWord.reoffer(row.lot(), reason.getText().strip());
-            return () -> desk.notifyFailure(
+            return named(() -> desk.notifyFailure(
                     desk.house()
                             .say(row.saleId(), command)
                             .thenAcceptAsync(
@@ -133,7 +133,7 @@ final class LotCorrections {
                                                     : Notice.warning(
                                                             "Not put up again", LedgerModel.sentence(answer.reason()))),
                                     desk.ui()),
-                    NOT_CONFIRMED);
+                    NOT_CONFIRMED));
         });
     }
 
@@ -147,12 +147,16 @@ final class LotCorrections {
     }
 
     private Runnable recording(Change change, TextField reason) {
-        return () -> {
+        return named(() -> {
             CompletableFuture<Ledger> written =
                     source.record(change, reason.getText().strip());
             written.thenAccept(
                     ledger -> desk.notify(Notice.of("Recorded", LedgerModel.sentence(ledger.describe(change)))));
             desk.notifyFailure(written, NOT_CONFIRMED);
-        };
+        });
+    }
+
+    private Runnable named(Runnable write) {
+        return () -> desk.feeds().withName(write);
     }
 }

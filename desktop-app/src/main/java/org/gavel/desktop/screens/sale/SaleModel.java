@@ -409,11 +409,11 @@ public final class SaleModel {
                 won.stream().mapToLong(row -> toPay(row.lot())).sum());
     }
 
-    /** Returns a summary such as "12 of 48 lots sold for 560.00". */
+    /** Returns a summary such as "12 of 48 lots sold for 560.00 at the hammer", which leaves out corrections. */
     public String soldSummary() {
         long sold = info.lots().stream().filter(LotInfo::isSold).count();
         return sold + " of " + info.lots().size() + (info.lots().size() == 1 ? " lot" : " lots") + " sold"
-                + (sold == 0 ? "" : " for " + money().format(soldCents()));
+                + (sold == 0 ? "" : " for " + money().format(soldCents()) + " at the hammer");
     }
 
     /** Returns the format of this sale's amounts. */

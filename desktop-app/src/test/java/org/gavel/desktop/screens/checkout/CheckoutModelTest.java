@@ -7,7 +7,10 @@ import static org.gavel.desktop.testing.FakeLedger.sold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.gavel.desktop.screens.checkout.BillView.Balance;
 import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
 import org.gavel.desktop.screens.ledger.LedgerModel;
@@ -29,7 +32,9 @@ class CheckoutModelTest {
             sale("silent", "¥", sold("silent", "1", 4, "Noa", 1_000_00)));
     private final LedgerModel source = new LedgerModel(cluster::house, Runnable::run, () -> {});
     private boolean readOnly;
-    private final CheckoutModel model = new CheckoutModel(source, () -> readOnly, () -> {});
+    private Consumer<Runnable> withName = Runnable::run;
+    private final CheckoutModel model =
+            new CheckoutModel(source, () -> readOnly, then -> withName.accept(then), () -> {});
 
     @BeforeEach
     void read() {
@@ -83,6 +88,19 @@ class CheckoutModelTest {
     }
 
     @Test
+    void shouldAskForTheCashiersNameAndThenRecordThePayment() {
+        List<Runnable> questions = new ArrayList<>();
+        withName = questions::add;
+        pay("17", PaymentMethod.CASH);
+        assertThat(cluster.ledger().entries()).isEmpty();
+        assertThat(model.outcome()).isEqualTo(Message.NONE);
+        assertThat(model.allows(CheckoutKey.CASH)).as("after a cancelled question").isTrue();
+        questions.get(0).run();
+        cluster.answer();
+        assertThat(model.outcome()).isEqualTo(Message.good("Recorded: Zoë Berger (17) paid €110.00 (cash)."));
+    }
+
+    @Test
     void shouldUndoOnlyTheEntriesOfThisDesk() {
         pay("17", PaymentMethod.CASH);
         cluster.append(cluster.ledger().changes().pay(cluster.ledger().guest("1"), PaymentMethod.CARD), "");
@@ -114,7 +132,7 @@ class CheckoutModelTest {
         model.pay(PaymentMethod.CASH);
         pay("1", PaymentMethod.CASH);
         assertThat(model.outcome().text())
-                .startsWith("Not confirmed: Zoë Berger (17)")
+                .startsWith("The payment for Zoë Berger (17) was not recorded.")
                 .contains("Another desk");
     }
 

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.sale.LotRow.Mine;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.protocol.client.AuctionEvent;
@@ -37,6 +38,18 @@ class SaleModelTest {
         assertThat(notifications())
                 .containsExactly("You won lot 1, Thing 1: Sold to you for 30.00 (33.00 with the premium)");
         assertThat(sale.mine().summary(sale.money())).isEqualTo("Won 1, to pay 33.00");
+    }
+
+    @Test
+    void shouldSayThatFiguresWithoutCorrectionsAreThoseAtTheHammer() {
+        update(SampleSale.waiting("live", 3, SampleSale.ME)
+                .open(1)
+                .bid(1, SampleSale.NOA, 2_000)
+                .end(1, "sold"));
+        assertThat(sale.soldSummary()).isEqualTo("1 of 3 lots sold for 20.00 at the hammer");
+        ItemView card = LotViews.item(sale, sale.row("1"), null, 0);
+        assertThat(card.price().caption()).isEqualTo("Hammer price");
+        assertThat(card.status()).startsWith("At the hammer: sold to noa");
     }
 
     @Test
