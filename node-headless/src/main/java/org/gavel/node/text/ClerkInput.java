@@ -57,7 +57,7 @@ public final class ClerkInput {
      */
     public static SaleWord read(String typed, SaleInfo sale) {
         String[] words = typed.strip().split("\\s+", 2);
-        String first = words[0].toLowerCase(Locale.ROOT);
+        String first = words.length == 1 ? spelledOut(words[0], sale) : words[0].toLowerCase(Locale.ROOT);
         String rest = words.length > 1 ? words[1].strip() : "";
         if (first.matches("\\d+")) {
             return SaleWord.bid(
@@ -96,6 +96,20 @@ public final class ClerkInput {
                         + Spelling.nearest(first, KNOWN)
                                 .map(word -> "; did you mean '" + word + "'?")
                                 .orElse("; 'help' lists them"));
+        };
+    }
+
+    /** Returns the command in lower case. A letter stands for the same command as that key in the app. */
+    private static String spelledOut(String typed, SaleInfo sale) {
+        String word = typed.toLowerCase(Locale.ROOT);
+        return switch (word) {
+            case "n" -> sale.state().equals("prepared") ? "begin" : "next";
+            case "g" -> "going";
+            case "s" -> "sold";
+            case "p" -> "passed";
+            case "u" -> "undo";
+            case "b" -> sale.state().equals("paused") ? "resume" : "pause";
+            default -> word;
         };
     }
 

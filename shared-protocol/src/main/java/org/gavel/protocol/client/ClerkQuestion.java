@@ -3,6 +3,7 @@ package org.gavel.protocol.client;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.protocol.auction.LotPhase;
@@ -11,6 +12,7 @@ import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Names;
 
 /**
  * A question that the terminal and the app ask a clerk before they send a command that is probably a slip.
@@ -25,9 +27,9 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
     /**
      * Returns the question to ask before this command, or an empty result if it can be sent at once.
      *
-     * @param guests the paddles that were handed out elsewhere in the event: in the ledger or in another sale
+     * @param guests the names by paddle from elsewhere in the event: from the ledger or from another sale
      */
-    public static Optional<ClerkQuestion> before(SaleWord command, SaleInfo sale, Set<Integer> guests) {
+    public static Optional<ClerkQuestion> before(SaleWord command, SaleInfo sale, Map<Integer, String> guests) {
         LotInfo lot = command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot());
         boolean open = lot != null && lot.isOpen();
         return switch (command.type()) {
@@ -38,14 +40,21 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         };
     }
 
-    private static Optional<ClerkQuestion> beforeBid(SaleWord bid, LotInfo lot, SaleInfo sale, Set<Integer> guests) {
+    private static Optional<ClerkQuestion> beforeBid(
+            SaleWord bid, LotInfo lot, SaleInfo sale, Map<Integer, String> guests) {
         List<String> doubts = new ArrayList<>();
         boolean hasAskingPrice = lot.priceCents() > 0;
-        if (hasAskingPrice && bid.amountCents() > ASKING_PRICE_FACTOR * lot.minimumCents()) {
-            doubts.add(Money.format(bid.amountCents()) + " is more than ten times the asking price of "
+        if (hasAskingPrice && bid.amountCents() >= ASKING_PRICE_FACTOR * lot.minimumCents()) {
+            doubts.add(Money.format(bid.amountCents()) + " is at least ten times the asking price of "
                     + Money.format(lot.minimumCents()) + ".");
         }
-        if (isStranger(bid.paddle(), sale, guests)) {
+        String name = guests.getOrDefault(bid.paddle(), "");
+        boolean namedInSale = sale.bidders().stream()
+                .anyMatch(one -> one.paddle() == bid.paddle() && !one.name().isEmpty());
+        if (!namedInSale && lot.seller() != null && Names.isSame(lot.seller(), name)) {
+            doubts.add(name + " (" + bid.paddle() + ") is the seller of this lot.");
+        }
+        if (isStranger(bid.paddle(), sale, guests.keySet())) {
             doubts.add("Paddle " + bid.paddle() + " was never handed out.");
         }
         String text = String.join(" ", doubts) + " Record " + Money.format(bid.amountCents()) + " by paddle "

@@ -165,9 +165,17 @@ public final class Changes {
     }
 
     private List<Change.NewName> newNames(int paddle, String name) {
-        return ledger.guests(paddle).isEmpty()
+        List<Guest> holders = ledger.guests(paddle);
+        if (holders.size() > 1) {
+            throw new LedgerException(
+                    Kind.AMBIGUOUS_GUEST,
+                    "paddle " + paddle + " stands for " + holders.size() + " guests: "
+                            + Ledger.join(holders, Guest::label) + "; say which one to rename: "
+                            + RenameCommands.choices(ledger, paddle, name));
+        }
+        return holders.isEmpty()
                 ? List.of(new Change.NewName(onTheList(paddle(paddle)), name))
-                : newNames(ledger.guest(paddle, null), name);
+                : newNames(holders.get(0), name);
     }
 
     /** The name also goes on the guest list, so that it outlasts a sale that is left out of the bills. */

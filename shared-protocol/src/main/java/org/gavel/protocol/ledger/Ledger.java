@@ -263,7 +263,8 @@ public final class Ledger {
         for (int paddle : billing.guests.sharedPaddles()) {
             warnings.add("Paddle " + paddle + " belongs to " + guests(paddle).size() + " guests, who are billed "
                     + "separately: " + join(guests(paddle), Guest::label)
-                    + ". If they are one person, give them the same name.");
+                    + ". If they are one person, give them the same name: "
+                    + RenameCommands.joining(this, paddle, firstName(paddle)));
         }
         bills().stream()
                 .filter(bill -> bill.currency().isEmpty()
@@ -284,6 +285,14 @@ public final class Ledger {
             }
         }
         return List.copyOf(warnings);
+    }
+
+    private String firstName(int paddle) {
+        return guests(paddle).stream()
+                .map(Guest::name)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse("NAME");
     }
 
     private boolean isBeforeExclusion(LedgerEntry entry, String saleId) {

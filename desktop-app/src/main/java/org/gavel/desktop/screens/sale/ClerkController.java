@@ -76,7 +76,7 @@ final class ClerkController {
 
     /** Returns the question that waits for an answer. Its figures follow the sale. */
     Optional<ClerkQuestion> question() {
-        return held == null ? Optional.empty() : ClerkQuestion.before(held, sale.info(), sale.guestPaddles());
+        return held == null ? Optional.empty() : ClerkQuestion.before(held, sale.info(), sale.guestNames());
     }
 
     /** Returns the answer to the last command, or an empty string if there is nothing to report. */

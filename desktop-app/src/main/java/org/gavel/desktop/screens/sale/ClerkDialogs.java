@@ -1,7 +1,7 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.scene.control.ChoiceBox;
@@ -129,7 +129,7 @@ final class ClerkDialogs {
     }
 
     void end() {
-        String text = ClerkQuestion.before(SaleWord.end(), sale.get().info(), Set.of())
+        String text = ClerkQuestion.before(SaleWord.end(), sale.get().info(), Map.of())
                 .map(ClerkQuestion::text)
                 .orElse("No more bids will be accepted. The results are kept.");
         Dialogs.confirm(

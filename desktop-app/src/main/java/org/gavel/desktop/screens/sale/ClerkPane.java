@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.sale;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -18,12 +19,15 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.client.ClerkNaming;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidResult;
 
 /**
  * The clerk's view: the current lot, the asking price and one input line for all commands.
@@ -66,11 +70,7 @@ final class ClerkPane extends HBox implements SaleTab {
     ClerkPane(Desk desk, Runnable onProjector) {
         super();
         this.desk = desk;
-        controller = new ClerkController(
-                (id, command) -> desk.house().say(id, command),
-                desk.ui(),
-                () -> desk.view().get().nowMs(),
-                this::refresh);
+        controller = new ClerkController(this::say, desk.ui(), () -> desk.view().get().nowMs(), this::refresh);
         question = new ClerkQuestionBox(yes -> {
             controller.reply(yes);
             line.clear();
@@ -339,5 +339,22 @@ final class ClerkPane extends HBox implements SaleTab {
             super.updateItem(text, empty);
             setText(empty ? null : text);
         }
+    }
+
+    /** Sends a command. A new name also goes to the ledger, for which the sale does not wait. */
+    private CompletableFuture<BidResult> say(String saleId, SaleWord command) {
+        return desk.house().say(saleId, command).thenApply(result -> {
+            if (result.accepted() && command.type().equals("paddle")) {
+                desk.notifyFailure(
+                        ClerkNaming.settle(desk.house(), saleId, command)
+                                .thenAcceptAsync(notes -> notes.forEach(this::warnOfName), desk.ui()),
+                        ClerkNaming.UNCHECKED);
+            }
+            return result;
+        });
+    }
+
+    private void warnOfName(String note) {
+        desk.notify(Notice.warning("The paddle had another name", note));
     }
 }

@@ -356,9 +356,9 @@ public final class SaleModel {
         guests = Map.copyOf(names);
     }
 
-    /** Returns the paddles that were handed out anywhere in the event, as far as they are known. */
-    Set<Integer> guestPaddles() {
-        return guests.keySet();
+    /** Returns the names of the paddles that were handed out in the event, as far as they are known. */
+    Map<Integer, String> guestNames() {
+        return guests;
     }
 
     /** Returns the name that a paddle has in this sale, or else in the event, or an empty string. */

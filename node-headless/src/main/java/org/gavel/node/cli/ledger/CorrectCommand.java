@@ -1,5 +1,6 @@
 package org.gavel.node.cli.ledger;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.options.AmountConverter;
@@ -8,9 +9,10 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.CorrectionDoubts;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.text.PlainText;
@@ -33,9 +35,6 @@ import picocli.CommandLine.Parameters;
             "  gavel-node correct evening-1/12 --void"
         })
 public final class CorrectCommand extends EntryCommand {
-    /** A price above this multiple of the hammer price is probably a typing mistake. */
-    private static final int SUSPICIOUS_FACTOR = 10;
-
     @Parameters(paramLabel = "SALE/LOT", description = "the lot, such as evening-1/12, or a single auction")
     String address;
 
@@ -65,7 +64,7 @@ public final class CorrectCommand extends EntryCommand {
     @Option(names = "--again", description = "void the lot and put it up again in its running sale")
     boolean again;
 
-    @Option(names = "--yes", description = "do not ask about an unknown paddle or a very high price")
+    @Option(names = "--yes", description = "do not ask about an unknown paddle, a very high price or a reserve")
     boolean yes;
 
     @Override
@@ -73,7 +72,7 @@ public final class CorrectCommand extends EntryCommand {
         requireOneAction();
         Ledger ledger = await(house.ledger());
         ResultRow row = row(ledger);
-        warnOfChanges(ledger, again ? offerAgain(house, ledger, row) : recordAndShow(house, change(ledger, row)));
+        warnOfChanges(ledger, again ? offerAgain(house, ledger, row) : recordAndShow(house, change(house, ledger, row)));
         return ExitCode.DONE;
     }
 
@@ -96,31 +95,31 @@ public final class CorrectCommand extends EntryCommand {
         return ledger.row(parts[0], parts.length == 1 ? "" : parts[1]);
     }
 
-    private Change change(Ledger ledger, ResultRow row) {
+    private Change change(AuctionHouse house, Ledger ledger, ResultRow row) {
         if (voided) {
             return ledger.changes().voidSale(row.saleId(), row.lot());
         }
         if (runnerUp) {
-            return ledger.changes().sellToRunnerUp(row.saleId(), row.lot());
+            Change sale = ledger.changes().sellToRunnerUp(row.saleId(), row.lot());
+            LotInfo lot = await(house.sale(row.saleId())
+                    .thenApply(info -> info.lot(row.lot()))
+                    .exceptionally(failure -> null));
+            confirm(CorrectionDoubts.beforeRunnerUp(row, lot));
+            return sale;
         }
         Change correction = ledger.changes().correct(row.saleId(), row.lot(), paddle, guest, priceCents);
-        if (paddle != null && ledger.guests(paddle).isEmpty()) {
-            confirm("Paddle " + paddle + " has neither a name nor a bid so far.");
-        }
-        if (priceCents != null
-                && row.hammer() != null
-                && priceCents > SUSPICIOUS_FACTOR * row.hammer().priceCents()) {
-            confirm(Amount.format(priceCents, row.currency()) + " is more than ten times the hammer price of "
-                    + Amount.format(row.hammer().priceCents(), row.currency()) + ".");
-        }
+        confirm(CorrectionDoubts.before(ledger, row, paddle, priceCents));
         return correction;
     }
 
-    private void confirm(String doubt) {
-        if (!yes && Question.isWelcome(context)) {
-            Question.ask(context, PlainText.line(doubt), "Correct the lot anyway?");
-        } else if (!yes) {
-            notice(doubt);
+    private void confirm(List<String> doubts) {
+        if (yes || doubts.isEmpty()) {
+            return;
+        }
+        if (Question.isWelcome(context)) {
+            Question.ask(context, PlainText.line(String.join(" ", doubts)), CorrectionDoubts.QUESTION);
+        } else {
+            doubts.forEach(this::notice);
         }
     }
 

@@ -25,7 +25,10 @@ import org.gavel.protocol.client.ClerkQuestion;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.CorrectionDoubts;
 import org.gavel.protocol.ledger.EntryJson;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -49,8 +52,11 @@ import picocli.CommandLine.Parameters;
         })
 public final class ClerkCommand extends BidderCommand {
     static final String HELP =
-            ClerkInput.HELP + "%n" + ClerkCorrection.HELP + "%n  quit                 exits; the sale continues";
+            ClerkInput.HELP + "%n" + ClerkCorrection.HELP
+                    + "%n  N, G, S, P, U, B     next, going once, sold, passed, undo, and break (pause or resume)"
+                    + "%n  quit                 exits; the sale continues";
 
+    private static final String DECLINED = "nothing was sent, because you did not answer yes";
     private static final List<String> QUIT = List.of("quit", "exit", "bye");
 
     @Parameters(index = "0", paramLabel = "AUCTION", description = "the sale's ID")
@@ -129,7 +135,7 @@ public final class ClerkCommand extends BidderCommand {
         }
         try {
             if (ClerkCorrection.isOne(typed)) {
-                return report(ledger.correct(ClerkCorrection.read(typed, info.saleId())));
+                return correct(await(house.ledger()), ClerkCorrection.read(typed, info.saleId()));
             }
             SaleWord command = ClerkInput.read(typed, info);
             if (command.type().equals("paddle") && info.state().equals("finished")) {
@@ -144,6 +150,19 @@ public final class ClerkCommand extends BidderCommand {
             }
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }
+    }
+
+    private boolean correct(Ledger before, ClerkCorrection correction) {
+        Change change = correction.changeIn(before);
+        String doubts = String.join(" ", correction.doubtsIn(before));
+        if (!doubts.isEmpty() && mayAsk() && !isConfirmed(doubts + " " + CorrectionDoubts.QUESTION)) {
+            return refuse(DECLINED);
+        }
+        return report(ledger.record(change, correction.reason()));
+    }
+
+    private boolean mayAsk() {
+        return in == null ? Question.isWelcome(context) : context.interactive();
     }
 
     private boolean refuse(String why) {
@@ -163,23 +182,23 @@ public final class ClerkCommand extends BidderCommand {
     }
 
     private boolean sendIfConfirmed(AuctionHouse house, SaleInfo info, SaleWord command) {
-        if (!(in == null ? Question.isWelcome(context) : context.interactive())) {
+        if (!mayAsk()) {
             return say(house, command);
         }
         if (command.type().equals("bid")) {
             ledger.lookUp(command.paddle(), info);
         }
         Map<Integer, String> guests = ledger.names();
-        Optional<ClerkQuestion> question = ClerkQuestion.before(command, info.withGuestNames(guests), guests.keySet());
-        if (question.isPresent() && !isConfirmed(question.get())) {
+        Optional<ClerkQuestion> question = ClerkQuestion.before(command, info.withGuestNames(guests), guests);
+        if (question.isPresent() && !isConfirmed(question.get().text())) {
             ledger.forget(command.paddle());
-            return refuse("nothing was sent, because you did not answer yes");
+            return refuse(DECLINED);
         }
         return say(house, question.map(ClerkQuestion::confirmed).orElse(command));
     }
 
-    private boolean isConfirmed(ClerkQuestion question) {
-        String text = Tables.plain(question.text()) + " (yes/no)";
+    private boolean isConfirmed(String question) {
+        String text = Tables.plain(question) + " (yes/no)";
         String answer;
         if (context.shell() != null) {
             answer = context.shell().ask(text + " ");
@@ -201,7 +220,7 @@ public final class ClerkCommand extends BidderCommand {
             refuse(result.reason() == null ? "the command was refused" : result.reason());
             lateRemedy(command, now).ifPresent(this::refuse);
         } else if (command.type().equals("paddle")) {
-            ledger.repeatName(now, command.paddle(), command.text());
+            ledger.settleName(now, command).forEach(note -> context.lines().err(Tables.plain(note)));
         }
         if (json()) {
             out(result.outcome().json());
@@ -240,6 +259,7 @@ public final class ClerkCommand extends BidderCommand {
     private static String describe(SaleWord command, BidResult result, SaleInfo now) {
         LotInfo lot = command.lot().isEmpty() ? null : now.lot(command.lot());
         return switch (command.type()) {
+            case "paddle" -> "Paddle " + command.paddle() + " is " + command.text();
             case "admit" -> result.outcome().name() + " is a clerk of " + now.saleId();
             case "close-desk" -> "the desk is closed, and you are the only clerk; 'admit NAME' adds another";
             case "open-desk" -> "the desk is open; 'desk' makes others clerks again";

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.CorrectionDoubts;
 import org.gavel.protocol.ledger.Ledger;
 
 /**
@@ -56,6 +57,10 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
         String saleId = slash < 0 ? currentSale : address.substring(0, slash);
         String reason = parts.length > 1 ? parts[1] : "";
         return new ClerkCorrection(saleId, address.substring(slash + 1), voids, paddle, priceCents, reason);
+    }
+
+    List<String> doubtsIn(Ledger ledger) {
+        return CorrectionDoubts.before(ledger, ledger.row(saleId, lot), paddle, priceCents);
     }
 
     Change changeIn(Ledger ledger) {

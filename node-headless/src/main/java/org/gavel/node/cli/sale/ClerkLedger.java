@@ -3,12 +3,14 @@ package org.gavel.node.cli.sale;
 import static org.gavel.node.cli.command.ClientCommand.await;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClerkNaming;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.RoomPaddles;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
@@ -53,20 +55,16 @@ final class ClerkLedger {
         lookedUp.remove(paddle);
     }
 
-    private Optional<Ledger> readInPassing() {
-        CompletableFuture<Ledger> read =
-                house.ledger().thenApply(this::remember).exceptionally(failure -> null);
-        return Optional.ofNullable(await(read.completeOnTimeout(null, LOOKUP_MS_MAX, TimeUnit.MILLISECONDS)));
+    private void readInPassing() {
+        await(house.ledger()
+                .thenApply(this::remember)
+                .exceptionally(failure -> null)
+                .completeOnTimeout(null, LOOKUP_MS_MAX, TimeUnit.MILLISECONDS));
     }
 
     private Ledger remember(Ledger ledger) {
         names = RoomPaddles.names(ledger);
         return ledger;
-    }
-
-    /** Records a correction or a void, and returns what was recorded. */
-    Recorded correct(ClerkCorrection correction) {
-        return record(correction.changeIn(await(house.ledger())), correction.reason());
     }
 
     /** Names a paddle of a sale that has finished, and returns what was recorded. */
@@ -78,14 +76,13 @@ final class ClerkLedger {
         return record(change, "");
     }
 
-    /** Repeats a name from the sale's log in the ledger, if an earlier entry there would override it on the bill. */
-    void repeatName(SaleInfo sale, int paddle, String name) {
-        readInPassing()
-                .filter(ledger -> ledger.entries().stream().anyMatch(entry -> entry.change() instanceof Change.Naming))
-                .flatMap(ledger -> holder(ledger, sale, paddle)
-                        .filter(guest -> !guest.name().equals(name))
-                        .map(guest -> ledger.changes().rename(guest, name)))
-                .ifPresent(change -> record(change, ""));
+    /** Carries a name that the sale has accepted over to the ledger, and returns the sentences for the clerk. */
+    List<String> settleName(SaleInfo sale, SaleWord naming) {
+        List<String> unchecked = List.of(ClerkNaming.UNCHECKED);
+        return await(ClerkNaming.settle(house, sale.saleId(), naming)
+                .thenCompose(notes -> house.ledger().thenApply(this::remember).thenApply(ledger -> notes))
+                .exceptionally(failure -> unchecked)
+                .completeOnTimeout(unchecked, 2 * LOOKUP_MS_MAX, TimeUnit.MILLISECONDS));
     }
 
     private static Optional<Guest> holder(Ledger ledger, SaleInfo sale, int paddle) {
@@ -95,7 +92,8 @@ final class ClerkLedger {
                 .flatMap(one -> ledger.guest(new Bidder(sale.saleId(), Uid.parseHex(one.uid()), paddle, one.name())));
     }
 
-    private Recorded record(Change change, String reason) {
+    /** Records a change, and returns it with its description. */
+    Recorded record(Change change, String reason) {
         return new Recorded(
                 change, remember(await(house.record(change, reason))).describe(change));
     }

@@ -212,6 +212,9 @@ public final class SellCommand extends BidderCommand {
                         : "; the first lot is open for " + Durations.clock(openMs);
         out(json, what + next);
         printReport(list);
+        if (currency.isBlank() && context.interactive() && !json()) {
+            context.lines().err("this sale's bills show no currency, even if the list has one; --currency sets it");
+        }
     }
 
     private void printReport(LotList list) {

@@ -90,7 +90,7 @@ class ClerkSlipsTest {
         assertThat(program.err)
                 .filteredOn(line -> line.endsWith("(yes/no)"))
                 .containsExactly(
-                        "1101.00 is more than ten times the asking price of 110.00. "
+                        "1101.00 is at least ten times the asking price of 110.00. "
                                 + "Record 1101.00 by paddle 49 on lot 2? (yes/no)",
                         "Paddle 74 was never handed out. Record 110.00 by paddle 74 on lot 2? (yes/no)",
                         "The reserve of lot 2 has not been reached. Sell it to Anna (47) for 110.00 anyway? (yes/no)",

@@ -50,7 +50,7 @@ class SaleCommandsTest {
             $ clerk evening-1 48 60 --as clara
             lot 1 Lamp, 60.00 by paddle 48: asking 65.00
             $ clerk evening-1 name 48 Anna Berger --as clara
-            lot 1 Lamp, 60.00 by Anna Berger (48): asking 65.00
+            Paddle 48 is Anna Berger
             $ bid evening-1/1 66 --as mika
             66.00 is the high bid in evening-1/1 (event 9)
             $ clerk evening-1 undo --as clara
@@ -252,6 +252,7 @@ class SaleCommandsTest {
             $ sell FILE --way live --name hall --as clara
             sale hall-1: 3 lots, live; 'clerk hall-1' lets you run it
             ! READING
+            ! this sale's bills show no currency, even if the list has one; --currency sets it
             $ clerk hall-1 --as clara
             lot 1 Lamp, 40.00 by paddle 48: asking 42.00
             ! a line longer than 4096 characters was skipped; put each command on a line of its own

@@ -1,0 +1,50 @@
+package org.gavel.protocol.ledger;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.gavel.protocol.text.Names;
+
+/**
+ * What follows for the ledger when a clerk has named a paddle in a sale. If the paddle is known under another name and
+ * has bought nothing under it, the clerk has fixed a spelling. Otherwise the paddle belongs to several guests.
+ *
+ * @param changes the entries to record
+ * @param notes sentences that the clerk must see once the entries are recorded
+ */
+public record PaddleNaming(List<Change> changes, List<String> notes) {
+    /** Works out the consequences in a ledger that was read after the sale accepted the name. */
+    public static PaddleNaming of(Ledger ledger, String saleId, int paddle, String name) {
+        Optional<Guest> named = ledger.sale(saleId).bidders().stream()
+                .filter(one -> one.paddle() == paddle && !ledger.isExcluded(one.saleId()))
+                .findFirst()
+                .flatMap(ledger::guest);
+        if (named.isEmpty()) {
+            return new PaddleNaming(List.of(), List.of());
+        }
+        Guest own = named.get();
+        List<Change> changes = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        if (!own.name().equals(name)
+                && ledger.entries().stream().anyMatch(entry -> entry.change() instanceof Change.Naming)) {
+            changes.add(ledger.changes().rename(own, name));
+        }
+        List<Guest> others = ledger.guests(paddle).stream()
+                .filter(one -> !one.equals(own) && !Names.isSame(name, one.name()))
+                .toList();
+        if (others.size() == 1 && isMisspelt(ledger, others.get(0))) {
+            changes.add(ledger.changes().rename(others.get(0), name));
+            notes.add(others.get(0).label() + " was renamed to " + name + " in all sales, and keeps one bill.");
+        } else if (!others.isEmpty()) {
+            notes.add("Paddle " + paddle + " also belongs to " + Ledger.join(others, Guest::label)
+                    + ", so the bills are separate. If they are one person, run: "
+                    + RenameCommands.joining(ledger, paddle, name));
+        }
+        return new PaddleNaming(List.copyOf(changes), List.copyOf(notes));
+    }
+
+    /** A guest with a client chose the name, so a clerk cannot have misspelt it. */
+    private static boolean isMisspelt(Ledger ledger, Guest guest) {
+        return !guest.reference().isClient() && ledger.rows().stream().noneMatch(row -> guest.equals(row.buyer()));
+    }
+}
