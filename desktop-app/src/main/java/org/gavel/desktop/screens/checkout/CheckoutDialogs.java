@@ -189,7 +189,7 @@ final class CheckoutDialogs {
         FormDialog form = new FormDialog(
                 "checkout-reverse",
                 "Reverse entry " + entry.number() + "?",
-                "“" + ledger.describe(entry.change()) + "” stops counting, and stays in the history.");
+                "The entry “" + ledger.describe(entry.change()) + "” stops counting, and stays in the history.");
         TextField reason = form.field("reason", "Reason (optional)", "");
         form.show(desk, "Reverse it", () -> {
             Change reversal = changes().reverse(entry.number());

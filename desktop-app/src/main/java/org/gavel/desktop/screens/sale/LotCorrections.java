@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javafx.scene.control.TextField;
 import org.gavel.desktop.model.MoneyFormat;
@@ -9,9 +10,11 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.CorrectionDoubts;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 
@@ -35,25 +38,29 @@ final class LotCorrections {
         form.show(desk, "Correct it", () -> {
             FormDialog.require(buyer, price);
             Change change = correction(source.ledger(), row, buyer.getText(), price.getText());
-            return () -> confirmUnknownBuyer(change, recording(change, reason));
+            return () -> confirm(doubts(source.ledger(), row, change), recording(change, reason));
         });
     }
 
-    /** Asks before a lot goes to a paddle that nobody holds, which is more often a typing mistake than a new guest. */
-    private void confirmUnknownBuyer(Change change, Runnable record) {
-        Bidder buyer = change instanceof Change.Correction correction ? correction.buyer() : null;
-        if (buyer == null || source.ledger().guest(buyer).isPresent()) {
+    /** Returns the reasons to suspect a typing mistake in a correction. */
+    static List<String> doubts(Ledger ledger, ResultRow row, Change change) {
+        if (!(change instanceof Change.Correction correction)) {
+            return List.of();
+        }
+        Bidder buyer = correction.buyer();
+        Integer paddle = buyer == null || ledger.guest(buyer).isPresent() ? null : buyer.paddle();
+        return CorrectionDoubts.before(ledger, row, paddle, correction.priceCents());
+    }
+
+    private void confirm(List<String> doubts, Runnable record) {
+        if (doubts.isEmpty()) {
             record.run();
             return;
         }
         Dialogs.confirm(
                 desk,
                 new Dialogs.Question(
-                        "results-unknown-paddle",
-                        "Sell to paddle " + buyer.paddle() + "?",
-                        "No guest is known to hold this paddle, so it would get a bill of its own.",
-                        "Sell to this paddle",
-                        "Cancel"),
+                        "results-doubt", CorrectionDoubts.QUESTION, String.join(" ", doubts), "Correct it", "Cancel"),
                 record);
     }
 
@@ -103,15 +110,16 @@ final class LotCorrections {
                 () -> recording(source.ledger().changes().voidSale(row.saleId(), row.lot()), reason));
     }
 
-    void sellToRunnerUp(ResultRow row) {
+    /** @param lot the lot as its sale shows it, which tells whether it has a reserve */
+    void sellToRunnerUp(ResultRow row, LotInfo lot) {
         String offer = "The runner-up is " + row.runnerUp().label() + ", with a bid of "
                 + LedgerModel.money(row.runnerUpCents(), row.currency()) + ".";
         FormDialog form = form("results-runner-up", "Change the buyer of", row, offer);
         TextField reason = reason(form);
-        form.show(
-                desk,
-                "Sell to the runner-up",
-                () -> recording(source.ledger().changes().sellToRunnerUp(row.saleId(), row.lot()), reason));
+        form.show(desk, "Sell to the runner-up", () -> {
+            Change change = source.ledger().changes().sellToRunnerUp(row.saleId(), row.lot());
+            return () -> confirm(CorrectionDoubts.beforeRunnerUp(row, lot), recording(change, reason));
+        });
     }
 
     void putUpAgain(ResultRow row) {

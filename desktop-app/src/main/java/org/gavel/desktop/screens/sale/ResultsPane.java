@@ -103,7 +103,7 @@ final class ResultsPane extends VBox implements SaleTab {
                 "Sell to the runner-up…",
                 "results-runner-up-lot",
                 row -> row.runnerUp() != null && !row.runnerUp().equals(row.buyer()),
-                dialogs::sellToRunnerUp);
+                row -> dialogs.sellToRunnerUp(row, sale.info().lot(row.lot())));
         correction("Put up again…", "results-reoffer-lot", row -> !sale.isOver(), dialogs::putUpAgain);
         actions.getChildren().add(hint);
         actions.setMinHeight(USE_PREF_SIZE);

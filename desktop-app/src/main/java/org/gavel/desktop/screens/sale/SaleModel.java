@@ -54,7 +54,7 @@ public final class SaleModel {
 
     /** The user's totals across all lots. */
     public record MyLots(int leading, long leadingCents, int outbid, int won, long wonCents, long toPayCents) {
-        /** Returns a summary such as "Winning 2 for 45.00 · outbid on 1 · won 3, to pay 132.00", or an empty string. */
+        /** Returns a summary such as "Winning 2 for 45.00 · outbid on 1", or an empty string. */
         String summary(MoneyFormat money) {
             List<String> parts = new ArrayList<>();
             if (leading > 0) {
@@ -64,7 +64,7 @@ public final class SaleModel {
                 parts.add("outbid on " + outbid);
             }
             if (won > 0) {
-                parts.add("won " + won + ", to pay " + money.format(toPayCents));
+                parts.add("won " + won + ", to pay " + money.format(toPayCents) + " before any correction");
             }
             String all = String.join(" · ", parts);
             return all.isEmpty() ? "" : Character.toUpperCase(all.charAt(0)) + all.substring(1);

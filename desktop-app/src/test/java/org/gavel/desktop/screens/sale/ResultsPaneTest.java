@@ -55,6 +55,18 @@ class ResultsPaneTest {
         assertThatThrownBy(() -> correction("Ada", "20")).hasMessageContaining("no guest is known");
     }
 
+    @Test
+    void shouldAskAboutAnExtraZeroOrAnUnknownPaddle() {
+        assertThat(doubts("17", "199")).isEmpty();
+        assertThat(doubts("17", "200")).singleElement().asString().contains("ten times");
+        assertThat(doubts("71", "20")).singleElement().asString().contains("Paddle 71");
+    }
+
+    private List<String> doubts(String buyer, String price) {
+        Ledger ledger = cluster.ledger();
+        return LotCorrections.doubts(ledger, ledger.row(lots.info().saleId(), "1"), correction(buyer, price));
+    }
+
     private Change correction(String buyer, String price) {
         Ledger ledger = cluster.ledger();
         return LotCorrections.correction(ledger, ledger.row(lots.info().saleId(), "1"), buyer, price);

@@ -37,7 +37,7 @@ class SaleModelTest {
         update(lots.end(1, "sold"));
         assertThat(notifications())
                 .containsExactly("You won lot 1, Thing 1: Sold to you for 30.00 (33.00 with the premium)");
-        assertThat(sale.mine().summary(sale.money())).isEqualTo("Won 1, to pay 33.00");
+        assertThat(sale.mine().summary(sale.money())).isEqualTo("Won 1, to pay 33.00 before any correction");
     }
 
     @Test
