@@ -43,7 +43,7 @@ final class AuctionViews {
 
     private static String priceCaption(AuctionRow row) {
         if (row.terms().sale()) {
-            return "All lots";
+            return "At the hammer";
         }
         if (row.bids() == 0) {
             return "Start price";
