@@ -43,7 +43,9 @@ class EarlierDataFolderTest {
         List<JsonObject> results = parse(program.out);
         results.forEach(result -> List.of("paddle", "currency").forEach(result::remove));
         try (InputStream earlier = fixture("results.jsonl")) {
-            List<String> lines = new String(earlier.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+            List<String> lines = new String(earlier.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
             assertThat(results).hasSize(3).containsExactlyInAnyOrderElementsOf(parse(lines));
         }
 

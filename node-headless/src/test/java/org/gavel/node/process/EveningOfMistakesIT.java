@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs an evening on five real nodes in which the clerks make the usual mistakes and repair them with the program's
- * commands. The power fails during the silent sale and after the checkout, and the manager crashes while two desks
- * take payments. Every bill must equal a ledger that is kept outside.
+ * commands. The power fails during the silent sale and after the checkout, and the manager crashes while two desks take
+ * payments. Every bill must equal a ledger that is kept outside.
  */
 @Tag("full")
 class EveningOfMistakesIT {
@@ -56,7 +56,8 @@ class EveningOfMistakesIT {
             clara = new Terminal(cluster, home, "clara");
             otto = new Terminal(cluster, home, "otto");
             for (int i = 0; i < NODES; i++) {
-                nodes.add(cluster.startOne(List.of("--data", home.resolve("disk" + i).toString())));
+                nodes.add(cluster.startOne(
+                        List.of("--data", home.resolve("disk" + i).toString())));
             }
             awaitNodes();
             prepareAndRehearse();
@@ -162,7 +163,8 @@ class EveningOfMistakesIT {
 
         // The late list has no lot numbers, and its first row is a new thing.
         write("late.csv", "Title,Start price,Increment", "Jam,3,1", "Cake,5,1");
-        assertThat(clara.run("sell late.csv --into " + silent + " --dry-run").text("added")).isEqualTo("1");
+        assertThat(clara.run("sell late.csv --into " + silent + " --dry-run").text("added"))
+                .isEqualTo("1");
         clara.run("sell late.csv --into " + silent);
         assertThat(lot(silent, "1").get("title").getAsString()).isEqualTo("Cake");
         assertThat(lot(silent, "5").get("title").getAsString()).isEqualTo("Jam");
@@ -194,17 +196,22 @@ class EveningOfMistakesIT {
         clara.run("guests 16 " + GUS);
         clara.run("charge 14 20 Raffle tickets --currency EUR");
         paper.owes(CEM, EUR, 20_00);
-        clara.run("ledger --reverse " + clara.run("charge 12 1000 Donation --currency EUR").text("entry"));
+        clara.run("ledger --reverse "
+                + clara.run("charge 12 1000 Donation --currency EUR").text("entry"));
         otto.run("charge 12 100 Donation --currency EUR");
         paper.owes(BEN, EUR, 100_00);
 
-        assertThat(clara.run("checkout").err()).containsIgnoringCase("paddle 13").contains(EVA, FINN);
+        assertThat(clara.run("checkout").err())
+                .containsIgnoringCase("paddle 13")
+                .contains(EVA, FINN);
         clara.expect(ExitCode.REFUSED, "checkout 13 --paid cash");
         assertThat(clara.run("checkout 15").text("owedCents")).isEqualTo("0");
     }
 
     private void checkOutDuringAFailover() throws Exception {
-        assertThat(clara.run("checkout 11 --paid card --currency EUR --collected").text("collected")).isEqualTo("true");
+        assertThat(clara.run("checkout 11 --paid card --currency EUR --collected")
+                        .text("collected"))
+                .isEqualTo("true");
         paper.paysTheRest(ANNA, EUR);
 
         // Both desks take Cem's payment while the cluster has no manager. Only one of them may succeed.
@@ -263,7 +270,9 @@ class EveningOfMistakesIT {
             for (JsonObject bill : clara.run("checkout " + who).objects()) {
                 PaperLedger.Account account = PaperLedger.account(bill);
                 if (account.owed() != 0 || account.paid() != 0) {
-                    assertThat(bills.put(PaperLedger.key(bill), account)).as("a second bill of " + who).isNull();
+                    assertThat(bills.put(PaperLedger.key(bill), account))
+                            .as("a second bill of " + who)
+                            .isNull();
                     assertThat(bill.get("paid").getAsBoolean()).isEqualTo(account.due() == 0);
                 }
             }

@@ -61,7 +61,9 @@ record Terminal(ProcessCluster cluster, Path folder, String user) {
         Program program = new Program();
         program.input = String.join("\n", commands);
         Output output = execute(program, "clerk " + sale);
-        assertThat(output.exitCode()).as("%s: %s", List.of(commands), output.err()).isZero();
+        assertThat(output.exitCode())
+                .as("%s: %s", List.of(commands), output.err())
+                .isZero();
     }
 
     /** Joins a sale and returns, which the command 'join' does only when the sale ends. */

@@ -37,13 +37,16 @@ class EraseNamesTest {
     }
 
     private void say(Bidder who, String sale, SaleWord command) {
-        assertThat(await(who.client.say(sale, command)).accepted()).as(command.type()).isTrue();
+        assertThat(await(who.client.say(sale, command)).accepted())
+                .as(command.type())
+                .isTrue();
     }
 
     /** Sells lot 1 to paddle 13, and lot 2 to mika. */
     private String sell(String name, String holderOf13) {
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 100, "EUR", Steps.USUAL);
-        String sale = await(clara.client.startSale(SaleRequest.of(name, name, terms))).auctionId();
+        String sale =
+                await(clara.client.startSale(SaleRequest.of(name, name, terms))).auctionId();
         say(clara, sale, SaleWord.lots(List.of(lot("1"), lot("2"))));
         say(clara, sale, SaleWord.begin());
         say(clara, sale, SaleWord.paddle(13, holderOf13));

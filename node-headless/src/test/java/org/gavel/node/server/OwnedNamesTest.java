@@ -157,7 +157,8 @@ class OwnedNamesTest {
         start(new Operator("anna", LAPTOP.open()));
         SimulatedClient anna = client("anna", LAPTOP);
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL);
-        String sale = answer(anna.startSale(SaleRequest.of("evening", "Evening", terms))).auctionId();
+        String sale = answer(anna.startSale(SaleRequest.of("evening", "Evening", terms)))
+                .auctionId();
         SimulatedClient carl = client("carl", PHONE);
         answer(carl.join(sale));
         assertThatThrownBy(() -> answer(carl.say(sale, SaleWord.pause()))).hasMessageContaining("operator (anna)");
@@ -166,7 +167,8 @@ class OwnedNamesTest {
         answer(bert.join(sale));
         Change title = new Change.Title("Spring fair");
         assertThatThrownBy(() -> answer(bert.client().record(title, ""))).hasMessageContaining("operator (anna)");
-        assertThat(answer(anna.say(sale, SaleWord.admit(bert.uid().toString()))).accepted()).isTrue();
+        assertThat(answer(anna.say(sale, SaleWord.admit(bert.uid().toString()))).accepted())
+                .isTrue();
         assertThat(answer(bert.say(sale, SaleWord.pause())).accepted()).isTrue();
         assertThat(answer(bert.client().record(title, "")).title()).isEqualTo("Spring fair");
 

@@ -136,7 +136,8 @@ final class LedgerReader {
         Ledger current =
                 results.equals(last.sales()) && entries.equals(last.entries()) ? last : Ledger.of(results, entries);
         List<String> gaps = new ArrayList<>(parts.stream()
-                .filter(part -> part.result() == null || !current.isExcluded(part.result().saleId()))
+                .filter(part -> part.result() == null
+                        || !current.isExcluded(part.result().saleId()))
                 .map(Part::gap)
                 .filter(Objects::nonNull)
                 .toList());

@@ -46,7 +46,9 @@ final class CheckoutModel {
     /** Whether the outcome is a failure, which the answer to another entry under way must not replace. */
     private boolean failed;
 
-    /** @param withName runs an action once the cashier has a name, and not at all if the cashier declines to give one */
+    /**
+     * @param withName runs an action once the cashier has a name, and not at all if the cashier declines to give one
+     */
     CheckoutModel(LedgerModel source, BooleanSupplier readOnly, Consumer<Runnable> withName, Runnable onChange) {
         this.source = source;
         this.readOnly = readOnly;

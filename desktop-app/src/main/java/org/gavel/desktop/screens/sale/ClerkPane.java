@@ -70,7 +70,8 @@ final class ClerkPane extends HBox implements SaleTab {
     ClerkPane(Desk desk, Runnable onProjector) {
         super();
         this.desk = desk;
-        controller = new ClerkController(this::say, desk.ui(), () -> desk.view().get().nowMs(), this::refresh);
+        controller = new ClerkController(
+                this::say, desk.ui(), () -> desk.view().get().nowMs(), this::refresh);
         question = new ClerkQuestionBox(yes -> {
             controller.reply(yes);
             line.clear();

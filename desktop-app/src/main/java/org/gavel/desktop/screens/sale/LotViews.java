@@ -78,7 +78,9 @@ final class LotViews {
                     case OUTBID ->
                         "Outbid. " + sale.highBidder(lot) + " bid "
                                 + sale.money().format(lot.priceCents()) + ".";
-                    case WON -> "You won it. To pay, before any correction: " + sale.money().format(sale.toPay(lot));
+                    case WON ->
+                        "You won it. To pay, before any correction: "
+                                + sale.money().format(sale.toPay(lot));
                     default -> othersStatus(sale, lot);
                 };
         return calls.isEmpty() ? standing : "G" + calls.substring(1) + "! " + standing;
@@ -91,7 +93,9 @@ final class LotViews {
         if (isWaiting(lot)) {
             return "Not open yet.";
         }
-        return lot.isSold() ? "At the hammer: sold to " + sale.highBidder(lot) : "At the hammer: not sold (" + lot.state() + ")";
+        return lot.isSold()
+                ? "At the hammer: sold to " + sale.highBidder(lot)
+                : "At the hammer: not sold (" + lot.state() + ")";
     }
 
     /** Returns the lot's recent bids and all known bids of the user, newest first. */

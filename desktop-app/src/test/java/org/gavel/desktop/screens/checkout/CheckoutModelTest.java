@@ -94,7 +94,9 @@ class CheckoutModelTest {
         pay("17", PaymentMethod.CASH);
         assertThat(cluster.ledger().entries()).isEmpty();
         assertThat(model.outcome()).isEqualTo(Message.NONE);
-        assertThat(model.allows(CheckoutKey.CASH)).as("after a cancelled question").isTrue();
+        assertThat(model.allows(CheckoutKey.CASH))
+                .as("after a cancelled question")
+                .isTrue();
         questions.get(0).run();
         cluster.answer();
         assertThat(model.outcome()).isEqualTo(Message.good("Recorded: Zoë Berger (17) paid €110.00 (cash)."));

@@ -13,8 +13,7 @@ import java.util.stream.IntStream;
  * that the user reviews before it is used.
  */
 final class CodePage {
-    private static final String WESTERN =
-            "äöüßéèêëàâáãçñôîïíìûùúóòõøåæœÄÖÜÉÈÊÀÂÁÇÑÓÔØÅÆŒÍÚÛÎ€£¥°\u00a0№–—„“”‘’«»½";
+    private static final String WESTERN = "äöüßéèêëàâáãçñôîïíìûùúóòõøåæœÄÖÜÉÈÊÀÂÁÇÑÓÔØÅÆŒÍÚÛÎ€£¥°\u00a0№–—„“”‘’«»½";
     /** The code pages are ordered by likelihood, and the first one wins a tie. */
     private static final Map<String, String> LETTERS = new LinkedHashMap<>();
 

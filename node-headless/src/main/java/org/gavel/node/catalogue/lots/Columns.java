@@ -26,7 +26,13 @@ final class Columns {
 
     /** A wrong guess about these changes what is sold or who pays. A doubt about the others is only noted. */
     private static final Set<Meaning> ESSENTIAL = Set.of(
-            Meaning.LOT, Meaning.TITLE, Meaning.START_PRICE, Meaning.STEP, Meaning.RESERVE, Meaning.PADDLE, Meaning.NAME);
+            Meaning.LOT,
+            Meaning.TITLE,
+            Meaning.START_PRICE,
+            Meaning.STEP,
+            Meaning.RESERVE,
+            Meaning.PADDLE,
+            Meaning.NAME);
 
     private record Column(int index, String header, Vocabulary.Match match, Content content) {
         int score(Meaning meaning) {
@@ -62,11 +68,15 @@ final class Columns {
         this.table = table;
         this.kind = kind;
         header = Header.find(table.rows(), kind.vocabulary(), choices.keySet());
-        rows = table.rows().stream().filter(row -> row.number() > header.lastRow()).toList();
+        rows = table.rows().stream()
+                .filter(row -> row.number() > header.lastRow())
+                .toList();
         List<Row> full = rows.stream().filter(row -> row.filled() > 1).toList();
-        int width = table.rows().stream().mapToInt(row -> row.cells().size()).max().orElse(0);
+        int width =
+                table.rows().stream().mapToInt(row -> row.cells().size()).max().orElse(0);
         all = IntStream.range(0, width)
-                .filter(i -> !header.name(i).isEmpty() || rows.stream().anyMatch(row -> !row.cell(i).isEmpty()))
+                .filter(i -> !header.name(i).isEmpty()
+                        || rows.stream().anyMatch(row -> !row.cell(i).isEmpty()))
                 .mapToObj(i -> new Column(
                         i,
                         header.name(i),
@@ -85,21 +95,29 @@ final class Columns {
     }
 
     private void choose(String key, Meaning meaning) {
-        List<Column> named = all.stream().filter(column -> Header.isSame(column.header(), key)).toList();
+        List<Column> named = all.stream()
+                .filter(column -> Header.isSame(column.header(), key))
+                .toList();
         List<Column> lettered = all.stream()
-                .filter(column -> column.key().equalsIgnoreCase(key) || column.key().equalsIgnoreCase("column " + key))
+                .filter(column ->
+                        column.key().equalsIgnoreCase(key) || column.key().equalsIgnoreCase("column " + key))
                 .toList();
         List<Column> found = named.isEmpty() || key.startsWith("column ") && !lettered.isEmpty() ? lettered : named;
         if (found.isEmpty()) {
             ask("has no column '" + key + "'", "its columns are " + labels(all, ", "), List.of());
         } else if (found.size() > 1) {
-            ask("has several columns '" + key + "'", "name one by its letter, such as "
-                    + option(found.get(0), meaning), found);
+            ask(
+                    "has several columns '" + key + "'",
+                    "name one by its letter, such as " + option(found.get(0), meaning),
+                    found);
         } else if (!kind.meanings().contains(meaning)) {
             ask("cannot have a column for the " + meaning.words(), "choose another meaning", found);
         } else if (has(meaning) && assigned.get(meaning) != found.get(0)) {
-            ask("can have only one " + meaning.words() + ", but "
-                    + labels(List.of(assigned.get(meaning), found.get(0)), " and ") + " were chosen", "ignore one of them", List.of(assigned.get(meaning), found.get(0)));
+            ask(
+                    "can have only one " + meaning.words() + ", but "
+                            + labels(List.of(assigned.get(meaning), found.get(0)), " and ") + " were chosen",
+                    "ignore one of them",
+                    List.of(assigned.get(meaning), found.get(0)));
         } else {
             chosenByUser.add(found.get(0));
             assigned.values().remove(found.get(0));
@@ -130,8 +148,11 @@ final class Columns {
 
     private void doubt(Meaning meaning, Column first, Column second) {
         if (ESSENTIAL.contains(meaning)) {
-            ask("has two columns that could be the " + meaning.words() + ", "
-                    + labels(List.of(first, second), " and "), "choose one, for example with " + option(first, meaning), List.of(first, second));
+            ask(
+                    "has two columns that could be the " + meaning.words() + ", "
+                            + labels(List.of(first, second), " and "),
+                    "choose one, for example with " + option(first, meaning),
+                    List.of(first, second));
         } else if (!second.content().isEmpty()) {
             notes.add("'" + second.label() + "' could also be the " + meaning.words() + "; to use it, add "
                     + option(second, meaning));
@@ -147,7 +168,8 @@ final class Columns {
                     .ifPresent(column -> assigned.put(Meaning.LOT, column));
         }
         Column description = assigned.get(Meaning.DESCRIPTION);
-        List<Column> texts = unknown().stream().filter(column -> column.content().isText()).toList();
+        List<Column> texts =
+                unknown().stream().filter(column -> column.content().isText()).toList();
         if (has(Meaning.TITLE)) {
             askWhetherTitleIsSeller();
             askWhetherLotIsTitle();
@@ -199,7 +221,8 @@ final class Columns {
     }
 
     private void askWhetherStartPrice(Column column) {
-        ask("has amounts in '" + column.label() + "' that could be the start prices",
+        ask(
+                "has amounts in '" + column.label() + "' that could be the start prices",
                 "choose what they are, for example with " + option(column, Meaning.START_PRICE) + " or "
                         + option(column, Meaning.IGNORE),
                 List.of(column));
@@ -208,10 +231,14 @@ final class Columns {
     /** Words under 'Lot' may be labels, such as the colours of tables, or they may be the titles. */
     private void askWhetherLotIsTitle() {
         Column lot = assigned.get(Meaning.LOT);
-        if (lot != null && !chosenByUser.contains(lot) && !chosenByUser.contains(assigned.get(Meaning.TITLE))
+        if (lot != null
+                && !chosenByUser.contains(lot)
+                && !chosenByUser.contains(assigned.get(Meaning.TITLE))
                 && lot.content().isWords()) {
-            ask("has words in '" + lot.label() + "' that could be titles or lot numbers", "choose with "
-                    + option(lot, Meaning.TITLE) + " or " + option(lot, Meaning.LOT), List.of(lot));
+            ask(
+                    "has words in '" + lot.label() + "' that could be titles or lot numbers",
+                    "choose with " + option(lot, Meaning.TITLE) + " or " + option(lot, Meaning.LOT),
+                    List.of(lot));
         }
     }
 
@@ -220,38 +247,58 @@ final class Columns {
         Column title = assigned.get(Meaning.TITLE);
         boolean form = all.stream()
                 .anyMatch(column -> column.match().contact()
-                        || column == assigned.get(Meaning.DESCRIPTION) && column.match().score(Meaning.TITLE) > 0);
-        if (form && !has(Meaning.SELLER) && !chosenByUser.contains(title) && title.match().score(Meaning.SELLER) > 0) {
-            ask("has a column '" + title.label() + "' that could name the lots or their sellers", "choose with "
-                    + option(title, Meaning.TITLE) + " or " + option(title, Meaning.SELLER), List.of(title));
+                        || column == assigned.get(Meaning.DESCRIPTION)
+                                && column.match().score(Meaning.TITLE) > 0);
+        if (form
+                && !has(Meaning.SELLER)
+                && !chosenByUser.contains(title)
+                && title.match().score(Meaning.SELLER) > 0) {
+            ask(
+                    "has a column '" + title.label() + "' that could name the lots or their sellers",
+                    "choose with " + option(title, Meaning.TITLE) + " or " + option(title, Meaning.SELLER),
+                    List.of(title));
         }
     }
 
     private void completeGuests() {
         if (!has(Meaning.PADDLE)) {
-            askFor(Meaning.PADDLE, free().stream().filter(column -> column.content().isNumbers()).toList());
+            askFor(
+                    Meaning.PADDLE,
+                    free().stream()
+                            .filter(column -> column.content().isNumbers())
+                            .toList());
         } else if (!has(Meaning.NAME) && !has(Meaning.FIRST_NAME) && !has(Meaning.LAST_NAME)) {
-            askFor(Meaning.NAME, free().stream().filter(column -> column.content().isText()).toList());
+            askFor(
+                    Meaning.NAME,
+                    free().stream().filter(column -> column.content().isText()).toList());
         }
     }
 
     private void askFor(Meaning meaning, List<Column> candidates) {
-        String example = candidates.isEmpty() ? "--column \"A=" + meaning.words() + "\"" : option(candidates.get(0), meaning);
+        String example =
+                candidates.isEmpty() ? "--column \"A=" + meaning.words() + "\"" : option(candidates.get(0), meaning);
         String advice = "choose what each column holds, for example with " + example;
         List<Column> asked = candidates.isEmpty() ? all : candidates;
         if (header.firstRow() == 0) {
             ask("has no header row", "add one, such as: " + kind.exampleHeader() + "; or " + advice, asked);
         } else {
-            ask("has no column that is recognised as the " + meaning.words() + " among " + labels(all, ", "), advice, asked);
+            ask(
+                    "has no column that is recognised as the " + meaning.words() + " among " + labels(all, ", "),
+                    advice,
+                    asked);
         }
     }
 
     private void ask(String doubt, String advice, List<Column> about) {
-        questions.add(new Question(doubt, advice, about.stream().map(Column::letter).toList()));
+        questions.add(
+                new Question(doubt, advice, about.stream().map(Column::letter).toList()));
     }
 
     private String option(Column column, Meaning meaning) {
-        boolean unique = all.stream().filter(other -> Header.isSame(other.header(), column.header())).count() == 1;
+        boolean unique = all.stream()
+                        .filter(other -> Header.isSame(other.header(), column.header()))
+                        .count()
+                == 1;
         return "--column \"" + (unique ? column.header() : column.letter()) + "=" + meaning.words() + "\"";
     }
 
@@ -278,7 +325,8 @@ final class Columns {
     /** Returns whether a column has this meaning beyond doubt. */
     boolean isDefinite(Meaning meaning) {
         return has(meaning)
-                && (chosenByUser.contains(assigned.get(meaning)) || assigned.get(meaning).match().best() >= DEFINITE);
+                && (chosenByUser.contains(assigned.get(meaning))
+                        || assigned.get(meaning).match().best() >= DEFINITE);
     }
 
     /** Returns whether another header gives each used column the same meaning. */

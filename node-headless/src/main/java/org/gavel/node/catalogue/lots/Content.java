@@ -8,11 +8,11 @@ import org.gavel.node.catalogue.lots.table.Row;
 
 /** Judges from the cells of a column which meanings it can have. */
 final class Content {
-    private static final Pattern NUMBER =
-            Pattern.compile("(?:[A-Z]{0,3} ?\\p{Sc}|[A-Z]{3} )?\\h?\\d[\\d.,'\\h]{0,20}(?::?-)?\\h?(?:\\p{Sc}|[A-Z]{3}|円)?");
+    private static final Pattern NUMBER = Pattern.compile(
+            "(?:[A-Z]{0,3} ?\\p{Sc}|[A-Z]{3} )?\\h?\\d[\\d.,'\\h]{0,20}(?::?-)?\\h?(?:\\p{Sc}|[A-Z]{3}|円)?");
     private static final Pattern MONEY = Pattern.compile(".*(?:\\p{Sc}|円|[A-Z]{3}|[.,]\\d\\d$).*");
-    private static final Pattern CODE =
-            Pattern.compile("[A-Z]|(?i:(?:lot|los|no|nr|live|silent)\\.?[- ]?|[a-z]{1,3}[-.]?)?#?\\d{1,8}(?:[-./]\\d{1,4})?[-.]?[a-zA-Z]?");
+    private static final Pattern CODE = Pattern.compile(
+            "[A-Z]|(?i:(?:lot|los|no|nr|live|silent)\\.?[- ]?|[a-z]{1,3}[-.]?)?#?\\d{1,8}(?:[-./]\\d{1,4})?[-.]?[a-zA-Z]?");
     private static final Pattern PLAIN_INTEGER = Pattern.compile("\\d{1,6}");
     private static final Pattern WORDS = Pattern.compile("\\D*\\p{Ll}{2}\\D*");
     /** A form's 'Title' column may hold these. */
@@ -29,7 +29,10 @@ final class Content {
     private final List<Row.Cell> cells;
 
     Content(List<Row> rows, int column) {
-        cells = rows.stream().map(row -> row.cell(column)).filter(cell -> !cell.isEmpty()).toList();
+        cells = rows.stream()
+                .map(row -> row.cell(column))
+                .filter(cell -> !cell.isEmpty())
+                .toList();
     }
 
     /** Returns whether a cell holds a number, with or without a currency. */
@@ -51,9 +54,10 @@ final class Content {
         }
         return switch (meaning) {
             case LOT, PADDLE -> (mostly(Content::isCode) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
-            case TITLE, NAME -> (isText() && !mostlyMatch(FORM_OF_ADDRESS) ? 0 : CONTRADICTED)
-                    + (repeats() ? DOUBTFUL : 0);
-            case START_PRICE, STEP, RESERVE -> mostly(cell -> isNumber(cell) || Prices.isEmpty(cell)) ? 0 : DOUBTFUL / 2;
+            case TITLE, NAME ->
+                (isText() && !mostlyMatch(FORM_OF_ADDRESS) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
+            case START_PRICE, STEP, RESERVE ->
+                mostly(cell -> isNumber(cell) || Prices.isEmpty(cell)) ? 0 : DOUBTFUL / 2;
             case SELLER, DESCRIPTION -> isText() ? 0 : DOUBTFUL;
             default -> 0;
         };
@@ -96,7 +100,9 @@ final class Content {
         long steps = IntStream.range(1, numbers.size())
                 .filter(i -> numbers.get(i) == numbers.get(i - 1) + 1)
                 .count();
-        return steps > 0 && steps * 2 >= cells.size() - 1 && numbers.stream().distinct().count() == numbers.size();
+        return steps > 0
+                && steps * 2 >= cells.size() - 1
+                && numbers.stream().distinct().count() == numbers.size();
     }
 
     private boolean repeats() {

@@ -40,11 +40,15 @@ final class Findings {
             if (columns.table().isText() && hasUnclosedQuote(row, width)) {
                 broken(row, "has a quote (\") that is never closed; close it or remove it");
             } else if (repeated.isPresent() && !columns.agreesWith(repeated.get())) {
-                broken(row, "begins a second table with other columns; give both tables the same columns, or split the list");
+                broken(
+                        row,
+                        "begins a second table with other columns; give both tables the same columns, or split the list");
                 break;
             } else if (columns.table().isText() && isTooWide(row, width, usualWidth)) {
-                broken(row, "has " + row.cells().size() + " cells, but the list has " + width
-                        + " columns; put quotes around a cell that contains the separator, or add the missing header");
+                broken(
+                        row,
+                        "has " + row.cells().size() + " cells, but the list has " + width
+                                + " columns; put quotes around a cell that contains the separator, or add the missing header");
             } else if (repeated.isEmpty() && !repeatsHeader(row)) {
                 rows.add(row);
             }
@@ -52,7 +56,10 @@ final class Findings {
     }
 
     private boolean repeatsHeader(Row row) {
-        return row.cells().stream().map(cell -> Header.oneLine(cell.text())).toList().equals(columns.header().names());
+        return row.cells().stream()
+                .map(cell -> Header.oneLine(cell.text()))
+                .toList()
+                .equals(columns.header().names());
     }
 
     /** Empty cells beyond the header are harmless only if most rows have them. Otherwise the row may have shifted. */
@@ -63,9 +70,12 @@ final class Findings {
 
     /** A stray quote runs to the end of the text, or to the next quote. Its cell then holds the rest of its row. */
     private boolean hasUnclosedQuote(Row row, int width) {
-        Pattern separator = Pattern.compile(Pattern.quote(String.valueOf(columns.table().separator())) + "(?! )");
+        Pattern separator =
+                Pattern.compile(Pattern.quote(String.valueOf(columns.table().separator())) + "(?! )");
         for (int column = 0; column < row.cells().size(); column++) {
-            List<Long> separators = row.cell(column).text().lines()
+            List<Long> separators = row.cell(column)
+                    .text()
+                    .lines()
                     .map(line -> separator.matcher(line).results().count())
                     .toList();
             if (separators.size() > 1
@@ -86,7 +96,9 @@ final class Findings {
         return rows;
     }
 
-    /** Returns whether a cell has a value. If it has an error value or a formula without a result, that is a mistake. */
+    /**
+     * Returns whether a cell has a value. If it has an error value or a formula without a result, that is a mistake.
+     */
     boolean isUsable(Row row, Meaning meaning) {
         Row.Cell cell = columns.in(row, meaning);
         if (cell.kind() == Row.Kind.ERROR || ERROR_VALUE.matcher(cell.text()).matches()) {
@@ -115,7 +127,10 @@ final class Findings {
     }
 
     void mistake(Row row, Meaning meaning, String what) {
-        mistakes.add(new Mistake(row.number(), columns.letter(meaning), "row " + row.number() + ", " + columns.name(meaning) + ": " + what));
+        mistakes.add(new Mistake(
+                row.number(),
+                columns.letter(meaning),
+                "row " + row.number() + ", " + columns.name(meaning) + ": " + what));
     }
 
     void skip(Row row) {
@@ -139,7 +154,8 @@ final class Findings {
             throw new LotsFileException(name + ", " + texts.get(0), reading, mistakes);
         }
         if (!texts.isEmpty()) {
-            throw new LotsFileException(name + " has " + texts.size() + " mistakes:\n  " + listed(texts, "\n  "), reading, mistakes);
+            throw new LotsFileException(
+                    name + " has " + texts.size() + " mistakes:\n  " + listed(texts, "\n  "), reading, mistakes);
         }
     }
 
@@ -155,7 +171,9 @@ final class Findings {
             notes.add("no header row was found, so the first row was read like the others");
         }
         if (!skipped.isEmpty()) {
-            List<String> each = skipped.entrySet().stream().map(row -> row.getKey() + " (" + row.getValue() + ")").toList();
+            List<String> each = skipped.entrySet().stream()
+                    .map(row -> row.getKey() + " (" + row.getValue() + ")")
+                    .toList();
             notes.add("skipped (no " + missing + " found): row" + (each.size() == 1 ? " " : "s ") + listed(each, ", "));
         }
         return notes;

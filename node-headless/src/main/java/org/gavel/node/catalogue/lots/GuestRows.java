@@ -47,14 +47,20 @@ final class GuestRows {
         Matcher digits = PADDLE.matcher(paddle);
         int number = digits.matches() ? Integer.parseInt(digits.group(1)) : 0;
         if (number < 1 || number > SaleWord.PADDLE_MAX) {
-            findings.mistake(row, Meaning.PADDLE, "'" + paddle + "' is not a paddle; use a number from 1 to " + SaleWord.PADDLE_MAX);
+            findings.mistake(
+                    row,
+                    Meaning.PADDLE,
+                    "'" + paddle + "' is not a paddle; use a number from 1 to " + SaleWord.PADDLE_MAX);
             return;
         }
         try {
             Guest before = guests.putIfAbsent(number, new Guest(number, Names.parse(name), row.number()));
             if (before != null && !Names.isSame(before.name(), name)) {
-                findings.mistake(row, Meaning.PADDLE, number + " is already " + before.name() + "'s in row " + before.row()
-                        + "; give each guest a paddle, or put both names in one row");
+                findings.mistake(
+                        row,
+                        Meaning.PADDLE,
+                        number + " is already " + before.name() + "'s in row " + before.row()
+                                + "; give each guest a paddle, or put both names in one row");
             }
         } catch (IllegalArgumentException e) {
             findings.mistake(row, columns.has(Meaning.NAME) ? Meaning.NAME : Meaning.LAST_NAME, e.getMessage());

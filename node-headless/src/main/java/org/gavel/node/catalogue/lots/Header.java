@@ -40,7 +40,10 @@ record Header(int firstRow, int lastRow, List<String> names, int score) {
         if (best == 0) {
             return byShape(rows, vocabulary);
         }
-        int at = IntStream.range(0, scores.length).filter(i -> scores[i] * 3 >= best * 2).findFirst().orElseThrow();
+        int at = IntStream.range(0, scores.length)
+                .filter(i -> scores[i] * 3 >= best * 2)
+                .findFirst()
+                .orElseThrow();
         Row row = rows.get(at);
         if (at + 1 < rows.size() && isSecondLine(rows.get(at + 1), row, vocabulary)) {
             return of(row, rows.get(at + 1), best, vocabulary);
@@ -75,21 +78,28 @@ record Header(int firstRow, int lastRow, List<String> names, int score) {
     }
 
     private static int score(Row row, Vocabulary vocabulary, Collection<String> named, int knownMin) {
-        List<Vocabulary.Match> known = matches(row, vocabulary).stream().filter(Vocabulary.Match::known).toList();
+        List<Vocabulary.Match> known = matches(row, vocabulary).stream()
+                .filter(Vocabulary.Match::known)
+                .toList();
         long whole = known.stream().filter(Vocabulary.Match::whole).count();
         boolean plausible = known.size() >= knownMin
                 && whole >= (row.cells().stream().anyMatch(Content::isNumber) ? CERTAIN_COLUMNS : 1);
         // A single letter names a column by its position, and may well occur in the data.
         long given = named.stream()
-                .filter(name -> !name.matches("[A-Za-z]")
-                        && row.cells().stream().anyMatch(cell -> isSame(cell.text(), name)))
+                .filter(name ->
+                        !name.matches("[A-Za-z]") && row.cells().stream().anyMatch(cell -> isSame(cell.text(), name)))
                 .count();
-        int words = known.stream().mapToInt(match -> Math.max(match.best(), KNOWN_COLUMN_SCORE)).sum();
+        int words = known.stream()
+                .mapToInt(match -> Math.max(match.best(), KNOWN_COLUMN_SCORE))
+                .sum();
         return (plausible ? words : 0) + (int) given * NAMED_COLUMN_SCORE;
     }
 
     private static List<Vocabulary.Match> matches(Row row, Vocabulary vocabulary) {
-        return row.cells().stream().filter(cell -> !cell.isEmpty()).map(cell -> vocabulary.match(cell.text())).toList();
+        return row.cells().stream()
+                .filter(cell -> !cell.isEmpty())
+                .map(cell -> vocabulary.match(cell.text()))
+                .toList();
     }
 
     /** Returns whether a row next to the header belongs to it. A lone cell on the left is a title or a heading. */
@@ -98,7 +108,11 @@ record Header(int firstRow, int lastRow, List<String> names, int score) {
                 && header.filled() > 1
                 && (row.filled() > 1 || row.cell(0).isEmpty() && row.cell(1).isEmpty())
                 && row.cells().stream().noneMatch(Content::isNumber)
-                && matches(row, vocabulary).stream().filter(Vocabulary.Match::whole).count() * 2 > row.filled();
+                && matches(row, vocabulary).stream()
+                                        .filter(Vocabulary.Match::whole)
+                                        .count()
+                                * 2
+                        > row.filled();
     }
 
     /** Finds a header in an unknown language: the first full row, if it has no numbers and the next full row has. */
@@ -106,7 +120,8 @@ record Header(int firstRow, int lastRow, List<String> names, int score) {
         List<Row> full = rows.stream().filter(row -> row.filled() > 1).limit(2).toList();
         return full.size() == 2
                         && full.get(0).filled() >= full.get(1).filled()
-                        && full.get(0).cells().stream().noneMatch(cell -> Content.isNumber(cell) || Content.isCode(cell))
+                        && full.get(0).cells().stream()
+                                .noneMatch(cell -> Content.isNumber(cell) || Content.isCode(cell))
                         && full.get(1).cells().stream().anyMatch(Content::isNumber)
                 ? of(full.get(0), full.get(0), 0, vocabulary)
                 : NONE;
@@ -114,11 +129,13 @@ record Header(int firstRow, int lastRow, List<String> names, int score) {
 
     /** Joins two rows. Above a header that is clear by itself, the upper row only names a group of columns. */
     private static Header of(Row upper, Row lower, int score, Vocabulary vocabulary) {
-        List<String> names = IntStream.range(0, Math.max(upper.cells().size(), lower.cells().size()))
+        List<String> names = IntStream.range(
+                        0, Math.max(upper.cells().size(), lower.cells().size()))
                 .mapToObj(column -> {
                     String first = upper.cell(column).text();
                     String second = lower.cell(column).text();
-                    boolean clear = first.equals(second) || vocabulary.match(second).best() > Columns.DEFINITE;
+                    boolean clear =
+                            first.equals(second) || vocabulary.match(second).best() > Columns.DEFINITE;
                     return oneLine(clear ? second : first + " " + second);
                 })
                 .toList();

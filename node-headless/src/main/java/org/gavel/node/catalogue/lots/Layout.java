@@ -35,9 +35,12 @@ final class Layout {
         List<Row> full = rows.stream().filter(row -> row.filled() > 1).toList();
         lotsFillSeveralCells = full.size() * 2 >= rows.size()
                 && full.stream().filter(row -> row.filled() > 2).count() * 3 >= full.size() * 2L;
-        titlesInCapitals = (full.isEmpty() ? rows : full).stream()
-                        .filter(row -> isInCapitals(columns.in(row, Meaning.TITLE).text()))
-                        .count() * 2
+        titlesInCapitals = (full.isEmpty() ? rows : full)
+                                .stream()
+                                        .filter(row -> isInCapitals(
+                                                columns.in(row, Meaning.TITLE).text()))
+                                        .count()
+                        * 2
                 > (full.isEmpty() ? rows : full).size();
     }
 
@@ -104,14 +107,19 @@ final class Layout {
         if (title.isEmpty()) {
             return !Content.isCode(number);
         }
-        boolean onlyText = row.cells().stream().filter(cell -> !cell.isEmpty() && !Content.isNumber(cell)).count() == 1;
+        boolean onlyText = row.cells().stream()
+                        .filter(cell -> !cell.isEmpty() && !Content.isNumber(cell))
+                        .count()
+                == 1;
         return labels.stream().anyMatch(words -> words.stream().allMatch(Layout::belongsToTotal))
                 || !number.isEmpty() && labels.contains(Vocabulary.words(number.text()))
                 || onlyText && (columns.has(Meaning.LOT) && number.isEmpty() || isSum(start, above));
     }
 
     private static boolean belongsToTotal(String word) {
-        return TOTALS.contains(word) || BESIDE_TOTALS.contains(word) || word.chars().allMatch(Character::isDigit);
+        return TOTALS.contains(word)
+                || BESIDE_TOTALS.contains(word)
+                || word.chars().allMatch(Character::isDigit);
     }
 
     /** Returns whether an amount is the sum of the start prices of all lots, or of the last few. */

@@ -39,7 +39,9 @@ final class LotRows {
         List<String> amounts = findings.rows().stream()
                 .flatMap(row -> Stream.concat(
                         Meaning.OF_LOTS.stream().filter(Meaning::isAmount).map(meaning -> columns.in(row, meaning)),
-                        row.cells().stream().filter(cell -> Content.isNumber(cell) && CURRENCY.matcher(cell.text()).find())))
+                        row.cells().stream()
+                                .filter(cell -> Content.isNumber(cell)
+                                        && CURRENCY.matcher(cell.text()).find())))
                 .filter(cell -> cell.number() == null)
                 .map(Row.Cell::text)
                 .toList();
@@ -58,8 +60,10 @@ final class LotRows {
             if (!layout.isLot(index, lots)) {
                 findings.skip(rows.get(index));
             } else if (lots.size() == LotList.LOTS_MAX) {
-                throw new LotsFileException(name + " has more than " + LotList.LOTS_MAX
-                        + " lots, the limit for one sale; split it into several lists", reading);
+                throw new LotsFileException(
+                        name + " has more than " + LotList.LOTS_MAX
+                                + " lots, the limit for one sale; split it into several lists",
+                        reading);
             } else {
                 lots.add(lot(rows.get(index)));
             }
@@ -135,14 +139,19 @@ final class LotRows {
     private Long cents(Row row, Meaning meaning) {
         Row.Cell cell = columns.in(row, meaning);
         try {
-            Long cents = findings.isUsable(row, meaning) ? prices.cents(meaning == Meaning.STEP ? withoutPlus(cell) : cell) : null;
+            Long cents = findings.isUsable(row, meaning)
+                    ? prices.cents(meaning == Meaning.STEP ? withoutPlus(cell) : cell)
+                    : null;
             Matcher symbol = CURRENCY.matcher(cell.text());
             if (cents != null && symbol.find()) {
                 String found = Normalizer.normalize(symbol.group(), Normalizer.Form.NFKC);
                 currency = currency == null ? found : currency;
                 if (!found.equals(currency)) {
-                    findings.mistake(row, meaning, "'" + cell.text() + "' is not in " + currency
-                            + " like the amounts before it; a sale has one currency");
+                    findings.mistake(
+                            row,
+                            meaning,
+                            "'" + cell.text() + "' is not in " + currency
+                                    + " like the amounts before it; a sale has one currency");
                 }
             }
             return cents;
@@ -154,7 +163,9 @@ final class LotRows {
 
     /** An increment is often written as +5. */
     private static Row.Cell withoutPlus(Row.Cell cell) {
-        return cell.text().matches("\\+.+") ? new Row.Cell(cell.text().substring(1).strip(), cell.number(), cell.kind()) : cell;
+        return cell.text().matches("\\+.+")
+                ? new Row.Cell(cell.text().substring(1).strip(), cell.number(), cell.kind())
+                : cell;
     }
 
     private static String orNull(String text) {

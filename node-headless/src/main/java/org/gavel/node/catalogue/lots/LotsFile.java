@@ -83,10 +83,14 @@ public final class LotsFile {
                 throw new LotsFileException(name + " is " + (Files.size(file) >> 20) + " MB, but the limit is "
                         + (FILE_BYTES_MAX >> 20) + " MB; save the list without pictures");
             }
-            Found found = Workbook.isWorkbook(file) ? inWorkbook(file, name, hints, kind) : inText(file, name, hints, kind);
+            Found found =
+                    Workbook.isWorkbook(file) ? inWorkbook(file, name, hints, kind) : inText(file, name, hints, kind);
             if (found.columns().rows().isEmpty()) {
                 throw new LotsFileException(
-                        found.name() + (found.columns().header().firstRow() == 0 ? " is empty" : " has nothing below its header row"),
+                        found.name()
+                                + (found.columns().header().firstRow() == 0
+                                        ? " is empty"
+                                        : " has nothing below its header row"),
                         found.reading());
             }
             if (!found.columns().questions().isEmpty()) {
@@ -108,7 +112,8 @@ public final class LotsFile {
         Columns best = new TextTable(file, hints.encoding())
                 .readings().stream()
                         .map(table -> new Columns(table, kind, hints.columns()))
-                        .max(Comparator.comparingInt((Columns columns) -> columns.header().score())
+                        .max(Comparator.comparingInt(
+                                        (Columns columns) -> columns.header().score())
                                 .thenComparingLong(columns -> columns.table().regularRows()))
                         .orElseThrow();
         return new Found(name, best, best.reading(List.of()));
@@ -119,12 +124,18 @@ public final class LotsFile {
             throws IOException, WorkbookException, LotsFileException {
         Workbook workbook = Workbook.read(file, hints.sheet());
         List<Columns> sheets = workbook.sheets().stream()
-                .map(sheet -> new Table(sheet.name(), (char) 0, sheet.rows(),
-                        Stream.concat(workbook.notes().stream(), sheet.notes().stream()).toList(), 0))
+                .map(sheet -> new Table(
+                        sheet.name(),
+                        (char) 0,
+                        sheet.rows(),
+                        Stream.concat(workbook.notes().stream(), sheet.notes().stream())
+                                .toList(),
+                        0))
                 .map(table -> new Columns(table, kind, hints.columns()))
                 .toList();
         Columns best = sheets.stream()
-                .max(Comparator.comparing(LotsFile::likeness).thenComparing(columns -> !columns.rows().isEmpty())
+                .max(Comparator.comparing(LotsFile::likeness)
+                        .thenComparing(columns -> !columns.rows().isEmpty())
                         .thenComparingInt(columns -> columns.header().score()))
                 .orElseThrow(() -> new LotsFileException(name + " has no visible sheet"));
         Reading reading = best.reading(workbook.names());

@@ -47,7 +47,10 @@ public final class LotsFileException extends Exception {
                 .collect(Collectors.joining("\n")));
         this.reading = reading;
         mistakes = List.of();
-        askedLetters = questions.stream().flatMap(each -> each.letters().stream()).distinct().toList();
+        askedLetters = questions.stream()
+                .flatMap(each -> each.letters().stream())
+                .distinct()
+                .toList();
         question = questions.stream().map(each -> name + " " + each.doubt()).collect(Collectors.joining(". "));
     }
 

@@ -29,7 +29,8 @@ final class Prices {
     private static final Pattern COMMA_GROUP =
             Pattern.compile("[A-Z]{0,2}[$£¥￥₩₹€]\\h?[1-9]\\d{0,2},\\d{3}|[1-9]\\d{0,2},\\d{3}\\h?[円¥]");
 
-    private static final Pattern POINT_GROUP = Pattern.compile("€\\h?[1-9]\\d{0,2}\\.\\d{3}|[1-9]\\d{0,2}\\.\\d{3}(?:,-)?\\h?€");
+    private static final Pattern POINT_GROUP =
+            Pattern.compile("€\\h?[1-9]\\d{0,2}\\.\\d{3}|[1-9]\\d{0,2}\\.\\d{3}(?:,-)?\\h?€");
     private static final Pattern NOTHING = Pattern.compile(
             "[-\u2013\u2014\\p{Sc}\\h]*|n/?a|n\\.a\\.|no|none|nil|n/?r|(?:no|without) (?:reserve|minimum|min|limit)\\.?"
                     + "|keine?r?s?|nein|ohne|(?:kein|ohne) (?:limit|mindestpreis)|aucune?|sans(?: réserve)?|sin reserva"
@@ -51,7 +52,10 @@ final class Prices {
         boolean points = amounts.stream().anyMatch(amount -> isDecimalBy('.', amount));
         assumed = decimalMark != UNKNOWN || commas || points || separator != ','
                 ? null
-                : amounts.stream().filter(amount -> isGroupedBy(',', amount)).findFirst().orElse(null);
+                : amounts.stream()
+                        .filter(amount -> isGroupedBy(',', amount))
+                        .findFirst()
+                        .orElse(null);
         if (decimalMark != UNKNOWN) {
             this.decimalMark = decimalMark;
         } else if (commas != points) {
@@ -63,7 +67,8 @@ final class Prices {
 
     /** Returns a note if the decimal mark is an assumption. */
     Optional<String> note() {
-        return Optional.ofNullable(assumed).map(amount -> "the comma in '" + amount + "' was read as separating thousands");
+        return Optional.ofNullable(assumed)
+                .map(amount -> "the comma in '" + amount + "' was read as separating thousands");
     }
 
     private static boolean isGroupedBy(char mark, String amount) {

@@ -52,7 +52,8 @@ public record Reading(List<String> sheets, String sheet, int headerRow, List<Col
     public List<String> report() {
         List<String> lines = new ArrayList<>();
         if (sheet != null) {
-            List<String> others = sheets.stream().filter(name -> !name.equals(sheet)).toList();
+            List<String> others =
+                    sheets.stream().filter(name -> !name.equals(sheet)).toList();
             lines.add("sheet: " + sheet + (others.isEmpty() ? "" : " (not read: " + String.join(", ", others) + ")"));
         }
         String used = columns.stream()

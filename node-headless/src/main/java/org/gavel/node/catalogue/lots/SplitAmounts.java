@@ -29,24 +29,35 @@ final class SplitAmounts {
     private static void report(Columns columns, Findings findings, Meaning meaning) {
         Map<Boolean, List<Row>> bySuspicion = findings.rows().stream()
                 .filter(row -> Content.isNumber(columns.in(row, meaning)))
-                .collect(Collectors.partitioningBy(row -> SPLIT.matcher(joined(columns, row, meaning)).matches()));
+                .collect(Collectors.partitioningBy(
+                        row -> SPLIT.matcher(joined(columns, row, meaning)).matches()));
         List<Row> others = bySuspicion.get(false);
-        if (others.stream().anyMatch(row -> PLAIN_NUMBER.matcher(columns.after(row, meaning).text()).matches())) {
+        if (others.stream()
+                .anyMatch(row ->
+                        PLAIN_NUMBER.matcher(columns.after(row, meaning).text()).matches())) {
             return;
         }
-        int lowest = others.stream().mapToInt(row -> units(columns.in(row, meaning))).min().orElse(0);
+        int lowest = others.stream()
+                .mapToInt(row -> units(columns.in(row, meaning)))
+                .min()
+                .orElse(0);
         for (Row row : bySuspicion.get(true)) {
             if (units(columns.in(row, meaning)) < lowest) {
                 String first = columns.in(row, meaning).text();
-                findings.mistake(row, meaning, "'" + first + "' and '" + columns.after(row, meaning).text()
-                        + "' look like one amount that a comma has split; write \"" + joined(columns, row, meaning)
-                        + "\" in quotes, or " + first + ".00 if they are separate");
+                findings.mistake(
+                        row,
+                        meaning,
+                        "'" + first + "' and '" + columns.after(row, meaning).text()
+                                + "' look like one amount that a comma has split; write \""
+                                + joined(columns, row, meaning)
+                                + "\" in quotes, or " + first + ".00 if they are separate");
             }
         }
     }
 
     private static String joined(Columns columns, Row row, Meaning meaning) {
-        return columns.in(row, meaning).text() + "," + columns.after(row, meaning).text();
+        return columns.in(row, meaning).text() + ","
+                + columns.after(row, meaning).text();
     }
 
     /** Returns the whole units of an amount below 1,000. Any other amount counts as higher than those. */

@@ -33,6 +33,8 @@ record Table(String sheet, char separator, List<Row> rows, List<String> notes, i
     /** Counts the rows that have the usual number of cells, if that is more than one. */
     long regularRows() {
         int width = usualWidth(rows);
-        return rows.stream().filter(row -> width > 1 && row.cells().size() == width).count();
+        return rows.stream()
+                .filter(row -> width > 1 && row.cells().size() == width)
+                .count();
     }
 }

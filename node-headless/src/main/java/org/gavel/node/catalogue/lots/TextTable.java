@@ -94,13 +94,14 @@ final class TextTable {
                     rows.add(row);
                 }
                 if (rows.size() > LotsFile.ROWS_MAX + 1) {
-                    throw new IOException("it has more than " + LotsFile.ROWS_MAX + " rows, and a sale cannot have more than "
-                            + LotList.LOTS_MAX + " lots");
+                    throw new IOException("it has more than " + LotsFile.ROWS_MAX
+                            + " rows, and a sale cannot have more than " + LotList.LOTS_MAX + " lots");
                 }
             }
         }
         Row last = rows.get(rows.size() - 1);
         boolean closed = last.cell(0).text().equals(END);
-        return new Table(null, separator, closed ? rows.subList(0, rows.size() - 1) : rows, notes, closed ? 0 : last.number());
+        return new Table(
+                null, separator, closed ? rows.subList(0, rows.size() - 1) : rows, notes, closed ? 0 : last.number());
     }
 }

@@ -53,7 +53,9 @@ final class Vocabulary {
     Vocabulary(String resource) {
         try (BufferedReader in = new BufferedReader(
                 new InputStreamReader(Vocabulary.class.getResourceAsStream(resource), StandardCharsets.UTF_8))) {
-            List<String> lines = in.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
+            List<String> lines = in.lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .toList();
             for (int rank = 0; rank < lines.size(); rank++) {
                 String[] parts = lines.get(rank).split(":", 2);
                 Line line = new Line(rank, parts[0], scores(parts[0]));
@@ -72,7 +74,9 @@ final class Vocabulary {
             int space = score.lastIndexOf(' ');
             if (space > 0) {
                 scores.put(
-                        Meaning.valueOf(score.substring(0, space).toUpperCase(Locale.ROOT).replace(' ', '_')),
+                        Meaning.valueOf(score.substring(0, space)
+                                .toUpperCase(Locale.ROOT)
+                                .replace(' ', '_')),
                         Integer.parseInt(score.substring(space + 1)));
             }
         }
@@ -93,7 +97,8 @@ final class Vocabulary {
     }
 
     private Match match(List<String> written) {
-        List<String> words = written.stream().flatMap(word -> parts(word).stream()).toList();
+        List<String> words =
+                written.stream().flatMap(word -> parts(word).stream()).toList();
         Line deciding = null;
         int unknown = 0;
         int covered = 0;
@@ -130,8 +135,11 @@ final class Vocabulary {
 
     /** Splits a text into lower-case words without accents. */
     static List<String> words(String text) {
-        String spaced = CAMEL_CASE.matcher(text.replace("#", " no ").replace("\u00ba", " ")).replaceAll(" ");
-        String plain = MARKS.matcher(Normalizer.normalize(spaced, Normalizer.Form.NFKD)).replaceAll("");
+        String spaced = CAMEL_CASE
+                .matcher(text.replace("#", " no ").replace("\u00ba", " "))
+                .replaceAll(" ");
+        String plain = MARKS.matcher(Normalizer.normalize(spaced, Normalizer.Form.NFKD))
+                .replaceAll("");
         List<String> words = new ArrayList<>(Arrays.asList(GAPS.split(plain.toLowerCase(Locale.ROOT))));
         words.removeIf(String::isEmpty);
         return words;

@@ -72,7 +72,8 @@ public final class CorrectCommand extends EntryCommand {
         requireOneAction();
         Ledger ledger = await(house.ledger());
         ResultRow row = row(ledger);
-        warnOfChanges(ledger, again ? offerAgain(house, ledger, row) : recordAndShow(house, change(house, ledger, row)));
+        warnOfChanges(
+                ledger, again ? offerAgain(house, ledger, row) : recordAndShow(house, change(house, ledger, row)));
         return ExitCode.DONE;
     }
 

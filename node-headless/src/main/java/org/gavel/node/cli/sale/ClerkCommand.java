@@ -51,10 +51,9 @@ import picocli.CommandLine.Parameters;
             "  gavel-node clerk evening-1 sold"
         })
 public final class ClerkCommand extends BidderCommand {
-    static final String HELP =
-            ClerkInput.HELP + "%n" + ClerkCorrection.HELP
-                    + "%n  N, G, S, P, U, B     next, going once, sold, passed, undo, and break (pause or resume)"
-                    + "%n  quit                 exits; the sale continues";
+    static final String HELP = ClerkInput.HELP + "%n" + ClerkCorrection.HELP
+            + "%n  N, G, S, P, U, B     next, going once, sold, passed, undo, and break (pause or resume)"
+            + "%n  quit                 exits; the sale continues";
 
     private static final String DECLINED = "nothing was sent, because you did not answer yes";
     private static final List<String> QUIT = List.of("quit", "exit", "bye");

@@ -39,7 +39,11 @@ class ColumnsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             Item #,Item,Value,Opening bid,Buy now~7,Kite,Priceless,$8,$30                | 7 Kite 800
             Item,Description,Starting bid~7,Kite,8~9,Drum,5                              | 7 Kite 800~9 Drum 500
             Item name,Price,Opening bid,Raise~Kite,20,8,+1                               | 1 Kite 800
@@ -68,7 +72,11 @@ class ColumnsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             Item,Starting bid,Minimum bid~Kite,8,9                  | --column "Starting bid=start price"
             Name,Email,Description~Toy shop,toys@example.org,Kite   | --column "Name=seller"
             Item,Guide price~Kite,20                                | --column "Guide price=start price"
@@ -89,14 +97,17 @@ class ColumnsTest {
             Item,Start~Kite,$8~Drum,€5                              | a sale has one currency
             """)
     void shouldRefuseInsteadOfGuessing(String rows, String message) {
-        assertThatThrownBy(() -> read(rows, Map.of())).isInstanceOf(LotsFileException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> read(rows, Map.of()))
+                .isInstanceOf(LotsFileException.class)
+                .hasMessageContaining(message);
     }
 
     @Test
     void shouldReportWhatEachColumnBecameAndNoteQuantities() throws IOException, LotsFileException {
         assertThat(read("Item,Value,Start,Qty~Kite,20,8,1~Drum,9,5,3", Map.of()).report())
                 .satisfiesExactly(
-                        line -> assertThat(line).isEqualTo("columns: Item = title, Start = start price, Qty = quantity"),
+                        line -> assertThat(line)
+                                .isEqualTo("columns: Item = title, Start = start price, Qty = quantity"),
                         line -> assertThat(line).isEqualTo("ignored columns: Value"),
                         line -> assertThat(line).contains("quantity: lot 2 (3)"));
     }
@@ -121,7 +132,10 @@ class ColumnsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             Esine;Hinta~Leija;8~Rumpu;5 | Esine    | Hinta
             Esine;Hinta~Leija;8~Rumpu;5 | column A | column B
             Leija;8~Rumpu;5             | A        | b
@@ -161,7 +175,10 @@ class ColumnsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             Table,Guest name,Bidder #~3,Guest One,12
             Last name,First name,Paddle,Email~One,Guest,012,one@example.org
             Nr.;Name;Vorname~12;One;Guest

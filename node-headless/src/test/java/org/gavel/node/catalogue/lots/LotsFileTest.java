@@ -67,7 +67,10 @@ class LotsFileTest {
         assertThat(list.lots().get(0).reserveCents())
                 .as("with a start price, the minimum is the reserve")
                 .isEqualTo(6_000);
-        assertThat(list.notes()).singleElement().asString().contains("rows 5 (KITCHEN), 7 (Total 48.00 60.00), 8 (48.00)");
+        assertThat(list.notes())
+                .singleElement()
+                .asString()
+                .contains("rows 5 (KITCHEN), 7 (Total 48.00 60.00), 8 (48.00)");
     }
 
     @Test

@@ -24,8 +24,17 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomListsTest {
     private static final int SEEDS = Integer.getInteger("gavel.lists", 100);
     private static final List<String> THINGS = List.of(
-            "Crème brûlée set", "Kite, red", "Monitor 24\"", "\"Spa\" basket", "Tea; biscuits", "Total body workout",
-            "Photo session", "Gift", "Größe 38 dress", "Start your garden", "Lot of books");
+            "Crème brûlée set",
+            "Kite, red",
+            "Monitor 24\"",
+            "\"Spa\" basket",
+            "Tea; biscuits",
+            "Total body workout",
+            "Photo session",
+            "Gift",
+            "Größe 38 dress",
+            "Start your garden",
+            "Lot of books");
 
     @TempDir
     Path folder;
@@ -58,13 +67,26 @@ class RandomListsTest {
         RandomList(Random random) {
             this.random = random;
             add(Lot::title, "Item", "Item Name", "Title", "Item donated", "Bezeichnung", "Désignation", "Artículo");
-            add(Lot::startPriceCents, "Opening bid", "Min. bid", "Starting Bid ($)", "Startpreis", "Mise à prix", "Inzet");
+            add(
+                    Lot::startPriceCents,
+                    "Opening bid",
+                    "Min. bid",
+                    "Starting Bid ($)",
+                    "Startpreis",
+                    "Mise à prix",
+                    "Inzet");
             boolean numbered = maybe(Lot::lot, "Item #", "Lot", "Item No.", "#", "Los-Nr.", "N° de lot", "Lotto");
             boolean described = maybe(Lot::description, "Description", "Item description", "Beschreibung", "Details");
             boolean stepped = maybe(Lot::incrementCents, "Bid increment", "Min. raise", "Schritt", "Rilancio minimo");
             boolean reserved = maybe(Lot::reserveCents, "Reserve", "Reserve price", "Limit", "Prix de réserve");
             boolean sellers = maybe(Lot::seller, "Donor", "Name of donor", "Donated by", "Spender", "Offert par");
-            maybe(lot -> random.nextInt(4) == 0 ? "Priceless" : amount(), "Value", "FMV", "Retail price", "Price", "Wert");
+            maybe(
+                    lot -> random.nextInt(4) == 0 ? "Priceless" : amount(),
+                    "Value",
+                    "FMV",
+                    "Retail price",
+                    "Price",
+                    "Wert");
             maybe(lot -> amount(), "Buy now", "Buy It Now Price", "Winning bid", "Last year's price");
             maybe(lot -> pick("Toys", "Food"), "Category", "Item type", "Winner name", "Notes");
             maybe(lot -> String.valueOf(1 + random.nextInt(3)), "Qty", "Table #", "Paddle number");
@@ -95,12 +117,15 @@ class RandomListsTest {
                         null,
                         rows.size() + 1);
                 lots.add(lot);
-                rows.add(columns.stream().map(column -> column.cell().apply(lot)).toList());
+                rows.add(
+                        columns.stream().map(column -> column.cell().apply(lot)).toList());
             }
             if (random.nextBoolean()) {
                 long sum = lots.stream().mapToLong(Lot::startPriceCents).sum();
                 Lot total = new Lot(null, pick("Total", "Grand total:", "Summe"), null, sum, null, null, null, null, 0);
-                rows.add(columns.stream().map(column -> column.cell().apply(total)).toList());
+                rows.add(columns.stream()
+                        .map(column -> column.cell().apply(total))
+                        .toList());
             }
         }
 
@@ -132,7 +157,9 @@ class RandomListsTest {
         }
 
         Path save(Path folder) throws IOException {
-            return random.nextInt(5) == 0 ? saveWorkbook(folder.resolve("list.xlsx")) : saveText(folder.resolve("list.csv"));
+            return random.nextInt(5) == 0
+                    ? saveWorkbook(folder.resolve("list.xlsx"))
+                    : saveText(folder.resolve("list.csv"));
         }
 
         private Path saveText(Path file) throws IOException {
@@ -147,7 +174,10 @@ class RandomListsTest {
                                 .map(cell -> cell instanceof Long cents
                                         ? String.format(locale, format, BigDecimal.valueOf(cents, 2))
                                         : cell == null ? "" : (String) cell)
-                                .map(cell -> quoteAll || cell.contains(separator) || cell.contains("\"") || cell.contains("\n")
+                                .map(cell -> quoteAll
+                                                || cell.contains(separator)
+                                                || cell.contains("\"")
+                                                || cell.contains("\n")
                                         ? '"' + cell.replace("\"", "\"\"") + '"'
                                         : cell)
                                 .collect(Collectors.joining(separator)))

@@ -39,7 +39,8 @@ class LedgerCommandsTest {
         program.out.clear();
         program.err.clear();
         return program.run(Arrays.stream(command.split(" "))
-                .map(word -> word.startsWith("@") ? folder.resolve(word.substring(1)).toString() : word)
+                .map(word ->
+                        word.startsWith("@") ? folder.resolve(word.substring(1)).toString() : word)
                 .toArray(String[]::new));
     }
 
@@ -81,7 +82,9 @@ class LedgerCommandsTest {
         world.run(60_000);
         succeed("erase-names --yes");
         assertThat(program.out.toString()).contains("Erased on: ", "What remains:");
-        assertThat(succeed("checkout 47").toString()).contains("Guest ", "66.00 EUR").doesNotContain("Berger");
+        assertThat(succeed("checkout 47").toString())
+                .contains("Guest ", "66.00 EUR")
+                .doesNotContain("Berger");
         assertThat(json("erase-names --yes").get(0).getAsJsonArray("confirmed")).hasSize(5);
     }
 
@@ -143,7 +146,9 @@ class LedgerCommandsTest {
         assertThat(json("results").get(0).get("hammerPriceCents").getAsLong()).isEqualTo(6_000);
         succeed("ledger --reverse 1");
         assertBill("checkout 47", 6_600, 6_600, false);
-        assertThat(json("ledger")).extracting(entry -> entry.get("reversed").getAsBoolean()).containsExactly(true, false);
+        assertThat(json("ledger"))
+                .extracting(entry -> entry.get("reversed").getAsBoolean())
+                .containsExactly(true, false);
     }
 
     @Test
@@ -162,7 +167,9 @@ class LedgerCommandsTest {
         succeed("sell @lots.csv --way live --name Tokyo --currency JPY");
         clerk("tokyo-2", "47 300", "sold");
 
-        assertThat(json("checkout 47")).extracting(bill -> bill.get("owedCents").getAsLong()).containsExactly(6_600L, 30_000L);
+        assertThat(json("checkout 47"))
+                .extracting(bill -> bill.get("owedCents").getAsLong())
+                .containsExactly(6_600L, 30_000L);
         assertThat(succeed("checkout")).endsWith("2 unpaid bills, 66.00 EUR and 300 JPY due");
         succeed("ledger --exclude tokyo-2");
         assertBill("checkout 47", 6_600, 6_600, false);
@@ -171,8 +178,13 @@ class LedgerCommandsTest {
     @Test
     void shouldRecordNothingForAnUnclearCommand() {
         for (String unclear : List.of(
-                "correct evening-1/1", "correct evening-1/1 --void --price 5", "correct evening-1 --void",
-                "checkout --paid cash", "checkout 47 --amount 5", "checkout 47 --paid cheque", "guests 47")) {
+                "correct evening-1/1",
+                "correct evening-1/1 --void --price 5",
+                "correct evening-1 --void",
+                "checkout --paid cash",
+                "checkout 47 --amount 5",
+                "checkout 47 --paid cheque",
+                "guests 47")) {
             assertThat(run(unclear)).as(unclear).isEqualTo(2);
         }
         for (String refused : List.of("correct evening-1/9 --void", "correct evening-1/2 --void", "checkout 99")) {
@@ -194,8 +206,13 @@ class LedgerCommandsTest {
         succeed("ledger --title Gala");
         succeed("cards --paddles @paddles.html --lots @lots.html");
 
-        assertThat(folder.resolve("paddles.html")).content().containsSubsequence("Gala", ">7<", "Bo Lind", ">47<", "Anna Berger");
-        assertThat(folder.resolve("lots.html")).content().contains("Sofa", "100.00 EUR").doesNotContain("777");
+        assertThat(folder.resolve("paddles.html"))
+                .content()
+                .containsSubsequence("Gala", ">7<", "Bo Lind", ">47<", "Anna Berger");
+        assertThat(folder.resolve("lots.html"))
+                .content()
+                .contains("Sofa", "100.00 EUR")
+                .doesNotContain("777");
     }
 
     @Test

@@ -50,7 +50,8 @@ public final class FileStore implements Store, AutoCloseable {
     private static final Pattern LEFTOVER = Pattern.compile(NAME.pattern() + "\\.(?:damaged-[0-9]+|new)");
 
     /** A queued write, which may wait {@code delayMs} for others. If {@code changes} is null, the file is deleted. */
-    private record Write(long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs, boolean purges) {
+    private record Write(
+            long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs, boolean purges) {
         Write(long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs) {
             this(group, whole, changes, onStored, delayMs, false);
         }

@@ -85,7 +85,8 @@ record Contents(
         Map<String, Link> links = new HashMap<>();
         try (XmlPart xml = archive.open(folder + "_rels/" + from.substring(folder.length()) + ".rels")) {
             while (xml.next()) {
-                if (xml.name().equals("Relationship") && !xml.attribute("TargetMode").equals("External")) {
+                if (xml.name().equals("Relationship")
+                        && !xml.attribute("TargetMode").equals("External")) {
                     String type = xml.attribute("Type");
                     links.put(
                             archive.define(xml.attribute("Id")),

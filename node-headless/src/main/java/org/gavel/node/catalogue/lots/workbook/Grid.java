@@ -89,7 +89,8 @@ final class Grid {
         rows.keySet().removeAll(hiddenRows);
         rows.forEach((number, cells) -> {
             hiddenColumns.stream()
-                    .filter(column -> column < cells.size() && !cells.get(column).isEmpty())
+                    .filter(column ->
+                            column < cells.size() && !cells.get(column).isEmpty())
                     .forEach(column -> hiddenHeaders.putIfAbsent(
                             column, cells.set(column, Row.EMPTY).text()));
             if (cells.stream().anyMatch(cell -> !cell.isEmpty() && !cell.merged())) {

@@ -86,7 +86,9 @@ final class NumberFormats {
 
     /** Chooses a section by its condition. Without conditions, they are for positive numbers, negative ones and 0. */
     private static List<String> section(List<List<String>> sections, BigDecimal value) {
-        if (sections.get(0).stream().anyMatch(token -> token.startsWith("[") && CONDITION.matcher(token).matches())) {
+        if (sections.get(0).stream()
+                .anyMatch(token ->
+                        token.startsWith("[") && CONDITION.matcher(token).matches())) {
             return sections.stream()
                     .filter(section -> section.stream().allMatch(token -> allows(token, value)))
                     .findFirst()

@@ -62,9 +62,13 @@ public record Workbook(List<Sheet> sheets, List<String> names, List<String> note
                         : sheet.name().strip().equalsIgnoreCase(sheetName.strip()))
                 .toList();
         if (chosen.isEmpty()) {
-            throw new WorkbookException((sheetName == null ? "has no visible sheet" : "has no sheet '" + sheetName + "'")
+            throw new WorkbookException((sheetName == null
+                            ? "has no visible sheet"
+                            : "has no sheet '" + sheetName + "'")
                     + "; its sheets are "
-                    + String.join(", ", contents.sheets().stream().map(SheetEntry::name).toList()));
+                    + String.join(
+                            ", ",
+                            contents.sheets().stream().map(SheetEntry::name).toList()));
         }
         Cells cells = Cells.read(archive, contents);
         List<Sheet> sheets = new ArrayList<>();

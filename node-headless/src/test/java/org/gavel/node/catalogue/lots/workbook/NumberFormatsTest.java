@@ -59,6 +59,7 @@ class NumberFormatsTest {
     }
 
     private static BigDecimal number(String value, String code, boolean calculated) {
-        return NumberFormats.show(new BigDecimal(value), code, calculated, false).number();
+        return NumberFormats.show(new BigDecimal(value), code, calculated, false)
+                .number();
     }
 }

@@ -36,7 +36,8 @@ class WorkbookTest {
 
     private static List<String> lines(Sheet sheet) {
         return sheet.rows().stream()
-                .map(row -> row.cells().stream().map(Cell::text).collect(Collectors.joining("|", row.number() + ":", "")))
+                .map(row ->
+                        row.cells().stream().map(Cell::text).collect(Collectors.joining("|", row.number() + ":", "")))
                 .toList();
     }
 
@@ -44,7 +45,9 @@ class WorkbookTest {
     void shouldReadEveryKindOfCell() throws Exception {
         WorkbookFile file = new WorkbookFile()
                 .settings("<workbookPr date1904='1'/>")
-                .part(WorkbookFile.STRINGS, "<sst><si><r><t>Red </t></r><r><t>wine</t></r><rPh><t>x</t></rPh></si></sst>")
+                .part(
+                        WorkbookFile.STRINGS,
+                        "<sst><si><r><t>Red </t></r><r><t>wine</t></r><rPh><t>x</t></rPh></si></sst>")
                 .part(
                         WorkbookFile.STYLES,
                         "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='000'/></numFmts>"
