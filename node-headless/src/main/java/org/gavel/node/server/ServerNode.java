@@ -1,6 +1,7 @@
 package org.gavel.node.server;
 
 import java.util.List;
+import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
@@ -56,6 +57,15 @@ public final class ServerNode {
 
     /** Builds the node, which does nothing until {@link #start}. The host delivers datagrams to {@link #receiver}. */
     public ServerNode(NodeSettings settings, Host host, List<Item> items, NodeControl control) {
+        this(settings, host, items, control, null);
+    }
+
+    /**
+     * Builds a node that uses an external catalogue while it is the manager.
+     *
+     * @param database the way to that catalogue, or null for the built-in one
+     */
+    public ServerNode(NodeSettings settings, Host host, List<Item> items, NodeControl control, StoreExecutor database) {
         NodeRef self = new NodeRef(
                 settings.uid(), settings.incarnation(), host.address(), settings.name(), settings.process());
         this.control = control;
@@ -63,7 +73,7 @@ public final class ServerNode {
         LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
         links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
         detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);
-        context = new NodeContext(settings, self, host, links, new Watchlist(detector, links, host));
+        context = new NodeContext(settings, self, host, links, new Watchlist(detector, links, host), database);
         auctions = new Auctions(context, new AuctionsListener());
         participant = new RingParticipant(context, detector, auctions, items, control, new RingListener());
         api = NodeApi.create(context, participant, auctions, detector, links, control);

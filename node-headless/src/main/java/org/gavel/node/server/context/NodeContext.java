@@ -1,5 +1,6 @@
 package org.gavel.node.server.context;
 
+import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
@@ -7,8 +8,17 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 
-/** What all parts of one node share. */
-public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, Watchlist watchlist) {
+/**
+ * What all parts of one node share.
+ *
+ * @param database the way to the external catalogue, or null if the node has none
+ */
+public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, Watchlist watchlist, StoreExecutor database) {
+    /** Creates the context of a node without an external catalogue. */
+    public NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, Watchlist watchlist) {
+        this(settings, self, host, links, watchlist, null);
+    }
+
     public void trace(String protocol, String kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {
             host.trace(new TraceEvent(host.wallClockMs(), self.uid(), protocol, kind, group, subject, sentence));

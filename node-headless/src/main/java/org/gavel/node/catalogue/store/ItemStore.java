@@ -1,0 +1,103 @@
+package org.gavel.node.catalogue.store;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.gavel.protocol.auction.Item;
+
+/**
+ * A database of items that several clusters may share. Calls block, may run on several threads at once, and are atomic.
+ * A call that failed or timed out may still take effect, even after later calls. {@link #claim}, {@link #release} and
+ * {@link #record} are therefore safe to repeat and to reorder.
+ *
+ * <p>An item is available if its row is valid, it has no result and nobody holds a claim on it.
+ */
+public interface ItemStore {
+    /** What became of a call that changes something. */
+    enum Status {
+        /** The change has been made, by this call or by an identical earlier one. */
+        DONE,
+        /** There is no item with this ID. */
+        MISSING,
+        /** An item with this ID already exists. */
+        EXISTS,
+        /** Another auction holds the item. */
+        CLAIMED,
+        /** The item has the result of another auction. */
+        SOLD,
+        /** This claim has been released, and can never be taken again. */
+        RELEASED,
+        /** The item belongs to another user. */
+        NOT_OWNER,
+        /** The items cannot be written, for example because they are a view. */
+        READ_ONLY
+    }
+
+    /**
+     * One row of the items, which need not be valid: see {@link Item#complaint}.
+     *
+     * @param owner the user who added it, or an empty string
+     * @param claim the claim that is held on it, or null
+     * @param soldIn the ID of the auction that sold it, or null
+     */
+    record Row(Item item, String owner, ItemClaim claim, String soldIn) {}
+
+    /**
+     * One page of available items.
+     *
+     * @param total the number of available items that match, on all pages
+     */
+    record Page(List<Row> rows, long total) {}
+
+    /**
+     * The state of a database that can be reached.
+     *
+     * @param invalidRows the number of rows that searches skip; it may be a few seconds old
+     * @param firstInvalid the ID of one such row and what is wrong with it, or an empty string
+     */
+    record Health(long invalidRows, String firstInvalid) {}
+
+    /** Confirms that the tables can be read. The manager calls this every second or two, so it has to be cheap. */
+    Health check() throws StoreException;
+
+    /**
+     * Returns available items, ordered by ID, whose ID, title or description contains the text in any letter case.
+     *
+     * @param excluded the IDs of items that count as unavailable whatever the database says
+     */
+    Page search(String text, Set<String> excluded, int offset, int limit) throws StoreException;
+
+    /** Returns the row with this ID, even if it is invalid, claimed or sold. */
+    Optional<Row> find(String itemId) throws StoreException;
+
+    /** Adds an item. Returns DONE, EXISTS (also if only a result with this ID is left) or READ_ONLY. */
+    Status add(Item item, String owner) throws StoreException;
+
+    /**
+     * Replaces the item with the same ID. Returns DONE, MISSING, CLAIMED, SOLD, NOT_OWNER or READ_ONLY.
+     *
+     * @param requiredOwner the user who must own the item, or null if anybody's item may be changed
+     */
+    Status edit(Item item, String requiredOwner) throws StoreException;
+
+    /** Removes an item under the same conditions as {@link #edit}. */
+    Status remove(String itemId, String requiredOwner) throws StoreException;
+
+    /**
+     * Takes the only claim on an item. Returns DONE (also if this claim is already held), MISSING, CLAIMED, SOLD or
+     * RELEASED.
+     */
+    Status claim(ItemClaim claim) throws StoreException;
+
+    /**
+     * Ends this claim and no other. The release is remembered even if the claim is not held, so that a {@link #claim}
+     * that arrives late returns RELEASED and leaves nothing behind.
+     */
+    void release(ItemClaim claim) throws StoreException;
+
+    /**
+     * Writes the item's only result and releases the sale's claim, whether or not the item's row or the claim still
+     * exists. Returns DONE (also if this claim's result is already there, which then stays as it is) or SOLD.
+     */
+    Status record(ItemSale sale) throws StoreException;
+}
