@@ -6,14 +6,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.Erasure;
+import org.gavel.protocol.client.ImportResult;
+import org.gavel.protocol.client.ItemEdit;
+import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
+import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.SaleInfo;
@@ -55,6 +61,31 @@ final class RenamableClient implements AuctionHouse {
     @Override
     public CompletableFuture<AuctionList> list() {
         return queryClient.list();
+    }
+
+    @Override
+    public CompletableFuture<AuctionList> list(ItemQuery query) {
+        return queryClient.list(query);
+    }
+
+    @Override
+    public CompletableFuture<ItemInfo> addItem(NewItem item) {
+        return commandClient.addItem(item);
+    }
+
+    @Override
+    public CompletableFuture<Void> editItem(String itemId, ItemEdit edit) {
+        return commandClient.editItem(itemId, edit);
+    }
+
+    @Override
+    public CompletableFuture<Void> removeItem(String itemId) {
+        return commandClient.removeItem(itemId);
+    }
+
+    @Override
+    public CompletableFuture<ImportResult> importItems(List<Item> items) {
+        return commandClient.importItems(items);
     }
 
     @Override

@@ -3,14 +3,20 @@ package org.gavel.node.client;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.Erasure;
+import org.gavel.protocol.client.ImportResult;
+import org.gavel.protocol.client.ItemEdit;
+import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
+import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
@@ -30,6 +36,33 @@ import org.gavel.protocol.ledger.PaymentMethod;
  */
 public interface AuctionHouse extends AutoCloseable {
     CompletableFuture<AuctionList> list();
+
+    /** Returns a page of the available items that match, and every running auction. */
+    default CompletableFuture<AuctionList> list(ItemQuery query) {
+        return query.equals(ItemQuery.ALL)
+                ? list()
+                : CompletableFuture.failedFuture(new RefusedException("this client does not support searching"));
+    }
+
+    /** Adds an item to the catalogue, exactly once, and returns it with its ID. */
+    default CompletableFuture<ItemInfo> addItem(NewItem item) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support the catalogue"));
+    }
+
+    /** Changes an available item. Where a cluster has operators, other users may change only their own items. */
+    default CompletableFuture<Void> editItem(String itemId, ItemEdit edit) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support the catalogue"));
+    }
+
+    /** Withdraws an available item, under the same conditions as {@link #editItem}. */
+    default CompletableFuture<Void> removeItem(String itemId) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support the catalogue"));
+    }
+
+    /** Adds the items whose IDs are new. If any item is invalid, or they do not all fit, none is added. */
+    default CompletableFuture<ImportResult> importItems(List<Item> items) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support the catalogue"));
+    }
 
     CompletableFuture<ClusterStatus> status();
 

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionList;
@@ -16,8 +17,13 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.Erasure;
+import org.gavel.protocol.client.ImportResult;
+import org.gavel.protocol.client.ItemEdit;
+import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
+import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
@@ -75,6 +81,31 @@ public class ConfinedClient implements AuctionHouse {
     @Override
     public CompletableFuture<AuctionList> list() {
         return call(AuctionClient::list);
+    }
+
+    @Override
+    public CompletableFuture<AuctionList> list(ItemQuery query) {
+        return call(c -> c.items().list(query));
+    }
+
+    @Override
+    public CompletableFuture<ItemInfo> addItem(NewItem item) {
+        return call(c -> c.items().add(item));
+    }
+
+    @Override
+    public CompletableFuture<Void> editItem(String itemId, ItemEdit edit) {
+        return call(c -> c.items().edit(itemId, edit));
+    }
+
+    @Override
+    public CompletableFuture<Void> removeItem(String itemId) {
+        return call(c -> c.items().remove(itemId));
+    }
+
+    @Override
+    public CompletableFuture<ImportResult> importItems(List<Item> items) {
+        return call(c -> c.items().importAll(items));
     }
 
     @Override

@@ -49,6 +49,7 @@ public final class AuctionClient {
     private final ClientContext context;
     private final ServerCalls calls;
     private final FaultCalls faults;
+    private final ItemCalls items;
     private final NameClaim name;
     private final LedgerReader ledgerReader;
     private final LedgerWriter ledgerWriter;
@@ -65,6 +66,7 @@ public final class AuctionClient {
         context = new ClientContext(host, links, settings);
         calls = new ServerCalls(host, links, settings);
         faults = new FaultCalls(host, links, settings);
+        items = new ItemCalls(calls);
         name = new NameClaim(host, calls, settings.name());
         ledgerReader = new LedgerReader(host, calls, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
                 this::forgetEndedSessions);
@@ -85,9 +87,14 @@ public final class AuctionClient {
         return calls.warning().current();
     }
 
-    /** Every available item and every running auction. */
+    /** Returns the first 1,000 available items and every running auction. */
     public CompletableFuture<AuctionList> list() {
-        return calls.call("list", "{}").thenApply(body -> read(body, AuctionList.class).withWarning(warning()));
+        return items.list(ItemQuery.ALL);
+    }
+
+    /** Returns the calls that search and change the catalogue. */
+    public ItemCalls items() {
+        return items;
     }
 
     /** The ring in order, every node's role, every auction. */

@@ -15,9 +15,10 @@ import org.gavel.protocol.text.Names;
  * @param words    what operators have said last, the newest at the end; null in a cluster without such
  * @param warning  says that two clusters have this name, and which one answered; else null
  * @param machineRisks the machines whose loss would stop the ring or an auction; empty without a manager, or on a single machine
+ * @param catalogue the state of an external catalogue; null if the catalogue is built in
  */
 public record ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                            List<Word> words, String warning, List<MachineRisk> machineRisks) {
+                            List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue) {
     /**
      * An operator's word.
      *
@@ -25,6 +26,12 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
      * @param said     such as 'kill birch(0600)'
      */
     public record Word(long atMs, String operator, String said) { }
+
+    /** Describes a cluster with a built-in catalogue. */
+    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions,
+                         String notice, String switchOn, List<Word> words, String warning, List<MachineRisk> machineRisks) {
+        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, null);
+    }
 
     /** Without machines at risk. */
     public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions,
@@ -55,7 +62,7 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
     }
 
     ClusterStatus withWarning(String sentence) {
-        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks);
+        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks, catalogue);
     }
 
     /**

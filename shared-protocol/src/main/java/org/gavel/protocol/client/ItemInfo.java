@@ -1,9 +1,17 @@
 package org.gavel.protocol.client;
 
+import org.gavel.protocol.auction.Item;
+
 /**
  * An item as {@code list} shows it; amounts in cents.
  *
  * @param description  null if the catalogue has none
  * @param reserveCents null if there is no reserve price
  */
-public record ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) { }
+public record ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
+    /** Describes an item of the catalogue. */
+    public static ItemInfo of(Item item) {
+        return new ItemInfo(item.id(), item.title(), item.description(), item.startPriceCents(), item.incrementCents(),
+                item.reserveCents());
+    }
+}

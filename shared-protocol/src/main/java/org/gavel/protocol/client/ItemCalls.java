@@ -1,0 +1,73 @@
+package org.gavel.protocol.client;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.wire.Json;
+
+/** Sends the requests that search and change the catalogue. Each change takes effect exactly once. */
+public final class ItemCalls {
+    /** An import is one message and one log entry, which limits its size. */
+    public static final int IMPORT_MAX = 1_000;
+
+    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+
+    private record Added(String id) {}
+
+    private final ServerCalls calls;
+
+    ItemCalls(ServerCalls calls) {
+        this.calls = calls;
+    }
+
+    /** Returns a page of the available items, and every running auction. */
+    public CompletableFuture<AuctionList> list(ItemQuery query) {
+        return calls.call("list", query.equals(ItemQuery.ALL) ? "{}" : GSON.toJson(query))
+                .thenApply(body -> AuctionClient.read(body, AuctionList.class)
+                        .withWarning(calls.warning().current()));
+    }
+
+    /** Adds an item, and returns it with its ID. */
+    public CompletableFuture<ItemInfo> add(NewItem item) {
+        return item.complaint()
+                .map(ItemCalls::<ItemInfo>refused)
+                .orElseGet(() -> calls.call("item-add", item.toJson().toString())
+                        .thenApply(body -> ItemInfo.of(
+                                item.withId(AuctionClient.read(body, Added.class).id()))));
+    }
+
+    /** Changes an available item. */
+    public CompletableFuture<Void> edit(String itemId, ItemEdit edit) {
+        return calls.call("item-edit", Json.add(edit.toJson(), "itemId", itemId).toString())
+                .thenApply(body -> null);
+    }
+
+    /** Withdraws an available item. */
+    public CompletableFuture<Void> remove(String itemId) {
+        return calls.call("item-remove", Json.object("itemId", itemId).toString())
+                .thenApply(body -> null);
+    }
+
+    /** Adds the items whose IDs are new. If any item is invalid, or they do not all fit, none is added. */
+    public CompletableFuture<ImportResult> importAll(List<Item> items) {
+        if (items.size() > IMPORT_MAX) {
+            return refused("there are " + items.size() + " items, but one import takes at most " + IMPORT_MAX
+                    + "; split the list");
+        }
+        for (int i = 0; i < items.size(); i++) {
+            if (items.get(i).complaint().isPresent()) {
+                return refused("item " + (i + 1) + ": " + items.get(i).complaint().get());
+            }
+        }
+        return calls.call(
+                        "item-import",
+                        Json.object("items", Json.array(items, Item::toJson)).toString())
+                .thenApply(body -> AuctionClient.read(body, ImportResult.class));
+    }
+
+    private static <T> CompletableFuture<T> refused(String reason) {
+        return CompletableFuture.failedFuture(new RefusedException(reason));
+    }
+}
