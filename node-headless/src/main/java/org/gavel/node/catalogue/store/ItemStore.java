@@ -43,13 +43,6 @@ public interface ItemStore {
     record Row(Item item, String owner, ItemClaim claim, String soldIn) {}
 
     /**
-     * One page of available items.
-     *
-     * @param total the number of available items that match, on all pages
-     */
-    record Page(List<Row> rows, long total) {}
-
-    /**
      * The state of a database that can be reached.
      *
      * @param invalidRows the number of rows that searches skip; it may be a few seconds old
@@ -64,11 +57,20 @@ public interface ItemStore {
      * Returns available items, ordered by ID, whose ID, title or description contains the text in any letter case.
      *
      * @param excluded the IDs of items that count as unavailable whatever the database says
+     * @param after only IDs that sort after this one are returned; empty for the first page
      */
-    Page search(String text, Set<String> excluded, int offset, int limit) throws StoreException;
+    List<Item> search(String text, Set<String> excluded, String after, int limit) throws StoreException;
 
     /** Returns the row with this ID, even if it is invalid, claimed or sold. */
     Optional<Row> find(String itemId) throws StoreException;
+
+    /**
+     * Runs the work in one transaction and stores its answer with it. If this request already has an answer, returns
+     * that and runs nothing. Such transactions run one at a time. Answers are kept for at least a day.
+     *
+     * @param work calls {@link #find}, {@link #add}, {@link #edit} and {@link #remove} of the store that it is given
+     */
+    String once(String requestId, StoreExecutor.Call<String> work) throws StoreException;
 
     /** Adds an item. Returns DONE, EXISTS (also if only a result with this ID is left) or READ_ONLY. */
     Status add(Item item, String owner) throws StoreException;

@@ -13,6 +13,9 @@ public interface StoreExecutor {
         T run(ItemStore store) throws StoreException;
     }
 
+    /** Names the database for people, without any password. */
+    String location();
+
     /**
      * Submits a call from the node's thread. Exactly one of the callbacks runs later, on the node's thread and never
      * within this method.
