@@ -9,8 +9,23 @@ import java.util.List;
  * @param problem a sentence that says why the catalogue cannot be used at the moment, or null if it can
  * @param waitingResults how many results wait in the ring's log to be written to the database
  * @param invalidRows a sentence for each of the rows that were most recently skipped as invalid
+ * @param invalidRowCount how many rows are skipped in all
+ * @param downSinceMs since when the manager has not reached the database, in ms since 1970; 0 if it reaches it
+ * @param conflict a sentence about the latest result that the database refused because it had another one, or null
  */
-public record CatalogueStatus(String location, String problem, int waitingResults, List<String> invalidRows) {
+public record CatalogueStatus(
+        String location,
+        String problem,
+        int waitingResults,
+        List<String> invalidRows,
+        long invalidRowCount,
+        long downSinceMs,
+        String conflict) {
+    /** Creates a status that lists all its invalid rows, and has neither a time nor a conflict. */
+    public CatalogueStatus(String location, String problem, int waitingResults, List<String> invalidRows) {
+        this(location, problem, waitingResults, invalidRows, invalidRows == null ? 0 : invalidRows.size(), 0, null);
+    }
+
     /** Treats a missing list as empty. */
     public CatalogueStatus {
         invalidRows = invalidRows == null ? List.of() : List.copyOf(invalidRows);

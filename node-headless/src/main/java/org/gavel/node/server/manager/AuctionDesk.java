@@ -3,6 +3,7 @@ package org.gavel.node.server.manager;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.gavel.node.server.auction.Auctioneer;
+import org.gavel.node.server.catalogue.ExternalCatalogue;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.Strays;
 import org.gavel.node.server.membership.RingGroup;
@@ -29,6 +30,7 @@ public final class AuctionDesk {
     private final IdleNodes idle;
     private final Answers answers;
     private final StartAuctionService starts;
+    private final ExternalCatalogue external;
     private final ReplacementDesk replacements;
     private final Rebalancer rebalancer;
     private final NameService names;
@@ -51,7 +53,8 @@ public final class AuctionDesk {
         answers = new Answers(context, ring);
         names = new NameService(context, ring, answers);
         ledger = new LedgerService(context, ring, answers);
-        starts = new StartAuctionService(context, ring, idle, answers, names, reports::get);
+        external = new ExternalCatalogue(context, ring);
+        starts = new StartAuctionService(context, ring, idle, answers, names, external.claims(), reports::get);
         replacements = new ReplacementDesk(context, ring, idle, reports::get);
         rebalancer = new Rebalancer(context, ring, idle);
     }
@@ -98,6 +101,7 @@ public final class AuctionDesk {
         serving = true;
         state().auctionsRunning().stream().filter(a -> a.stage() != AuctionStage.ASSIGNED).forEach(a -> soldAtMs.put(a.auctionId(), context.host().nowMs()));
         heardAtMs.putAll(soldAtMs);
+        external.start();
         starts.start();
     }
 
@@ -109,6 +113,7 @@ public final class AuctionDesk {
     void stop() {
         serving = false;
         starts.stop();
+        external.stop();
         replacements.stop();
         rebalancer.stop();
         idle.clear();
@@ -291,6 +296,7 @@ public final class AuctionDesk {
         }
         ledger.onApplied(command, outcome);
         state().auction(outcome.auctionId()).ifPresent(starts::onBegunOrOver);
+        external.onApplied();
     }
 
     // ---------------------------------------------------------------- housekeeping

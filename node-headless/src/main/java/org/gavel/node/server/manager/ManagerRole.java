@@ -313,7 +313,8 @@ public final class ManagerRole {
             timers.setIfIdle(Timer.VIEW, VIEW_BATCH_MS);
         }
         if (!ring.state().hasCatalogue()) {
-            ring.group().propose(new RingCommand.Catalogue(items).toBytes(), 0);
+            RingCommand first = context.database() == null ? new RingCommand.Catalogue(items) : new RingCommand.Connect();
+            ring.group().propose(first.toBytes(), 0);
         }
         if (!ring.state().founded() && view.size() >= context.settings().founders()) {
             timers.setIfIdle(Timer.FOUNDERS, VIEW_BATCH_MS);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.gavel.node.server.auction.Placement;
+import org.gavel.node.server.catalogue.DatabaseClaims;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.membership.RingGroup;
@@ -62,6 +63,7 @@ public final class StartAuctionService {
     private final Placement placement;
     private final Answers answers;
     private final NameService names;
+    private final DatabaseClaims database;
     private final Function<String, Message.ActiveReport> reports;
     private final Timers<Timer> timers;
     /** The nodes that have accepted each pending assignment. The size of the catalogue bounds this map. */
@@ -75,6 +77,9 @@ public final class StartAuctionService {
     private final Map<String, Long> knownSinceMs = new LinkedHashMap<>();
 
     private final Map<Long, NodeRef> waiting = new LinkedHashMap<>();
+    /** The clients whose items are being looked up in an external catalogue, by request ID. */
+    private final Map<Long, NodeRef> lookingUp = new LinkedHashMap<>();
+
     private long changedAtMs;
 
     /**
@@ -88,6 +93,7 @@ public final class StartAuctionService {
             IdleNodes idle,
             Answers answers,
             NameService names,
+            DatabaseClaims database,
             Function<String, Message.ActiveReport> reports) {
         this.reports = reports;
         this.context = context;
@@ -95,6 +101,7 @@ public final class StartAuctionService {
         this.idle = idle;
         this.answers = answers;
         this.names = names;
+        this.database = database;
         placement = new Placement(context::machineOf);
         timers = new Timers<>(context.host(), this::onTimer);
     }
@@ -104,7 +111,7 @@ public final class StartAuctionService {
     }
 
     boolean isBusy() {
-        return !waiting.isEmpty() || !accepted.isEmpty();
+        return !waiting.isEmpty() || !accepted.isEmpty() || !lookingUp.isEmpty();
     }
 
     /** Continues the previous manager's pending assignments when this node becomes the manager. */
@@ -128,6 +135,8 @@ public final class StartAuctionService {
         timers.cancelAll();
         accepted.clear();
         overdue.clear();
+        waiting.putAll(lookingUp);
+        lookingUp.clear();
         waiting.forEach(
                 (id, client) -> answers.give(client, id, ReplyCode.NOT_MANAGER, "this node is no longer the manager"));
         waiting.clear();
@@ -146,25 +155,60 @@ public final class StartAuctionService {
     /** Handles a start request. A repeated request with the same ID starts no second auction. */
     public void onStart(NodeRef client, Message.Request request, StartArguments arguments) {
         long id = request.requestId();
-        if (answers.giveDecided(client, id)) {
+        if (isRepeat(client, id)) {
             return;
         }
         String objection = names.objection(client, request.client(), arguments);
+        RingCommand.Start start = start(request, arguments);
+        if (context.database() != null && !state().hasCatalogue()) {
+            answers.give(client, id, ReplyCode.FORMING, "the catalogue is still being set up");
+        } else if (objection != null || start.sale() != null || !state().external().isUsed()) {
+            admit(client, start, objection, arguments.leftMs());
+        } else if (state().item(start.itemId()).isPresent()) {
+            admit(client, start, state().startRefusal(start).orElse(null), arguments.leftMs());
+        } else if (lookingUp.size() < PENDING_MAX) {
+            lookUp(client, start, arguments.leftMs());
+        }
+    }
+
+    /** Handles a request that is decided or in progress. Returns false if the request is new. */
+    private boolean isRepeat(NodeRef client, long id) {
+        if (answers.giveDecided(client, id)) {
+            return true;
+        }
         DirectoryEntry existing = state().auctionOfRequest(Answers.name(id)).orElse(null);
         if (existing != null) {
             answer(client, id, existing);
-        } else if (waiting.containsKey(id)) {
-            waiting.put(id, client);
-        } else if (objection == null
-                && arguments.leftMs() > MIN_RETRY_WINDOW_MS
-                && lacksOnlyNodes(start(request, arguments))
-                && areMoreNodesExpected()) {
+            return true;
+        }
+        return waiting.replace(id, client) != null || lookingUp.replace(id, client) != null;
+    }
+
+    private void lookUp(NodeRef client, RingCommand.Start start, long leftMs) {
+        long id = Answers.requestId(start.requestId());
+        long deadlineMs = context.host().nowMs() + leftMs;
+        lookingUp.put(id, client);
+        database.find(start.itemId(), found -> {
+            NodeRef asker = lookingUp.remove(id);
+            if (!isRepeat(asker, id)) {
+                // If this cluster took the item in the meantime, the ring's log has the better explanation.
+                String objection = state().item(start.itemId()).isPresent()
+                        ? state().startRefusal(start).orElse(null)
+                        : found.refusal();
+                admit(asker, start.withRow(found.item()), objection, deadlineMs - context.host().nowMs());
+            }
+        });
+    }
+
+    private void admit(NodeRef client, RingCommand.Start start, String objection, long leftMs) {
+        long id = Answers.requestId(start.requestId());
+        if (objection == null && leftMs > MIN_RETRY_WINDOW_MS && lacksOnlyNodes(start) && areMoreNodesExpected()) {
             answers.give(
                     client,
                     id,
                     state().founded() ? ReplyCode.NOT_MANAGER : ReplyCode.FORMING,
                     "more nodes are expected in a moment");
-        } else if (waiting.size() < PENDING_MAX && decide(start(request, arguments), objection)) {
+        } else if (waiting.size() < PENDING_MAX && decide(start, objection)) {
             waiting.put(id, client);
         }
         // Otherwise the manager or the ring's log is at capacity, and the client retries.
@@ -291,11 +335,23 @@ public final class StartAuctionService {
                 Math.max(leftMs, 2 * ASSIGN_TIMEOUT_MS)); // Every new manager gets time to ask the nodes itself.
         timers.setIfIdle(new Timer(auction.auctionId(), Due.OVERDUE), LAPSE_MS);
         if (auction.stage() == AuctionStage.ASSIGNED) {
+            claimInDatabase(auction);
             Message.Assign assign = terms(ring, auction, auction.group().acceptors());
             auction.group().members().forEach(m -> context.links()
                     .send(m, auction.assignment().group(), assign));
             timers.set(new Timer(auction.auctionId(), Due.ASK_AGAIN), ASSIGN_TIMEOUT_MS);
         }
+    }
+
+    private void claimInDatabase(DirectoryEntry auction) {
+        database.claim(auction, () -> state().auction(auction.auctionId())
+                .filter(this::haveAllAccepted)
+                .ifPresent(this::allowElection));
+    }
+
+    private boolean haveAllAccepted(DirectoryEntry auction) {
+        return accepted.getOrDefault(auction.auctionId(), Set.of()).size()
+                == auction.group().members().size();
     }
 
     /**
@@ -324,18 +380,23 @@ public final class StartAuctionService {
         if (acceptedBy != null
                 && auction.group().contains(from.uid())
                 && acceptedBy.add(from.uid())
-                && acceptedBy.size() == auction.group().members().size()) {
+                && haveAllAccepted(auction)) {
             allowElection(auction);
         }
     }
 
     /**
      * Logs the permission to elect. The nodes read it from the ring's log, so an auction without this entry cannot have
-     * been opened. If the log accepts no command at the moment, the timer retries.
+     * been opened. If the log accepts no command at the moment, the timer retries. An item from a database
+     * must be claimed there first, or another cluster could sell it too.
      */
     private void allowElection(DirectoryEntry auction) {
         if (auction.stage() == AuctionStage.ASSIGNED) {
-            ring.group().propose(new RingCommand.Elect(auction.auctionId()).toBytes(), 0);
+            if (database.isConfirmed(auction)) {
+                ring.group().propose(new RingCommand.Elect(auction.auctionId()).toBytes(), 0);
+            } else {
+                claimInDatabase(auction);
+            }
             timers.set(new Timer(auction.auctionId(), Due.ASK_AGAIN), ASSIGN_TIMEOUT_MS);
         }
     }
@@ -361,8 +422,8 @@ public final class StartAuctionService {
 
     private void onLate(DirectoryEntry auction, Due due) {
         if (due == Due.LAPSE && auction.stage() == AuctionStage.ASSIGNED) {
-            ring.group()
-                    .propose(new RingCommand.Lapse(auction.auctionId(), "too few of its nodes responded").toBytes(), 0);
+            String reason = database.delay(auction).orElse("too few of its nodes responded");
+            ring.group().propose(new RingCommand.Lapse(auction.auctionId(), reason).toBytes(), 0);
         } else if (due == Due.OVERDUE && auction.stage() == AuctionStage.ELECTING) {
             overdue.add(auction.auctionId());
             notifySeller(auction);
@@ -420,6 +481,7 @@ public final class StartAuctionService {
         accepted.remove(auction.auctionId());
         overdue.remove(auction.auctionId());
         knownSinceMs.remove(auction.auctionId());
+        database.forget(auction.auctionId());
         for (Due due : Due.values()) {
             timers.cancel(new Timer(auction.auctionId(), due));
         }

@@ -41,6 +41,9 @@ final class ClaimRules {
         if (item == null && start.sale() != null) {
             return termsRefusal(start, start.sale());
         }
+        if (item == null && start.row() != null) {
+            return rowRefusal(start);
+        }
         if (item == null) {
             return unknownItem(start.itemId());
         }
@@ -55,7 +58,15 @@ final class ClaimRules {
             return "item '" + start.itemId() + "' belongs to auction " + item.auctionId()
                     + (cancelled ? ", which was cancelled; an operator can release it" : "; join that one");
         }
-        return start.sale() != null ? "an item '" + start.itemId() + "' already exists; give the sale another name" : termsRefusal(start, item.item());
+        return start.sale() != null || start.row() != null ? "an item '" + start.itemId() + "' already exists; give the sale another name" : termsRefusal(start, item.item());
+    }
+
+    private String rowRefusal(RingCommand.Start start) {
+        if (!start.row().id().equals(start.itemId()) || start.row().sale() != null) {
+            return unknownItem(start.itemId());
+        }
+        String refusal = ring.external().claimRefusal();
+        return refusal != null ? refusal : termsRefusal(start, start.row());
     }
 
     private static String termsRefusal(RingCommand.Start start, Item item) {

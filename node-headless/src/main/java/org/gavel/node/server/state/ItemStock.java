@@ -40,6 +40,10 @@ final class ItemStock {
         items.put(item.item().id(), item.claimedBy(auctionId));
     }
 
+    void remove(String itemId) {
+        items.remove(itemId);
+    }
+
     void release(CatalogueItem item) {
         putBack(item);
     }

@@ -47,6 +47,9 @@ final class NameEraser {
             eraser.visitEncoded(auction, "record");
         }
         List.of("ledger", "people", "answers").forEach(part -> eraser.visit(snapshot.get(part)));
+        if (snapshot.has("external")) {
+            eraser.visit(snapshot.get("external"));
+        }
         for (JsonElement command : snapshot.getAsJsonArray("operators")) {
             if (text(command.getAsJsonObject(), "said").startsWith(MOVE_NAME)) {
                 command.getAsJsonObject().addProperty("said", MOVE_NAME + " " + ERASED);

@@ -45,6 +45,24 @@ public sealed interface RingCommand {
         }
     }
 
+    /** The cluster's items are in a database. It takes the place of {@link Catalogue}. */
+    record Connect() implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) { }
+    }
+
+    /**
+     * The database has confirmed the result or the release that the cluster owed it for this auction.
+     *
+     * @param conflict true if the database refused the result because it has another one for the item
+     */
+    record Discharge(String auctionId, boolean conflict) implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "auctionId", auctionId, "conflict", conflict);
+        }
+    }
+
     /** The founding view had enough members: auctions may start from now on. */
     record Founded() implements RingCommand {
         @Override
@@ -55,8 +73,20 @@ public sealed interface RingCommand {
      * Who asks for which auction. Null prices: the item's own.
      *
      * @param sale a sale of many lots, which is no item of the catalogue; null: {@code itemId} is one
+     * @param row the item as it was found in an external catalogue, or null
      */
-    record Start(String itemId, String requestId, Uid seller, String sellerName, long durationMs, Long startPriceCents, Long reserveCents, Item sale) {
+    record Start(String itemId, String requestId, Uid seller, String sellerName, long durationMs, Long startPriceCents, Long reserveCents, Item sale,
+                 Item row) {
+        /** A start for which nothing was looked up in an external catalogue. */
+        public Start(String itemId, String requestId, Uid seller, String sellerName, long durationMs, Long startPriceCents, Long reserveCents, Item sale) {
+            this(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, null);
+        }
+
+        /** Returns the same start with the item that an external catalogue has for it. */
+        public Start withRow(Item found) {
+            return new Start(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, found);
+        }
+
         /** An auction of an item of the catalogue. */
         public Start(String itemId, String requestId, Uid seller, String sellerName, long durationMs, Long startPriceCents, Long reserveCents) {
             this(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, null);
@@ -70,6 +100,7 @@ public sealed interface RingCommand {
             Json.add(json, "itemId", start.itemId(), "requestId", start.requestId(), "clientUid", start.seller().toString(), "sellerName", start.sellerName(),
                 "durationMs", start.durationMs(), "startPriceCents", start.startPriceCents(), "reserveCents", start.reserveCents(),
                 "sale", start.sale() == null ? null : start.sale().toJson(), "members", Json.array(members, NodeJson::write), "acceptors", Json.array(acceptors, NodeJson::write));
+            Json.add(json, "row", start.row() == null ? null : start.row().toJson());
         }
     }
 
@@ -233,6 +264,8 @@ public sealed interface RingCommand {
         String type = in.text("type", TEXT_CHARS_MAX);
         return switch (type) {
             case "catalogue" -> new Catalogue(in.list("items", ItemCatalogue.ITEMS_MAX, Item::fromJson));
+            case "connect" -> new Connect();
+            case "discharge" -> new Discharge(auctionId(in), in.flagOr("conflict", false));
             case "founded" -> new Founded();
             case "claim" -> readClaim(in);
             case "elect" -> new Elect(auctionId(in));
@@ -262,7 +295,8 @@ public sealed interface RingCommand {
     private static Claim readClaim(JsonFields in) throws MalformedException {
         Start start = new Start(in.text("itemId", TEXT_CHARS_MAX), in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("clientUid"),
                 in.textOr("sellerName", TEXT_CHARS_MAX, ""), in.number("durationMs"), in.numberOr("startPriceCents", null),
-                in.numberOr("reserveCents", null), in.has("sale") ? Item.fromJson(in.object("sale", "the sale")) : null);
+                in.numberOr("reserveCents", null), in.has("sale") ? Item.fromJson(in.object("sale", "the sale")) : null,
+                in.has("row") ? Item.fromJson(in.object("row", "the item")) : null);
         return new Claim(start, in.list("members", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readNode),
                 in.list("acceptors", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readAcceptor));
     }

@@ -41,6 +41,7 @@ public final class RingState implements StateMachine {
     private LedgerEntries ledger = new LedgerEntries();
     private CheckoutDesk checkoutDesk = new CheckoutDesk();
     private EventPaddles paddles = new EventPaddles();
+    private ExternalItems external = new ExternalItems();
     private RingView view = RingView.NONE;
     private boolean founded;
     private boolean dissolved;
@@ -86,8 +87,16 @@ public final class RingState implements StateMachine {
         } catch (MalformedException e) {
             return RingOutcome.rejected("unknown", e.getMessage());
         }
+        RingOutcome outcome = apply(command);
+        external.update(items, directory);
+        return outcome;
+    }
+
+    private RingOutcome apply(RingCommand command) {
         return switch (command.type()) {
             case "catalogue" -> fill((RingCommand.Catalogue) command);
+            case "connect" -> connect();
+            case "discharge" -> external.discharge((RingCommand.Discharge) command, items);
             case "founded" -> found();
             case "claim" -> once(((RingCommand.Claim) command).start().requestId(), command, () -> claim((RingCommand.Claim) command));
             case "refuse" -> once(((RingCommand.Refuse) command).requestId(), command, () -> RingOutcome.rejected("refuse", ((RingCommand.Refuse) command).reason()));
@@ -124,7 +133,7 @@ public final class RingState implements StateMachine {
     }
 
     private RingOutcome fill(RingCommand.Catalogue command) {
-        if (!items.isEmpty()) {
+        if (hasCatalogue()) {
             return RingOutcome.rejected(command.type(), "the catalogue has already been loaded; only the first one is used");
         }
         try {
@@ -133,6 +142,14 @@ public final class RingState implements StateMachine {
         } catch (IllegalArgumentException e) {
             return RingOutcome.rejected(command.type(), e.getMessage());
         }
+    }
+
+    private RingOutcome connect() {
+        if (hasCatalogue()) {
+            return RingOutcome.rejected("connect", "the cluster already has a catalogue");
+        }
+        external.use();
+        return RingOutcome.accepted("connect");
     }
 
     private RingOutcome found() {
@@ -195,7 +212,7 @@ public final class RingState implements StateMachine {
             return RingOutcome.rejected(command.type(), refusal);
         }
         RingCommand.Start start = command.start();
-        CatalogueItem item = items.item(start.itemId()).orElseGet(() -> CatalogueItem.available(start.sale()));
+        CatalogueItem item = items.item(start.itemId()).orElseGet(() -> CatalogueItem.available(start.row() == null ? start.sale() : start.row()));
         auctionsStarted++;
         Assignment assignment = new Assignment(start.itemId() + "-" + auctionsStarted, groupNumber(),
                 item.item().withPrices(start.startPriceCents(), start.reserveCents()), start.seller(), start.sellerName(), start.durationMs(),
@@ -203,6 +220,9 @@ public final class RingState implements StateMachine {
         DirectoryEntry entry = new DirectoryEntry(assignment,
                 new DirectoryEntry.Group(command.members(), command.acceptors(), List.of(), List.of(), Uid.NOBODY, 0), AuctionStage.ASSIGNED, false, "", "");
         items.claim(item, entry.auctionId());
+        if (start.row() != null) {
+            external.hold(assignment, view.id().foundation());
+        }
         directory.put(entry);
         return RingOutcome.accepted(command.type(), entry);
     }
@@ -259,6 +279,10 @@ public final class RingState implements StateMachine {
         return erasure;
     }
 
+    public ExternalItems external() {
+        return external;
+    }
+
     public LedgerEntries ledger() {
         return ledger;
     }
@@ -278,7 +302,7 @@ public final class RingState implements StateMachine {
 
     /** False until an INM has put its items into the log. */
     public boolean hasCatalogue() {
-        return !items.isEmpty();
+        return external.isUsed() || !items.isEmpty();
     }
 
     /** In the order of the catalogue. */
@@ -372,7 +396,7 @@ public final class RingState implements StateMachine {
         return Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved, "auctionsStarted", auctionsStarted, "items", items.toJson(),
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
-            "erasure", erasure.isEmpty() ? null : erasure);
+            "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson());
     }
 
     @Override
@@ -388,6 +412,7 @@ public final class RingState implements StateMachine {
         LedgerEntries restoredLedger = LedgerEntries.fromJson(in.objects("ledger", EntryRules.ENTRIES_MAX));
         CheckoutDesk restoredDesk = CheckoutDesk.fromJson(in.objects("desks", CheckoutDesk.MAX_CLERKS));
         EventPaddles restoredPaddles = EventPaddles.of(in.uids("paddles", EventPaddles.LAST));
+        ExternalItems restoredExternal = ExternalItems.fromSnapshot(in);
         boolean restoredFounded = in.flagOr("founded", false);
         boolean restoredDissolved = in.flagOr("dissolved", false);
         String restoredErasure = in.textOr("erasure", RingCommand.REQUEST_ID_CHARS_MAX, "");
@@ -402,6 +427,7 @@ public final class RingState implements StateMachine {
         people.replaceAll(restoredPeople);
         machines.replaceAll(restoredMachines);
         operators.replaceAll(restoredWords);
+        external = restoredExternal;
         ledger = restoredLedger;
         checkoutDesk = restoredDesk;
         paddles = restoredPaddles;

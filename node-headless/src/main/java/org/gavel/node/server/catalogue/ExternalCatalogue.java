@@ -1,0 +1,198 @@
+package org.gavel.node.server.catalogue;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.gavel.node.catalogue.store.ItemStore;
+import org.gavel.node.catalogue.store.StoreExecutor;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.CatalogueItem;
+import org.gavel.node.server.state.ExternalItems;
+import org.gavel.node.server.state.Obligation;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.CatalogueStatus;
+import org.gavel.protocol.client.ImportResult;
+import org.gavel.protocol.client.ItemEdit;
+import org.gavel.protocol.client.ItemQuery;
+import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.host.Timers;
+
+/**
+ * A catalogue in a database, as the manager uses it (protocol.md section 8). The ring's log has the last word on the
+ * items that this cluster is using, because the database learns of their fate later.
+ */
+public final class ExternalCatalogue implements Catalogue {
+    /** The manager checks the database, and retries what it owes it, this often. */
+    static final long CHECK_MS = 1_000;
+
+    private enum Timer {
+        CHECK
+    }
+
+    private final NodeContext context;
+    private final RingGroup ring;
+    private final Database database;
+    private final ObligationWriter writer;
+    private final DatabaseClaims claims;
+    private final Timers<Timer> timers;
+    private final Set<CompletableFuture<?>> unanswered = new LinkedHashSet<>();
+    private boolean serving;
+
+    public ExternalCatalogue(NodeContext context, RingGroup ring) {
+        this.context = context;
+        this.ring = ring;
+        database = new Database(context);
+        writer = new ObligationWriter(ring, database);
+        claims = new DatabaseClaims(ring, database);
+        timers = new Timers<>(context.host(), timer -> check());
+    }
+
+    public DatabaseClaims claims() {
+        return claims;
+    }
+
+    private ExternalItems state() {
+        return ring.state().external();
+    }
+
+    /** Begins this node's term as the manager. */
+    public void start() {
+        serving = true;
+        onApplied();
+    }
+
+    /** Carries out what the ring's log has just made due. It does nothing in a cluster with the built-in catalogue. */
+    public void onApplied() {
+        if (serving && state().isUsed()) {
+            timers.setIfIdle(Timer.CHECK, 0);
+            writer.writeNext();
+        }
+    }
+
+    /** Ends this node's term as the manager. */
+    public void stop() {
+        serving = false;
+        timers.cancelAll();
+        database.stop();
+        writer.stop();
+        claims.stop();
+        List.copyOf(unanswered)
+                .forEach(future -> future.completeExceptionally(
+                        CatalogueException.unavailable("the manager changed before the database answered")));
+    }
+
+    private void check() {
+        database.check();
+        writer.retry();
+        timers.set(Timer.CHECK, CHECK_MS);
+    }
+
+    @Override
+    public CompletableFuture<ItemPage> search(ItemQuery query) {
+        Set<String> inUse = inUse();
+        return call(store -> store.search(query.text(), inUse, query.after(), query.limit() + 1))
+                .thenApply(found -> page(found, query.limit()));
+    }
+
+    /** An auction may have taken an item while the database was searching. */
+    private ItemPage page(List<Item> found, int limit) {
+        List<Item> items = found.subList(0, Math.min(limit, found.size()));
+        String next = found.size() > limit && limit > 0 ? items.get(limit - 1).id() : null;
+        Set<String> inUse = inUse();
+        return new ItemPage(
+                items.stream().filter(item -> !inUse.contains(item.id())).toList(), next);
+    }
+
+    private Set<String> inUse() {
+        return ring.state().items().stream()
+                .map(CatalogueItem::item)
+                .map(Item::id)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public CompletableFuture<Optional<Item>> find(String itemId) {
+        return call(store -> store.find(itemId).map(ItemStore.Row::item));
+    }
+
+    @Override
+    public CompletableFuture<String> add(Author author, NewItem item) {
+        return change(author, "", changes -> changes.add(item));
+    }
+
+    @Override
+    public CompletableFuture<Void> edit(Author author, String itemId, ItemEdit edit) {
+        return change(author, itemId, changes -> changes.edit(itemId, edit)).thenApply(answer -> null);
+    }
+
+    @Override
+    public CompletableFuture<Void> remove(Author author, String itemId) {
+        return change(author, itemId, changes -> changes.remove(itemId)).thenApply(answer -> null);
+    }
+
+    @Override
+    public CompletableFuture<ImportResult> importAll(Author author, List<Item> items) {
+        return change(author, "", changes -> changes.importAll(items))
+                .thenApply(answer -> StoreChanges.importResult(answer, items));
+    }
+
+    /** The ID is that of the existing item which changes, or empty. */
+    private CompletableFuture<String> change(Author author, String itemId, StoreChanges.Change change) {
+        List<CatalogueItem> inUse = ring.state().items();
+        List<Obligation> releases = claims.openReleases(itemId);
+        return call(store -> {
+                    DatabaseClaims.release(store, releases);
+                    return store.once(author.requestId(), inside -> change.run(new StoreChanges(inside, author, inUse)));
+                })
+                .thenApply(StoreChanges::accepted);
+    }
+
+    private <T> CompletableFuture<T> call(StoreExecutor.Call<T> call) {
+        if (!serving) {
+            return CompletableFuture.failedFuture(
+                    CatalogueException.unavailable("only the manager reads the catalogue's database"));
+        }
+        CompletableFuture<T> future = new CompletableFuture<>();
+        unanswered.add(future);
+        future.whenComplete((answer, failure) -> unanswered.remove(future));
+        database.call(
+                call,
+                future::complete,
+                reason -> future.completeExceptionally(CatalogueException.unavailable(Database.unavailable(reason))));
+        return future;
+    }
+
+    /** A node that was given a database which its cluster does not use has a status, too, which says so. */
+    @Override
+    public Optional<CatalogueStatus> status() {
+        String location = context.database() == null ? null : context.database().location();
+        if (!state().isUsed()) {
+            String ignored = "this cluster was founded with the built-in catalogue, so " + context.self().name()
+                    + " ignores --catalogue; start a new cluster to use the database";
+            return location == null || !ring.state().hasCatalogue()
+                    ? Optional.empty()
+                    : Optional.of(new CatalogueStatus(location, ignored, 0, List.of()));
+        }
+        ItemStore.Health health = database.health();
+        return Optional.of(new CatalogueStatus(
+                location,
+                problem(),
+                state().waitingResults(),
+                health.firstInvalid().isEmpty() ? List.of() : List.of(health.firstInvalid()),
+                health.invalidRows(),
+                database.problem().isEmpty() ? 0 : database.sinceMs(),
+                state().conflict().isEmpty() ? null : state().conflict()));
+    }
+
+    private String problem() {
+        if (!serving) {
+            return "there is no manager to reach the database";
+        }
+        String problem = database.problem().isEmpty() ? writer.problem() : database.problem();
+        return problem.isEmpty() ? null : problem;
+    }
+}
