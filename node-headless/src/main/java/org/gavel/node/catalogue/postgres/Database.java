@@ -1,0 +1,81 @@
+package org.gavel.node.catalogue.postgres;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Properties;
+import org.postgresql.Driver;
+
+/** Opens connections to one database, with timeouts. It is the only holder of the password. */
+public final class Database {
+    /** The server cancels a statement after this time, including one that waits for a lock. */
+    static final int STATEMENT_TIMEOUT_MS = 3_000;
+    /** This ends the wait for a server that is frozen or cut off. It is longer than the statement timeout. */
+    private static final int SOCKET_TIMEOUT_S = 5;
+
+    private static final int CONNECT_TIMEOUT_S = 3;
+
+    private final DatabaseUrl url;
+    private final String password;
+
+    /** With a null password, the driver looks for one in {@code .pgpass}. */
+    public Database(DatabaseUrl url, String password) {
+        this.url = url;
+        this.password = password;
+    }
+
+    public DatabaseUrl url() {
+        return url;
+    }
+
+    /** Opens a connection. Parameters in the URL take precedence over the timeouts for connecting and reading. */
+    Connection connect() throws SQLException {
+        Properties properties = new Properties();
+        properties.setProperty("ApplicationName", "gavel");
+        properties.setProperty("connectTimeout", String.valueOf(CONNECT_TIMEOUT_S));
+        properties.setProperty("socketTimeout", String.valueOf(SOCKET_TIMEOUT_S));
+        // A generic plan cannot use what the search text says about the number of matches.
+        properties.setProperty("prepareThreshold", "0");
+        properties.setProperty("logServerErrorDetail", "false");
+        if (password != null) {
+            properties.setProperty("password", password);
+        }
+        // DriverManager would hide a driver that another class loader has loaded.
+        Connection connection = new Driver().connect(url.text(), properties);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET statement_timeout = " + STATEMENT_TIMEOUT_MS
+                    // A frozen manager must not keep its locks.
+                    + "; SET idle_in_transaction_session_timeout = " + STATEMENT_TIMEOUT_MS
+                    // A confirmed result leaves the ring's log, so it must survive a crash of the database.
+                    + "; SELECT set_config('synchronous_commit', 'on', false)"
+                    + " WHERE current_setting('synchronous_commit') = 'off'"
+                    // Compiling a query takes longer than any search.
+                    + "; SET jit = off"
+                    + "; SET default_transaction_isolation = 'read committed'");
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+        return connection;
+    }
+
+    /** Describes a failure in one line, with a remedy where there is a usual one. */
+    public String describe(SQLException failure) {
+        String state = failure.getSQLState() == null ? "" : failure.getSQLState();
+        String message = String.valueOf(failure.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceFirst("^(ERROR|FATAL): ", "")
+                .replaceFirst("\\.$", "");
+        return switch (state) {
+            case "28P01", "08004" ->
+                "the database refused the login; check the user in the URL, and the password in "
+                        + "--catalogue-password-file, PGPASSWORD or .pgpass";
+            case "42P01" -> message + "; create the tables with 'gavel-node catalogue init'";
+            case "42703" -> message + "; gavel_items needs the columns " + String.join(", ", Schema.ITEM_COLUMNS);
+            case "57014" -> "the database did not answer within " + STATEMENT_TIMEOUT_MS / 1_000 + " s";
+            default -> message;
+        };
+    }
+}

@@ -1,0 +1,77 @@
+package org.gavel.node.catalogue.postgres;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs the statements of one transaction. Values always travel as parameters. */
+final class Transaction {
+    /** Long results are fetched in parts of this size, so that they are never in memory as a whole. */
+    private static final int FETCH_ROWS = 250;
+    /** Separates Gavel's advisory locks from those of other programs. It spells "gavl". */
+    private static final int LOCK_SPACE = 0x6761766c;
+
+    /** Converts the current row of a result. */
+    interface Reader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    /** Handles the current row of a result. */
+    interface Visitor {
+        void visit(ResultSet row) throws SQLException;
+    }
+
+    private final Connection connection;
+
+    Transaction(Connection connection) {
+        this.connection = connection;
+    }
+
+    /** Waits until no other transaction of any cluster works on this item. */
+    void lock(String itemId) throws SQLException {
+        query("SELECT pg_advisory_xact_lock(?, ?)", row -> true, LOCK_SPACE, itemId.hashCode());
+    }
+
+    <T> List<T> query(String sql, Reader<T> reader, Object... parameters) throws SQLException {
+        List<T> rows = new ArrayList<>();
+        visit(sql, 0, row -> rows.add(reader.read(row)), parameters);
+        return rows;
+    }
+
+    /** Visits a result of any length. */
+    void stream(String sql, Visitor visitor) throws SQLException {
+        visit(sql, FETCH_ROWS, visitor);
+    }
+
+    int update(String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, parameters);
+            return statement.executeUpdate();
+        }
+    }
+
+    void rollBack() throws SQLException {
+        connection.rollback();
+    }
+
+    private void visit(String sql, int fetchRows, Visitor visitor, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, parameters);
+            statement.setFetchSize(fetchRows);
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    visitor.visit(rows);
+                }
+            }
+        }
+    }
+
+    private static void bind(PreparedStatement statement, Object... parameters) throws SQLException {
+        for (int i = 0; i < parameters.length; i++) {
+            statement.setObject(i + 1, parameters[i]);
+        }
+    }
+}
