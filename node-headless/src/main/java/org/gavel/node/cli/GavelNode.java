@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.gavel.node.catalogue.postgres.DatabaseUrl;
+import org.gavel.node.cli.admin.CatalogueCommand;
 import org.gavel.node.cli.admin.CompletionCommand;
 import org.gavel.node.cli.admin.ConfigCommand;
 import org.gavel.node.cli.admin.ExplainCommand;
@@ -84,11 +86,13 @@ public final class GavelNode {
     /** How the names of the jar's entries begin that any run needs: our own, then the libraries'. */
     private static final List<String> NEEDED = List.of("org/gavel/protocol/", "org/gavel/node/", "logback.xml", "META-INF/", "ch/qos/logback/", "org/slf4j/", "com/google/", "picocli/");
     private static final List<String> NEEDED_BY_CLIENTS = List.of("org/jline/", "org/HdrHistogram/", "org/apache/commons/", "org/dhatim/", "com/fasterxml/", "org/codehaus/", "com/github/rzymek/");
+    private static final String DRIVER = "org/postgresql/";
 
     private GavelNode() { }
 
     public static void main(String[] args) {
-        if (!ProgramInMemory.run(GavelNode.class, args, entry -> isNeeded(entry, isNode(args)))) {
+        boolean database = isNode(args) && usesDatabase(args);
+        if (!ProgramInMemory.run(GavelNode.class, args, entry -> isNeeded(entry, isNode(args)) || database && entry.startsWith(DRIVER))) {
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), System.getProperty("os.name")).ifPresent(context.lines()::err);
             System.exit(run(context, RepeatedCommand.decode(SystemText.arguments(args))));
@@ -98,6 +102,16 @@ public final class GavelNode {
     /** Of the jar, which may be the window's with all that this needs. A node, of which many run on one machine, keeps no prompt and no statistics in memory. */
     private static boolean isNeeded(String entry, boolean byNode) {
         return NEEDED.stream().anyMatch(entry::startsWith) || !byNode && NEEDED_BY_CLIENTS.stream().anyMatch(entry::startsWith);
+    }
+
+    /** Returns whether a node has a catalogue, from its command line or its settings. Only then is the driver kept in memory. */
+    private static boolean usesDatabase(String... args) {
+        try {
+            return Arrays.stream(args).anyMatch(word -> word.matches("(?i)--catalogue(=.*)?"))
+                    || new Settings(System.getenv(), System.getProperty("os.name"), SystemText.home(), args).all().containsKey("catalogue");
+        } catch (CliException e) {
+            return false; // the run itself reports the unusable settings
+        }
     }
 
     /** @return the exit code */
@@ -136,6 +150,7 @@ public final class GavelNode {
         all.add(new PhraseCommand());
         all.add(new OperatorCommand());
         all.add(new LotsCommand());
+        all.add(new CatalogueCommand());
         all.add(new CheckHistoryCommand());
         all.add(new LogCommand());
         all.add(new SimulateCommand());
@@ -201,7 +216,7 @@ public final class GavelNode {
         String help = context.shell() == null ? "'" + command + " --help' shows the usage" : "'help' lists the commands";
         Settings.Given given = settings == null || mistake.getArgSpec() == null || mistake.getCommandLine().getParseResult() != null
             && mistake.getCommandLine().getParseResult().matchedArgs().contains(mistake.getArgSpec()) ? null : settings.given(mistake.getArgSpec());
-        context.lines().err(Mistakes.sentence(mistake) + (given == null ? "; " + help : ", set by " + given.from() + "; 'gavel-node config' shows the settings"));
+        context.lines().err(DatabaseUrl.withoutPassword(Mistakes.sentence(mistake)) + (given == null ? "; " + help : ", set by " + given.from() + "; 'gavel-node config' shows the settings"));
         return ExitCode.USAGE;
     }
 

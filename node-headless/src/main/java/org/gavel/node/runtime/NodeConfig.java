@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.gavel.node.catalogue.postgres.Database;
 import org.gavel.node.server.context.NodeNames;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.host.udp.BindAddress;
@@ -19,6 +20,7 @@ import org.gavel.protocol.seal.Admission;
  * @param name the node's name, or null to derive one from its ID
  * @param uid the requested node ID, or null to use the stored one or a random one
  * @param itemsFile the items to sell, or null for the samples
+ * @param database the database that holds the items, or null for the built-in catalogue
  * @param parent a stream whose end stops the node, or null if no other program owns the node
  */
 public record NodeConfig(
@@ -26,6 +28,7 @@ public record NodeConfig(
         String name,
         Uid uid,
         Path itemsFile,
+        Database database,
         Network network,
         Storage storage,
         Protocol protocol,

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.catalogue.ItemsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
+import org.gavel.node.catalogue.postgres.PostgresStore;
 import org.gavel.node.runtime.identity.NodeIdentity;
 import org.gavel.node.runtime.metrics.NodeMetrics;
 import org.gavel.node.runtime.storage.DataFolderException;
@@ -130,12 +131,13 @@ public final class NodeProcess {
     /** The directory is null if the node stores nothing. */
     private Exit run(List<Item> items, NodeIdentity identity, NodeDataDirectory directory) {
         try (UdpHost host = openHost(directory);
-                NodeMetrics metrics = openMetrics()) {
+                NodeMetrics metrics = openMetrics();
+                StoreWorkers database = openDatabase(host)) {
             long incarnation = PersistentState.incarnation(host.store(), identity.incarnation());
             NodeSettings settings =
                     config.settings(identity.uid(), incarnation, host.process().at(identity.folderId()));
             Control control = new Control(host, metrics);
-            ServerNode node = new ServerNode(settings, host, items, control);
+            ServerNode node = new ServerNode(settings, host, items, control, database);
             if (metrics != null) {
                 metrics.start(host, node, settings.cluster(), config.reporting().version());
             }
@@ -230,6 +232,15 @@ public final class NodeProcess {
         } catch (IOException e) {
             throw new NodeStartException(e);
         }
+    }
+
+    /** Returns null for the built-in catalogue. Nothing connects until this node is the manager. */
+    private StoreWorkers openDatabase(UdpHost host) {
+        if (config.database() == null) {
+            return null;
+        }
+        PostgresStore store = new PostgresStore(config.database());
+        return new StoreWorkers(store, store::close, host);
     }
 
     /** Returns null unless metrics were requested. Nothing is measured then, and no port is opened. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.gavel.node.catalogue.postgres.DatabaseUrl;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.options.Settings;
@@ -56,11 +57,13 @@ public final class ConfigCommand implements Callable<Integer> {
         List<List<String>> rows = new ArrayList<>(List.of(List.of("OPTION", "VALUE", "FROM")));
         options.forEach((name, option) -> {
             Settings.Given given = settings.given(option);
-            String value = given != null ? given.value() : option.defaultValue() == null ? "" : option.defaultValue();
+            String value = given != null
+                    ? DatabaseUrl.withoutPassword(given.value())
+                    : option.defaultValue() == null ? "" : option.defaultValue();
             if (json && given != null) {
                 context.lines()
                         .out(ClientCommand.GSON.toJson(
-                                Json.object("option", given.name(), "value", given.value(), "from", given.from())));
+                                Json.object("option", given.name(), "value", value, "from", given.from())));
             } else if (!json && !value.isEmpty()) {
                 rows.add(List.of(given == null ? name : given.name(), value, given == null ? "default" : given.from()));
             }

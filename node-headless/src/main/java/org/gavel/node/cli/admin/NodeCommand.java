@@ -3,10 +3,12 @@ package org.gavel.node.cli.admin;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import org.gavel.node.catalogue.postgres.Database;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.ProgramVersion;
 import org.gavel.node.cli.command.Surroundings;
 import org.gavel.node.cli.options.ClusterOptions;
+import org.gavel.node.cli.options.DatabaseOptions;
 import org.gavel.node.cli.options.DurationConverter;
 import org.gavel.node.cli.options.MetricsConverter;
 import org.gavel.node.cli.options.NameConverter;
@@ -90,6 +92,13 @@ public final class NodeCommand extends BoundedCommand {
             + "{id, title, description?, startPriceCents, incrementCents, reserveCents?} (default: a dozen samples)")
     Path items;
 
+    @Option(names = "--catalogue", paramLabel = "URL", description = "sell the items in a PostgreSQL database and write the results back, such as "
+            + "jdbc:postgresql://HOST:5432/DATABASE?user=NAME; use it on all nodes (default: the built-in catalogue)")
+    String catalogue;
+
+    @Mixin
+    DatabaseOptions databaseOptions;
+
     @Option(names = "--min-followers", paramLabel = "N", defaultValue = "2", description = "minimum number of followers (nodes that replicate an auction) needed to start one, 2 or 3 (default: ${DEFAULT-VALUE})")
     int minFollowers;
 
@@ -123,6 +132,8 @@ public final class NodeCommand extends BoundedCommand {
     @Override
     public Integer call() throws InterruptedException {
         validate();
+        // This comes before any child starts, so that a URL with a password is not repeated on its command line.
+        Database database = catalogue == null ? null : databaseOptions.database(catalogue, context.environment());
         if (nodes > 1 && nodeNumber == null) {
             return superviseNodes();
         }
@@ -131,7 +142,7 @@ public final class NodeCommand extends BoundedCommand {
             System.setProperty("gavel.log.level", "INFO");
         }
         try {
-            return switch (new NodeProcess(config(), new Printer(context.lines())).run()) {
+            return switch (new NodeProcess(config(database), new Printer(context.lines())).run()) {
                 case STOPPED -> ExitCode.DONE;
                 case REFUSED -> ExitCode.REFUSED;
                 case STORAGE_FAILED -> ExitCode.USAGE;
@@ -157,6 +168,7 @@ public final class NodeCommand extends BoundedCommand {
     private void validate() {
         require(!noData || data == null || !spec.commandLine().getParseResult().hasMatchedOption("--data"), "--no-data and --data cannot be combined");
         data = noData ? null : data; // a kept setting gives way
+        require(catalogue == null || items == null, "--items and --catalogue cannot be combined; put the file's items into the database with 'item import'");
         require(heartbeatMs >= HEARTBEAT_MS_MIN && heartbeatMs <= HEARTBEAT_MS_MAX, "--heartbeat must be 50ms to 60s, not " + heartbeatMs + "ms");
         require(listen == null || listen >= 0 && listen <= PORT_MAX, "--listen must be 1 to 65535, or 0 for any free port, not " + listen);
         require(listen == null || listen != cluster.port(), "--listen must differ from --port, which all nodes share");
@@ -184,7 +196,7 @@ public final class NodeCommand extends BoundedCommand {
         return founders != null ? founders : MachinePlan.founders(machines == null ? usualMachines : machines, nodes);
     }
 
-    private NodeConfig config() {
+    private NodeConfig config(Database database) {
         BindAddress bind = Surroundings.bind(cluster);
         if (!bind.choice().isEmpty()) {
             context.lines().err(bind.choice());
@@ -194,7 +206,7 @@ public final class NodeCommand extends BoundedCommand {
         // On loopback every experiment starts afresh. Another program names a folder if it wants one.
         boolean storesNothing = noData || data == null && (bind.isLoopback() || exitWithParent);
         MachinePlan plan = new MachinePlan(nodeNumber == null ? 1 : nodeNumber);
-        return new NodeConfig(cluster.cluster(), plan.name(name), plan.uid(uid), items,
+        return new NodeConfig(cluster.cluster(), plan.name(name), plan.uid(uid), items, database,
                 new NodeConfig.Network(bind, cluster.port(), plan.listen(listen), cluster.peers(), cluster.admission(context.in())),
                 new NodeConfig.Storage(plan.data(data), plan.firstFolder(name), storesNothing, moved, context.environment()),
                 new NodeConfig.Protocol(heartbeatMs, minFollowers, founders(bind), extendWindowMs,
