@@ -240,7 +240,7 @@ public final class NodeProcess {
             return null;
         }
         PostgresStore store = new PostgresStore(config.database());
-        return new StoreWorkers(store, store::close, host);
+        return new StoreWorkers(store, config.database().url().location(), store::close, host);
     }
 
     /** Returns null unless metrics were requested. Nothing is measured then, and no port is opened. */

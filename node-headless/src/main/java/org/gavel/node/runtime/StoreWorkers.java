@@ -24,6 +24,7 @@ public final class StoreWorkers implements StoreExecutor, AutoCloseable {
     private static final long IDLE_MS = 10_000;
 
     private final ItemStore store;
+    private final String location;
     private final Runnable disconnect;
     private final Executor nodeThread;
     private final long timeoutMs;
@@ -34,12 +35,14 @@ public final class StoreWorkers implements StoreExecutor, AutoCloseable {
     private ScheduledFuture<?> idleTimer;
 
     /** Creates workers that run {@code disconnect} when the calls have stopped. */
-    public StoreWorkers(ItemStore store, Runnable disconnect, Executor nodeThread) {
-        this(store, disconnect, nodeThread, TIMEOUT_MS, IDLE_MS);
+    public StoreWorkers(ItemStore store, String location, Runnable disconnect, Executor nodeThread) {
+        this(store, location, disconnect, nodeThread, TIMEOUT_MS, IDLE_MS);
     }
 
-    StoreWorkers(ItemStore store, Runnable disconnect, Executor nodeThread, long timeoutMs, long idleMs) {
+    StoreWorkers(
+            ItemStore store, String location, Runnable disconnect, Executor nodeThread, long timeoutMs, long idleMs) {
         this.store = store;
+        this.location = location;
         this.disconnect = disconnect;
         this.nodeThread = nodeThread;
         this.timeoutMs = timeoutMs;
@@ -61,6 +64,11 @@ public final class StoreWorkers implements StoreExecutor, AutoCloseable {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
+    }
+
+    @Override
+    public String location() {
+        return location;
     }
 
     @Override

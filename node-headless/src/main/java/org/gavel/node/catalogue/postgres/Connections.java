@@ -8,13 +8,8 @@ import org.gavel.node.catalogue.store.StoreException;
 import org.slf4j.LoggerFactory;
 
 /** Runs transactions on reused connections. There are at most as many connections as calling threads. */
-final class Connections {
+final class Connections implements Transactions {
     private static final int VALIDATION_TIMEOUT_S = 1;
-
-    /** The statements of one transaction. */
-    interface Work<T> {
-        T run(Transaction sql) throws SQLException;
-    }
 
     private final Database database;
     private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
@@ -24,12 +19,13 @@ final class Connections {
     }
 
     /** Commits the work. After a failure the connection is closed, which rolls the work back. */
-    <T> T transact(Work<T> work) throws StoreException {
+    @Override
+    public <T> T transact(Work<T> work) throws StoreException {
         Connection connection = null;
         try {
             connection = take();
             connection.setAutoCommit(false);
-            T result = work.run(new Transaction(connection));
+            T result = work.run(new Transaction(connection, database));
             connection.setAutoCommit(true); // commits
             idle.push(connection);
             connection = null;
@@ -54,7 +50,8 @@ final class Connections {
         return database.connect();
     }
 
-    void closeIdle() {
+    @Override
+    public void closeIdle() {
         for (Connection connection = idle.poll(); connection != null; connection = idle.poll()) {
             close(connection);
         }

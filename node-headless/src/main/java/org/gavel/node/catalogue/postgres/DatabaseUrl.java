@@ -32,6 +32,11 @@ public record DatabaseUrl(String text) {
         return PARAMETER.matcher(USER_INFO.matcher(text).replaceFirst("$1***@")).replaceFirst("(hidden)");
     }
 
+    /** Returns the URL without its parameters, for everybody who can see the cluster's status. */
+    public String location() {
+        return text.replaceFirst("\\?.*", "");
+    }
+
     @Override
     public String toString() {
         return text;

@@ -1,15 +1,19 @@
 package org.gavel.node.catalogue.postgres;
 
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreException;
+import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.protocol.auction.Item;
 
 /**
@@ -24,35 +28,43 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
 
     private record Scan(SkippedRows skipped, long dueNs) {}
 
-    private final Connections connections;
-    /** Is null until the first scan, and after a skipped row has been changed. */
-    private volatile Scan latestScan;
+    private final Transactions transactions;
+    /** Holds null until the first scan, and after a skipped row has been changed. */
+    private final AtomicReference<Scan> latestScan;
+    /** Is the shape of the items if all calls share one transaction, and null otherwise. */
+    private final ItemTable knownShape;
 
     public PostgresStore(Database database) {
-        connections = new Connections(database);
+        this(new Connections(database), new AtomicReference<>(), null);
+    }
+
+    private PostgresStore(Transactions transactions, AtomicReference<Scan> latestScan, ItemTable knownShape) {
+        this.transactions = transactions;
+        this.latestScan = latestScan;
+        this.knownShape = knownShape;
     }
 
     /** Creates the tables that are missing. */
     public List<Schema.Step> init() throws StoreException {
-        return connections.transact(Schema::create);
+        return transactions.transact(Schema::create);
     }
 
     /** Scans the items for invalid rows. */
     public SkippedRows skippedRows() throws StoreException {
-        return connections.transact(sql -> scan(sql, ItemTable.read(sql)).skipped());
+        return transactions.transact(sql -> scan(sql, ItemTable.read(sql)).skipped());
     }
 
     /** Returns the claims of all clusters, oldest first. */
     public List<Claims.Held> claims() throws StoreException {
-        return connections.transact(Claims::allHeld);
+        return transactions.transact(Claims::allHeld);
     }
 
     @Override
     public Health check() throws StoreException {
-        return connections.transact(sql -> {
+        return transactions.transact(sql -> {
             ItemTable items = ItemTable.read(sql);
-            sql.query("SELECT FROM " + items.source() + ", gavel_results, gavel_claims LIMIT 0", row -> true);
-            Scan scan = latestScan;
+            sql.query("SELECT FROM " + items.source() + ", gavel_results, gavel_claims, gavel_requests LIMIT 0", row -> true);
+            Scan scan = latestScan.get();
             SkippedRows skipped = (scan == null || System.nanoTime() - scan.dueNs() >= 0 ? scan(sql, items) : scan)
                     .skipped();
             return new Health(
@@ -69,48 +81,54 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
         SkippedRows skipped = SkippedRows.scan(sql, items);
         long endNs = System.nanoTime();
         Scan scan = new Scan(skipped, endNs + Math.max(SCAN_PAUSE_NS_MIN, SCAN_PAUSE_FACTOR * (endNs - startNs)));
-        latestScan = scan;
+        latestScan.set(scan);
         return scan;
     }
 
     @Override
-    public Page search(String text, Set<String> excluded, int offset, int limit) throws StoreException {
+    public List<Item> search(String text, Set<String> excluded, String after, int limit) throws StoreException {
         // PostgreSQL rejects NUL, and no valid item contains a control character other than a line break.
-        if (text.chars().anyMatch(c -> c != '\n' && Character.isISOControl(c))) {
-            return new Page(List.of(), 0);
+        if ((text + after).chars().anyMatch(c -> c != '\n' && Character.isISOControl(c))) {
+            return List.of();
         }
-        return connections.transact(sql -> {
+        return transactions.transact(sql -> {
             ItemTable items = ItemTable.read(sql);
-            Scan known = latestScan;
-            ItemSearch search = search(items, text, excluded, known == null ? scan(sql, items) : known);
-            List<ItemRow> rows = search.page(sql, offset, limit);
-            if (valid(rows).size() < rows.size()) {
-                search = search(items, text, excluded, scan(sql, items));
-                rows = search.page(sql, offset, limit);
+            Scan known = latestScan.get();
+            Set<String> leftOut = new HashSet<>(excluded);
+            leftOut.addAll((known == null ? scan(sql, items) : known).skipped().ids());
+            while (true) {
+                List<ItemRow> rows = new ItemSearch(items, text, leftOut, after).page(sql, limit);
+                Set<String> invalid = invalidIds(rows);
+                if (invalid.isEmpty()) {
+                    return rows.stream().map(ItemRow::item).toList();
+                }
+                // A short page would look like the last one, so the search is repeated without these rows.
+                leftOut.addAll(invalid);
+                leftOut.addAll(scan(sql, items).skipped().ids());
             }
-            boolean lastPage = rows.size() < limit && (offset == 0 || !rows.isEmpty());
-            return new Page(valid(rows), lastPage ? offset + rows.size() : search.count(sql));
         });
     }
 
-    private static ItemSearch search(ItemTable items, String text, Set<String> excluded, Scan scan) {
-        Set<String> all = new HashSet<>(excluded);
-        all.addAll(scan.skipped().ids());
-        return new ItemSearch(items, text, all);
+    private static Set<String> invalidIds(List<ItemRow> rows) {
+        Set<String> seen = new HashSet<>();
+        Set<String> invalid = new HashSet<>();
+        for (ItemRow row : rows) {
+            if (!seen.add(row.item().id()) || row.complaint().isPresent()) {
+                invalid.add(row.item().id());
+            }
+        }
+        return invalid;
     }
 
-    private static List<Row> valid(List<ItemRow> rows) {
-        Set<String> ids = new HashSet<>();
-        return rows.stream()
-                .filter(row -> row.complaint().isEmpty() && ids.add(row.item().id()))
-                .map(row -> new Row(row.item(), row.owner(), null, null))
-                .toList();
+    /** Counts the items that can be auctioned. */
+    public long countAvailable(SkippedRows skipped) throws StoreException {
+        return transactions.transact(sql -> new ItemSearch(ItemTable.read(sql), "", skipped.ids(), "").count(sql));
     }
 
     /** A row that no {@link Item} can represent, because of a duplicate ID or a fraction of a cent, is not found. */
     @Override
     public Optional<Row> find(String itemId) throws StoreException {
-        return connections.transact(sql -> {
+        return transactions.transact(sql -> {
             List<ItemRow> rows = rows(sql, ItemTable.read(sql), itemId);
             if (rows.size() != 1 || !rows.get(0).unreadable().isEmpty()) {
                 return Optional.empty();
@@ -131,19 +149,34 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     }
 
     @Override
+    public String once(String requestId, StoreExecutor.Call<String> work) throws StoreException {
+        return transactions.transact(sql -> {
+            sql.lockAll();
+            List<String> earlier =
+                    sql.query("SELECT answer FROM gavel_requests WHERE request_id = ?", row -> row.getString(1), requestId);
+            if (!earlier.isEmpty()) {
+                return earlier.get(0);
+            }
+            String answer = work.run(new PostgresStore(sql, latestScan, ItemTable.read(sql)));
+            sql.update("DELETE FROM gavel_requests WHERE answered_at < now() - interval '2 days'");
+            sql.update("INSERT INTO gavel_requests (request_id, answer) VALUES (?, ?)", requestId, answer);
+            return answer;
+        });
+    }
+
+    /** This is one statement without a lock, because an import adds a thousand items in one transaction. */
+    @Override
     public Status add(Item item, String owner) throws StoreException {
         return write(item.id(), (sql, items) -> {
-            if (!rows(sql, items, item.id()).isEmpty()
-                    || Claims.seller(sql, item.id()).isPresent()) {
-                return Status.EXISTS;
-            }
+            String columns = "title, description, start_price_cents, increment_cents, reserve_cents, id";
+            String stored = items.hasOwner() ? columns + ", owner" : columns;
             int added = sql.update(
-                    "INSERT INTO gavel_items (title, description, start_price_cents, increment_cents, reserve_cents, id)"
-                            + " VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                    values(item));
-            if (added > 0 && items.hasOwner() && !owner.isEmpty()) {
-                sql.update("UPDATE gavel_items SET owner = ? WHERE id = ?", owner, item.id());
-            }
+                    "INSERT INTO gavel_items (" + stored + ") SELECT " + stored
+                            + " FROM (VALUES (?, ?, ?, ?, ?::bigint, ?, nullif(?, ''))) item (" + columns + ", owner)"
+                            + " WHERE NOT EXISTS (SELECT FROM gavel_items WHERE id = item.id)"
+                            + " AND NOT EXISTS (SELECT FROM gavel_results WHERE item_id = item.id)"
+                            + " ON CONFLICT DO NOTHING",
+                    Stream.concat(Arrays.stream(values(item)), Stream.of(owner)).toArray());
             return added > 0 ? Status.DONE : Status.EXISTS;
         });
     }
@@ -172,6 +205,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     private Status change(String itemId, String requiredOwner, String statement, Object... parameters)
             throws StoreException {
         return write(itemId, (sql, items) -> {
+            sql.lock(itemId);
             List<ItemRow> rows = rows(sql, items, itemId);
             if (rows.isEmpty()) {
                 return Status.MISSING;
@@ -200,12 +234,11 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     }
 
     private Status write(String itemId, Write write) throws StoreException {
-        Status status = connections.transact(sql -> {
-            ItemTable items = ItemTable.read(sql);
+        Status status = transactions.transact(sql -> {
+            ItemTable items = knownShape != null ? knownShape : ItemTable.read(sql);
             if (!items.isWritable()) {
                 return Status.READ_ONLY;
             }
-            sql.lock(itemId);
             try {
                 return write.run(sql, items);
             } catch (SQLException e) {
@@ -217,16 +250,16 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
                 return Status.READ_ONLY;
             }
         });
-        Scan scan = latestScan;
+        Scan scan = latestScan.get();
         if (scan != null && scan.skipped().ids().contains(itemId)) {
-            latestScan = null;
+            latestScan.set(null);
         }
         return status;
     }
 
     @Override
     public Status claim(ItemClaim claim) throws StoreException {
-        return connections.transact(sql -> {
+        return transactions.transact(sql -> {
             sql.lock(claim.itemId());
             if (Claims.isReleased(sql, claim)) {
                 return Status.RELEASED;
@@ -248,7 +281,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
 
     @Override
     public void release(ItemClaim claim) throws StoreException {
-        connections.transact(sql -> {
+        transactions.transact(sql -> {
             sql.lock(claim.itemId());
             Claims.release(sql, claim);
             return Status.DONE;
@@ -258,7 +291,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     @Override
     public Status record(ItemSale sale) throws StoreException {
         ItemClaim claim = sale.claim();
-        return connections.transact(sql -> {
+        return transactions.transact(sql -> {
             sql.lock(claim.itemId());
             Optional<ItemClaim> seller = Claims.seller(sql, claim.itemId());
             if (seller.isEmpty()) {
@@ -272,6 +305,6 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     /** Closes the connections that are not in use. A later call opens a new one. */
     @Override
     public void close() {
-        connections.closeIdle();
+        transactions.closeIdle();
     }
 }

@@ -39,6 +39,13 @@ public final class Schema {
               claimed_at timestamptz NOT NULL DEFAULT now(),
               PRIMARY KEY (item_id, cluster_id, auction_id, request_id));
             CREATE UNIQUE INDEX gavel_claims_held ON gavel_claims (item_id) WHERE held""";
+    /** Keeps the answers to changes of items, so that a repeated request changes nothing. */
+    private static final String REQUESTS = """
+            CREATE TABLE gavel_requests (
+              request_id text PRIMARY KEY,
+              answer text NOT NULL,
+              answered_at timestamptz NOT NULL DEFAULT now());
+            CREATE INDEX gavel_requests_age ON gavel_requests (answered_at)""";
 
     /** Says what was done about one table. */
     public record Step(String name, boolean view, boolean created) {}
@@ -47,11 +54,12 @@ public final class Schema {
 
     /** Creates the tables that are missing, and leaves the others as they are. */
     static List<Step> create(Transaction sql) throws SQLException {
-        sql.lock("");
+        sql.lockAll();
         List<Step> steps = new ArrayList<>();
         steps.add(create(sql, "gavel_items", ITEMS));
         steps.add(create(sql, "gavel_results", RESULTS));
         steps.add(create(sql, "gavel_claims", CLAIMS));
+        steps.add(create(sql, "gavel_requests", REQUESTS));
         return steps;
     }
 

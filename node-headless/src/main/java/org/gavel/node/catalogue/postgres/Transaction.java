@@ -6,9 +6,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.node.catalogue.store.StoreException;
 
 /** Runs the statements of one transaction. Values always travel as parameters. */
-final class Transaction {
+final class Transaction implements Transactions {
     /** Long results are fetched in parts of this size, so that they are never in memory as a whole. */
     private static final int FETCH_ROWS = 250;
     /** Separates Gavel's advisory locks from those of other programs. It spells "gavl". */
@@ -25,9 +26,26 @@ final class Transaction {
     }
 
     private final Connection connection;
+    private final Database database;
 
-    Transaction(Connection connection) {
+    Transaction(Connection connection, Database database) {
         this.connection = connection;
+        this.database = database;
+    }
+
+    /** Makes the work a part of this transaction. */
+    @Override
+    public <T> T transact(Work<T> work) throws StoreException {
+        try {
+            return work.run(this);
+        } catch (SQLException e) {
+            throw new StoreException(database.describe(e), e);
+        }
+    }
+
+    /** Waits until no other transaction of any cluster changes the tables or the items. */
+    void lockAll() throws SQLException {
+        query("SELECT pg_advisory_xact_lock(?::bigint)", row -> true, LOCK_SPACE);
     }
 
     /** Waits until no other transaction of any cluster works on this item. */

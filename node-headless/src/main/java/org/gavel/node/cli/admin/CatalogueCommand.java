@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.gavel.node.catalogue.postgres.Claims;
 import org.gavel.node.catalogue.postgres.PostgresStore;
 import org.gavel.node.catalogue.postgres.Schema;
@@ -105,7 +104,7 @@ public final class CatalogueCommand extends BoundedCommand {
         for (SkippedRows.Skipped row : skipped.reported()) {
             print("skipped " + row.id() + ": " + row.reason(), Json.object("skipped", row.id(), "reason", row.reason()));
         }
-        long available = store.search("", Set.of(), 0, 1).total();
+        long available = store.countAvailable(skipped);
         print(
                 "available items: " + available + "; invalid rows: " + skipped.count(),
                 Json.object("available", available, "invalidRows", skipped.count()));
