@@ -52,7 +52,7 @@ public record Item(String id, String title, String description, long startPriceC
     }
 
     private Optional<String> idComplaint() {
-        return id != null && ID.matcher(id).matches() ? Optional.empty() : Optional.of("id '" + shown(id) + "' is not an item id; use up to "
+        return isId(id) ? Optional.empty() : Optional.of("id '" + shown(id) + "' is not an item id; use up to "
                 + ID_CHARS_MAX + " lower-case letters, digits and hyphens, such as lamp or brass-sextant");
     }
 
@@ -90,7 +90,13 @@ public record Item(String id, String title, String description, long startPriceC
         return Optional.empty();
     }
 
-    private static String shown(String text) {
+    /** Returns true if the text has the form of an item's ID. */
+    public static boolean isId(String text) {
+        return text != null && ID.matcher(text).matches();
+    }
+
+    /** Shortens a text that was given as an ID, for use in a message. */
+    public static String shown(String text) {
         return text == null ? "" : text.length() <= ID_CHARS_MAX ? text : text.substring(0, ID_CHARS_MAX) + "...";
     }
 

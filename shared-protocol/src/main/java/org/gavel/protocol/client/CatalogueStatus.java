@@ -31,6 +31,11 @@ public record CatalogueStatus(
         invalidRows = invalidRows == null ? List.of() : List.copyOf(invalidRows);
     }
 
+    /** Returns the same status with this problem. */
+    public CatalogueStatus withProblem(String sentence) {
+        return new CatalogueStatus(location, sentence, waitingResults, invalidRows);
+    }
+
     public boolean isAvailable() {
         return problem == null;
     }

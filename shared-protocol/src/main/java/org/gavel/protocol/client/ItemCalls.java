@@ -2,16 +2,22 @@ package org.gavel.protocol.client;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.MessageCodec;
 
 /** Sends the requests that search and change the catalogue. Each change takes effect exactly once. */
 public final class ItemCalls {
     /** An import is one message and one log entry, which limits its size. */
     public static final int IMPORT_MAX = 1_000;
 
+    /** Leaves room for the other fields of a message or a log entry. */
+    private static final int BODY_BYTES_MAX = MessageCodec.MESSAGE_BYTES_MAX - (64 << 10);
+
+    private static final int ESCAPE_BYTES_MAX = 6;
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
     private record Added(String id) {}
@@ -61,10 +67,17 @@ public final class ItemCalls {
                 return refused("item " + (i + 1) + ": " + items.get(i).complaint().get());
             }
         }
-        return calls.call(
-                        "item-import",
-                        Json.object("items", Json.array(items, Item::toJson)).toString())
-                .thenApply(body -> AuctionClient.read(body, ImportResult.class));
+        String argument = Json.object("items", Json.array(items, Item::toJson)).toString();
+        if (!fitsInMessage(argument)) {
+            return refused("these items have too much text for one import; split the list");
+        }
+        return calls.call("item-import", argument).thenApply(body -> AuctionClient.read(body, ImportResult.class));
+    }
+
+    /** Returns true if a request or a reply can carry this JSON, which it escapes once more. */
+    public static boolean fitsInMessage(String json) {
+        return json.length() < BODY_BYTES_MAX / ESCAPE_BYTES_MAX
+                || GSON.toJson(json).getBytes(StandardCharsets.UTF_8).length <= BODY_BYTES_MAX;
     }
 
     private static <T> CompletableFuture<T> refused(String reason) {

@@ -27,10 +27,23 @@ public record NewItem(
 
     /**
      * Returns the item with its own ID or, if it has none, with one derived from the title: {@code oak-table} for the
-     * first attempt, {@code oak-table-2} for the second, and so on.
+     * first attempt, {@code oak-table-no2} for the second, and so on.
      */
     public Item candidate(int attempt) {
-        return withId(id != null ? id : attempt == 1 ? derivedId() : derivedId() + "-" + attempt);
+        Item first = withId(id != null ? id : derivedId());
+        return id != null || attempt == 1 ? first : numbered(first, attempt);
+    }
+
+    /** Returns the item with a number after its ID. A bare number would make it look like an auction's ID. */
+    public static Item numbered(Item item, int number) {
+        return new Item(
+                item.id() + "-no" + number,
+                item.title(),
+                item.description(),
+                item.startPriceCents(),
+                item.incrementCents(),
+                item.reserveCents(),
+                item.sale());
     }
 
     /** Returns the item with this ID. */

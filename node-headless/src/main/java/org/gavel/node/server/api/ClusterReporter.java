@@ -5,14 +5,15 @@ import com.google.gson.GsonBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.server.auction.ReachableReplicas;
+import org.gavel.node.server.catalogue.ItemPage;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.MachineRisk;
@@ -49,18 +50,10 @@ final class ClusterReporter {
         this.lostMachines = lostMachines;
     }
 
-    String list() {
-        List<ItemInfo> items = new ArrayList<>();
-        for (Item item : current.ring().state().availableItems()) {
-            items.add(new ItemInfo(
-                    item.id(),
-                    item.title(),
-                    item.description(),
-                    item.startPriceCents(),
-                    item.incrementCents(),
-                    item.reserveCents()));
-        }
-        return GSON.toJson(new AuctionList(items, auctions(false), health.notice(), health.nodesToSwitchOn()));
+    String list(ItemPage page, CatalogueStatus catalogue) {
+        List<ItemInfo> items = page.items().stream().map(ItemInfo::of).toList();
+        return GSON.toJson(new AuctionList(
+                items, auctions(false), health.notice(), health.nodesToSwitchOn(), null, page.next(), catalogue));
     }
 
     String status() {
@@ -91,7 +84,8 @@ final class ClusterReporter {
                 health.nodesToSwitchOn(),
                 operatorCommands(),
                 null,
-                machineRisks()));
+                machineRisks(),
+                current.desk().catalogueStatus().orElse(null)));
     }
 
     private List<MachineRisk> machineRisks() {

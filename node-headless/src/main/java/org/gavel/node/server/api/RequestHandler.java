@@ -20,6 +20,8 @@ public final class RequestHandler {
     private final RingHealth health;
     private final ClusterReporter reporter;
     private final LedgerPages ledgerPages;
+    private final ListRequests lists;
+    private final ItemRequests items;
     private final DiskEraser eraser;
 
     RequestHandler(
@@ -30,6 +32,8 @@ public final class RequestHandler {
         this.health = health;
         this.reporter = reporter;
         ledgerPages = new LedgerPages(current, reporter);
+        lists = new ListRequests(context, current, reporter);
+        items = new ItemRequests(context, current);
     }
 
     public void onRequest(NodeRef client, Message.Request request) {
@@ -58,7 +62,8 @@ public final class RequestHandler {
     /** The table from request kind to handler. A handler refuses by throwing {@link IllegalArgumentException}. */
     private void handle(RequestKind kind, NodeRef client, Message.Request request) {
         switch (kind) {
-            case LIST -> list(client, request);
+            case LIST -> lists.onList(client, request);
+            case ITEM_ADD, ITEM_EDIT, ITEM_REMOVE, ITEM_IMPORT -> items.onChange(kind, client, request);
             case STATUS -> reply(client, request, ReplyCode.OK, reporter.status());
             case START -> start(client, request);
             case FORGET -> forget(client, request);
@@ -76,17 +81,6 @@ public final class RequestHandler {
             case ERASE_NAMES -> current.desk().ledger().onErase(client, request);
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
-        }
-    }
-
-    /**
-     * A large catalogue takes time to replicate. Until it is committed the items are unknown, and the client retries.
-     */
-    private void list(NodeRef client, Message.Request request) {
-        if (current.isManager() && !current.ring().state().hasCatalogue()) {
-            reply(client, request, ReplyCode.NOT_MANAGER, "the catalogue is still being replicated");
-        } else {
-            reply(client, request, ReplyCode.OK, reporter.list());
         }
     }
 

@@ -17,6 +17,10 @@ enum RequestKind {
     DESK("desk"),
     PADDLE("paddle"),
     ERASE_NAMES("erase-names"),
+    ITEM_ADD("item-add"),
+    ITEM_EDIT("item-edit"),
+    ITEM_REMOVE("item-remove"),
+    ITEM_IMPORT("item-import"),
     /** Asks a node which erasure it has completed on its own disk. Every node answers it. */
     ERASED("erased"),
     /** Stands for every kind that this version does not know. */

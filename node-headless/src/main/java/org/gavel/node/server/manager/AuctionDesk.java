@@ -2,7 +2,10 @@ package org.gavel.node.server.manager;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.gavel.node.server.auction.Auctioneer;
+import org.gavel.node.server.catalogue.BuiltInCatalogue;
+import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.ExternalCatalogue;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.Strays;
@@ -13,6 +16,7 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingOutcome;
 import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
@@ -35,6 +39,7 @@ public final class AuctionDesk {
     private final Rebalancer rebalancer;
     private final NameService names;
     private final LedgerService ledger;
+    private final BuiltInCatalogue builtIn;
     private final Map<String, Message.ActiveReport> reports = new LinkedHashMap<>();
     /** By auction: when this INM last knew that a living active sells, or began and could not know it, in ms of the host's clock. */
     private final Map<String, Long> soldAtMs = new LinkedHashMap<>();
@@ -52,6 +57,7 @@ public final class AuctionDesk {
         idle = new IdleNodes(context, ring);
         answers = new Answers(context, ring);
         names = new NameService(context, ring, answers);
+        builtIn = new BuiltInCatalogue(ring::state, command -> ring.group().propose(command.toBytes(), 0) >= 0);
         ledger = new LedgerService(context, ring, answers);
         external = new ExternalCatalogue(context, ring);
         starts = new StartAuctionService(context, ring, idle, answers, names, external.claims(), reports::get);
@@ -89,6 +95,16 @@ public final class AuctionDesk {
         return names;
     }
 
+    /** Returns the catalogue that this ring uses. */
+    public Catalogue catalogue() {
+        return state().external().isUsed() ? external : builtIn;
+    }
+
+    /** Returns the state of the database, or says that this node ignores the one that it was given. */
+    public Optional<CatalogueStatus> catalogueStatus() {
+        return external.status();
+    }
+
     public LedgerService ledger() {
         return ledger;
     }
@@ -119,6 +135,7 @@ public final class AuctionDesk {
         idle.clear();
         names.stop();
         answers.stop();
+        builtIn.stop();
         reports.clear();
         soldAtMs.clear();
         heardAtMs.clear();
@@ -294,6 +311,7 @@ public final class AuctionDesk {
         } else if (command instanceof RingCommand.Members members) {
             state().auction(members.auctionId()).ifPresentOrElse(replacements::onMembers, () -> idle.applied(members.auctionId()));
         }
+        builtIn.onApplied(command);
         ledger.onApplied(command, outcome);
         state().auction(outcome.auctionId()).ifPresent(starts::onBegunOrOver);
         external.onApplied();

@@ -29,6 +29,11 @@ public record CatalogueItem(Item item, ItemStatus status, String auctionId) {
         return status == ItemStatus.CLAIMED && auctionId.equals(id);
     }
 
+    /** Returns the number at the end of the auction's ID, which counts the ring's auctions. */
+    long auctionNumber() {
+        return Long.parseLong(auctionId.substring(auctionId.lastIndexOf('-') + 1));
+    }
+
     JsonObject toJson() {
         return Json.object("item", item.toJson(), "status", status.word(), "auctionId", auctionId);
     }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -21,32 +22,53 @@ final class RequestAnswers {
     static final int REASON_CHARS_MAX = 400;
     private static final String TOO_LONG = "the request was refused; the reason is too long to be stored";
 
-    /** Reasons of what was refused; empty for what was done. Oldest first. */
-    private final Map<String, String> reasons = BoundedCollections.map(KEPT_MAX);
+    /**
+     * One answer.
+     *
+     * @param reason why the request was refused; empty if it was carried out
+     * @param result what the client has to be told about a change of the catalogue; otherwise empty
+     */
+    record Answer(String reason, String result) {}
 
+    /** Oldest first. */
+    private final Map<String, Answer> answers = BoundedCollections.map(KEPT_MAX);
+
+    /** Stores the outcome, unless the request already has an answer. */
     void put(String requestId, RingOutcome outcome) {
-        reasons.put(requestId, outcome.reason().length() <= REASON_CHARS_MAX ? outcome.reason() : TOO_LONG);
+        String reason = outcome.reason().length() <= REASON_CHARS_MAX ? outcome.reason() : TOO_LONG;
+        answers.putIfAbsent(requestId, new Answer(reason, ""));
+    }
+
+    void putResult(String requestId, String result) {
+        answers.put(requestId, new Answer("", result));
     }
 
     /** Of the request that a command of this type carries. */
     Optional<RingOutcome> of(String requestId, String type) {
-        return Optional.ofNullable(reasons.get(requestId)).map(reason -> new RingOutcome(type, reason.isEmpty(), "", 0, "", true, reason));
+        return Optional.ofNullable(answers.get(requestId)).map(Answer::reason)
+                .map(reason -> new RingOutcome(type, reason.isEmpty(), "", 0, "", true, reason));
+    }
+
+    String resultOf(String requestId) {
+        return answers.containsKey(requestId) ? answers.get(requestId).result() : "";
     }
 
     JsonArray toJson() {
-        return Json.array(reasons.entrySet(), one -> Json.object("requestId", one.getKey(), "reason", one.getValue()));
+        return Json.array(answers.entrySet(), one -> Json.object("requestId", one.getKey(), "reason", one.getValue().reason(),
+                "result", one.getValue().result().isEmpty() ? null : one.getValue().result()));
     }
 
-    static Map<String, String> fromJson(List<JsonFields> all) throws MalformedException {
-        Map<String, String> read = new LinkedHashMap<>();
+    static Map<String, Answer> fromJson(List<JsonFields> all) throws MalformedException {
+        Map<String, Answer> read = new LinkedHashMap<>();
         for (JsonFields one : all) {
-            read.put(one.text("requestId", RingCommand.REQUEST_ID_CHARS_MAX), one.text("reason", REASON_CHARS_MAX));
+            read.put(one.text("requestId", RingCommand.REQUEST_ID_CHARS_MAX),
+                    new Answer(one.text("reason", REASON_CHARS_MAX), one.textOr("result", ItemCatalogue.ITEMS_MAX, "")));
         }
         return read;
     }
 
-    void replaceAll(Map<String, String> restored) {
-        reasons.clear();
-        reasons.putAll(restored);
+    void replaceAll(Map<String, Answer> restored) {
+        answers.clear();
+        answers.putAll(restored);
     }
 }

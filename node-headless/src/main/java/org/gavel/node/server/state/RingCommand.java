@@ -37,11 +37,32 @@ public sealed interface RingCommand {
     /** Adds its fields. */
     void addTo(JsonObject json);
 
-    /** The items of the foundation; only the first takes effect. */
-    record Catalogue(List<Item> items) implements RingCommand {
+    /**
+     * The items of the foundation; only the first takes effect.
+     *
+     * @param isEmpty true if the catalogue starts without items; an empty list in logs of formats 1 to 5 leaves it unset
+     */
+    record Catalogue(List<Item> items, boolean isEmpty) implements RingCommand {
+        /** Sets the catalogue to exactly these items. */
+        public Catalogue(List<Item> items) {
+            this(items, items.isEmpty());
+        }
+
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "items", Json.array(items, Item::toJson));
+            Json.add(json, "items", Json.array(items, Item::toJson), "empty", isEmpty ? true : null);
+        }
+    }
+
+    /**
+     * Changes the built-in catalogue, once for each request.
+     *
+     * @param owner the key of a user who may change only their own items, or an empty string
+     */
+    record Stock(String requestId, String owner, ItemChange change) implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "requestId", requestId, "owner", owner, "change", change.toJson());
         }
     }
 
@@ -263,7 +284,9 @@ public sealed interface RingCommand {
         JsonFields in = JsonFields.parse(body, "the command");
         String type = in.text("type", TEXT_CHARS_MAX);
         return switch (type) {
-            case "catalogue" -> new Catalogue(in.list("items", ItemCatalogue.ITEMS_MAX, Item::fromJson));
+            case "catalogue" -> new Catalogue(in.list("items", ItemCatalogue.ITEMS_MAX, Item::fromJson), in.flagOr("empty", false));
+            case "stock" -> new Stock(in.text("requestId", REQUEST_ID_CHARS_MAX), in.text("owner", TEXT_CHARS_MAX),
+                    ItemChange.fromJson(in.object("change", "the change")));
             case "connect" -> new Connect();
             case "discharge" -> new Discharge(auctionId(in), in.flagOr("conflict", false));
             case "founded" -> new Founded();

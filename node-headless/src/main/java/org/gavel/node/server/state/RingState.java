@@ -97,6 +97,7 @@ public final class RingState implements StateMachine {
             case "catalogue" -> fill((RingCommand.Catalogue) command);
             case "connect" -> connect();
             case "discharge" -> external.discharge((RingCommand.Discharge) command, items);
+            case "stock" -> once(((RingCommand.Stock) command).requestId(), command, () -> stock((RingCommand.Stock) command));
             case "founded" -> found();
             case "claim" -> once(((RingCommand.Claim) command).start().requestId(), command, () -> claim((RingCommand.Claim) command));
             case "refuse" -> once(((RingCommand.Refuse) command).requestId(), command, () -> RingOutcome.rejected("refuse", ((RingCommand.Refuse) command).reason()));
@@ -137,7 +138,7 @@ public final class RingState implements StateMachine {
             return RingOutcome.rejected(command.type(), "the catalogue has already been loaded; only the first one is used");
         }
         try {
-            items.fill(command.items());
+            items.fill(command);
             return RingOutcome.accepted(command.type());
         } catch (IllegalArgumentException e) {
             return RingOutcome.rejected(command.type(), e.getMessage());
@@ -150,6 +151,21 @@ public final class RingState implements StateMachine {
         }
         external.use();
         return RingOutcome.accepted("connect");
+    }
+
+    private RingOutcome stock(RingCommand.Stock command) {
+        if (dissolved) {
+            return RingOutcome.rejected(command.type(), MERGING);
+        }
+        if (external.isUsed()) {
+            return RingOutcome.rejected(command.type(), "this cluster keeps its items in a database");
+        }
+        try {
+            answers.putResult(command.requestId(), new ItemRules(items).apply(command.change(), command.owner()));
+            return RingOutcome.accepted(command.type());
+        } catch (IllegalArgumentException e) {
+            return RingOutcome.rejected(command.type(), e.getMessage());
+        }
     }
 
     private RingOutcome found() {
@@ -269,9 +285,9 @@ public final class RingState implements StateMachine {
         return dissolved;
     }
 
-    /** True once any auction was started or any ledger entry was made in this foundation: it never dissolves into another. */
+    /** True once any auction was started, any ledger entry was made or any item was changed in this foundation: it never dissolves into another. */
     public boolean sold() {
-        return auctionsStarted > 0 || ledger.size() > 0;
+        return auctionsStarted > 0 || ledger.size() > 0 || items.isChanged();
     }
 
     /** Returns the ID of the latest erasure of names, or an empty string if there was none. */
@@ -302,7 +318,7 @@ public final class RingState implements StateMachine {
 
     /** False until an INM has put its items into the log. */
     public boolean hasCatalogue() {
-        return external.isUsed() || !items.isEmpty();
+        return external.isUsed() || items.isLoaded();
     }
 
     /** In the order of the catalogue. */
@@ -312,6 +328,16 @@ public final class RingState implements StateMachine {
 
     public Optional<CatalogueItem> item(String itemId) {
         return items.item(itemId);
+    }
+
+    /** Returns the item's place in the catalogue's order, from 1. It never changes and is never reused. */
+    public long positionOf(String itemId) {
+        return items.positionOf(itemId);
+    }
+
+    /** Returns the result of an accepted change of the catalogue: see {@link ItemRules#apply}. */
+    public String resultOf(String requestId) {
+        return answers.resultOf(requestId);
     }
 
     public List<Item> availableItems() {
@@ -396,16 +422,16 @@ public final class RingState implements StateMachine {
         return Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved, "auctionsStarted", auctionsStarted, "items", items.toJson(),
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
-            "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson());
+            "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson());
     }
 
     @Override
     public void restore(byte[] snapshot) throws MalformedException {
         JsonFields in = JsonFields.parse(snapshot, "the ring's snapshot");
         RingView restored = RingView.fromJson(JsonFields.of(in.raw("view"), "the view"));
-        List<CatalogueItem> restoredItems = in.list("items", ItemCatalogue.ITEMS_MAX + RingView.MEMBERS_MAX, CatalogueItem::fromJson);
+        ItemStock restoredItems = ItemStock.fromSnapshot(in);
         List<DirectoryEntry> entries = in.list("auctions", ENTRIES_READ_MAX, DirectoryEntry::fromJson);
-        Map<String, String> restoredAnswers = RequestAnswers.fromJson(in.objects("answers", RequestAnswers.KEPT_MAX));
+        Map<String, RequestAnswers.Answer> restoredAnswers = RequestAnswers.fromJson(in.objects("answers", RequestAnswers.KEPT_MAX));
         List<OwnedNames.Owner> restoredPeople = in.list("people", OwnedNames.NAMES_MAX, OwnedNames.Owner::fromJson);
         List<OwnedNames.Owner> restoredMachines = in.list("machines", OwnedNames.NAMES_MAX, OwnedNames.Owner::fromJson);
         List<OperatorLog.Command> restoredWords = in.list("operators", OperatorLog.KEPT_MAX, OperatorLog.Command::fromJson);
@@ -421,7 +447,7 @@ public final class RingState implements StateMachine {
         founded = restoredFounded;
         dissolved = restoredDissolved;
         view = restored;
-        items.replaceAll(restoredItems);
+        items.replaceWith(restoredItems);
         directory.replaceAll(entries);
         answers.replaceAll(restoredAnswers);
         people.replaceAll(restoredPeople);

@@ -1,0 +1,100 @@
+package org.gavel.node.server.api;
+
+import com.google.gson.Gson;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.catalogue.ItemCatalogue;
+import org.gavel.node.server.catalogue.Author;
+import org.gavel.node.server.catalogue.Catalogue;
+import org.gavel.node.server.catalogue.CatalogueException;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.manager.ReplyCode;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.ItemCalls;
+import org.gavel.protocol.client.ItemEdit;
+import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
+
+/** Validates the requests that change items, passes them to the manager's catalogue, and replies with its answer. */
+final class ItemRequests {
+    private static final Gson GSON = new Gson();
+
+    private final NodeContext context;
+    private final CurrentRing current;
+
+    ItemRequests(NodeContext context, CurrentRing current) {
+        this.context = context;
+        this.current = current;
+    }
+
+    void onChange(RequestKind kind, NodeRef client, Message.Request request) {
+        if (!current.ring().state().founded() || !current.ring().state().hasCatalogue()) {
+            reply(client, request, ReplyCode.FORMING, "the cluster is still forming");
+            return;
+        }
+        try {
+            JsonFields argument = JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request");
+            change(kind, author(client, request), argument).whenComplete((result, failure) -> {
+                if (failure == null) {
+                    reply(client, request, ReplyCode.OK, result == null ? "{}" : GSON.toJson(result));
+                } else {
+                    CatalogueException cause = CatalogueException.of(failure);
+                    ReplyCode code = cause.isRefusal() ? ReplyCode.REFUSED : ReplyCode.UNDECIDED;
+                    reply(client, request, code, cause.getMessage());
+                }
+            });
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private CompletableFuture<?> change(RequestKind kind, Author author, JsonFields in) throws MalformedException {
+        Catalogue catalogue = current.desk().catalogue();
+        return switch (kind) {
+            case ITEM_ADD -> catalogue.add(author, NewItem.fromJson(in)).thenApply(id -> Map.of("id", id));
+            case ITEM_EDIT -> catalogue.edit(author, itemId(in), ItemEdit.fromJson(in));
+            case ITEM_REMOVE -> catalogue.remove(author, itemId(in));
+            case ITEM_IMPORT -> catalogue.importAll(author, items(in));
+            default -> throw new IllegalStateException(kind + " does not change an item");
+        };
+    }
+
+    private Author author(NodeRef client, Message.Request request) {
+        String requestId = Long.toHexString(request.requestId());
+        String key = context.links().keyOf(client.peer());
+        if (context.host().operators().mayOperate(key)) {
+            return new Author(requestId, "");
+        }
+        if (key.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "items have owners in this cluster, but your client has no personal key; ask an operator");
+        }
+        return new Author(requestId, key);
+    }
+
+    private static String itemId(JsonFields in) throws MalformedException {
+        String itemId = in.text("itemId", Integer.MAX_VALUE);
+        if (!Item.isId(itemId)) {
+            throw new MalformedException("there is no item '" + Item.shown(itemId) + "'; 'list' shows the items' IDs");
+        }
+        return itemId;
+    }
+
+    private static List<Item> items(JsonFields in) throws MalformedException {
+        List<Item> items = new ItemCatalogue(in.list("items", ItemCalls.IMPORT_MAX, Item::fromJson)).items();
+        if (items.stream().anyMatch(item -> item.sale() != null)) {
+            throw new MalformedException("a sale of many lots cannot be imported as an item");
+        }
+        return items;
+    }
+
+    private void reply(NodeRef client, Message.Request request, ReplyCode code, String body) {
+        context.links().send(client, Links.NODE_GROUP, code.reply(request.requestId(), body));
+    }
+}
