@@ -36,16 +36,30 @@ public final class ItemsFile {
 
     /** Reads and validates; called by the program before its node starts. */
     public static ItemCatalogue read(Path file) throws LotsFileException {
-        return isList(file) ? ListedItems.read(file) : parse(load(file), "items file " + SystemText.name(file));
+        return isList(file) ? ListedItems.read(file) : readJson(file, "check the path, or omit --items to use the built-in items");
+    }
+
+    /**
+     * Reads and validates a JSON catalogue.
+     *
+     * @param ifMissing the advice to give if the file does not exist
+     */
+    public static ItemCatalogue readJson(Path file, String ifMissing) throws LotsFileException {
+        return parse(load(file, ifMissing), "items file " + SystemText.name(file));
     }
 
     /** Whatever spreadsheets save; JSON begins with a bracket or a remark. What cannot be read at all is told of as before. */
     private static boolean isList(Path file) {
-        String name = file.toString().toLowerCase(Locale.ROOT);
-        return Files.isRegularFile(file) && LISTS.stream().anyMatch(name::endsWith);
+        return Files.isRegularFile(file) && hasListExtension(file);
     }
 
-    private static String load(Path file) throws LotsFileException {
+    /** Returns whether the file is named like a spreadsheet. */
+    public static boolean hasListExtension(Path file) {
+        String name = file.toString().toLowerCase(Locale.ROOT);
+        return LISTS.stream().anyMatch(name::endsWith);
+    }
+
+    private static String load(Path file, String ifMissing) throws LotsFileException {
         try {
             if (Files.isDirectory(file)) {
                 throw new LotsFileException("items file " + SystemText.name(file) + " is a directory; name a JSON file in it");
@@ -56,7 +70,7 @@ public final class ItemsFile {
             }
             return SavedText.read(file);
         } catch (NoSuchFileException e) {
-            throw new LotsFileException("items file " + SystemText.name(file) + " does not exist; check the path, or omit --items to use the built-in items", e);
+            throw new LotsFileException("items file " + SystemText.name(file) + " does not exist; " + ifMissing, e);
         } catch (IOException e) {
             throw new LotsFileException("items file " + SystemText.name(file) + " cannot be read (" + FileTrouble.reason(e) + ")", e);
         }

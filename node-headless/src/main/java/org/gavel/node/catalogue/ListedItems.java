@@ -2,47 +2,82 @@ package org.gavel.node.catalogue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.gavel.node.catalogue.lots.Lot;
+import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.NewItem;
 
 /**
  * Converts an organiser's list of lots to items. A lot's number becomes the item's ID. A missing start price or
  * increment gets the default that an auctioneer would choose.
  */
-final class ListedItems {
+public final class ListedItems {
     private ListedItems() {}
 
     static ItemCatalogue read(Path file) throws LotsFileException {
-        List<Item> items = new ArrayList<>();
-        Map<String, Lot> byId = new LinkedHashMap<>();
         try {
-            for (Lot lot : LotsFile.read(file, LotsFile.Hints.NONE).lots()) {
-                String id = id(lot.lot());
-                Lot before = byId.putIfAbsent(id, lot);
-                if (id.isEmpty() || before != null) {
-                    throw new LotsFileException(
-                            SystemText.name(file) + ", row " + lot.row() + ": lot '" + lot.lot() + "' "
-                                    + (before == null
-                                            ? "contains no letter or digit"
-                                            : "would get the same id, " + id + ", as lot '" + before.lot() + "' in row "
-                                                    + before.row())
-                                    + "; give it another number");
-                }
-                items.add(item(id, lot));
-            }
-            return new ItemCatalogue(items);
+            return byNumber(LotsFile.read(file, LotsFile.Hints.NONE), file);
         } catch (LotsFileException e) {
             throw new LotsFileException("items file " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Converts a list that is added to an existing catalogue. Without lot numbers the IDs come from the titles, because
+     * the positions of the rows would collide with those of every other such list.
+     */
+    public static ItemCatalogue toImport(LotList list, Path file) throws LotsFileException {
+        return list.hasLotNumbers() ? byNumber(list, file) : byTitle(list, file);
+    }
+
+    private static ItemCatalogue byNumber(LotList list, Path file) throws LotsFileException {
+        List<Item> items = new ArrayList<>();
+        Map<String, Lot> byId = new LinkedHashMap<>();
+        for (Lot lot : list.lots()) {
+            String id = id(lot.lot());
+            Lot before = byId.putIfAbsent(id, lot);
+            if (id.isEmpty() || before != null) {
+                throw new LotsFileException(SystemText.name(file) + ", row " + lot.row() + ": lot '" + lot.lot() + "' "
+                        + (before == null
+                                ? "contains no letter or digit"
+                                : "would get the same id, " + id + ", as lot '" + before.lot() + "' in row "
+                                        + before.row())
+                        + "; give it another number");
+            }
+            items.add(item(id, lot));
+        }
+        return validated(items, file);
+    }
+
+    private static ItemCatalogue byTitle(LotList list, Path file) throws LotsFileException {
+        List<Item> items = new ArrayList<>();
+        Set<String> ids = new HashSet<>();
+        for (Lot lot : list.lots()) {
+            NewItem titled = new NewItem(null, lot.title(), null, 0, 1, null);
+            int attempt = 1;
+            while (!ids.add(titled.candidate(attempt).id())) {
+                attempt++;
+            }
+            items.add(item(titled.candidate(attempt).id(), lot));
+        }
+        return validated(items, file);
+    }
+
+    private static ItemCatalogue validated(List<Item> items, Path file) throws LotsFileException {
+        try {
+            return new ItemCatalogue(items);
         } catch (IllegalArgumentException e) {
-            throw new LotsFileException("items file " + SystemText.name(file) + ": " + e.getMessage(), e);
+            throw new LotsFileException(SystemText.name(file) + ": " + e.getMessage(), e);
         }
     }
 

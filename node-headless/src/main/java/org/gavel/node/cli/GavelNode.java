@@ -32,6 +32,7 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.ShellSyntax;
 import org.gavel.node.cli.command.Surroundings;
+import org.gavel.node.cli.item.ItemCommands;
 import org.gavel.node.cli.ledger.CardsCommand;
 import org.gavel.node.cli.ledger.ChargeCommand;
 import org.gavel.node.cli.ledger.CheckoutCommand;
@@ -143,7 +144,7 @@ public final class GavelNode {
     /** Every command; a new one is registered here. */
     public static List<Object> commands(CommandContext context) {
         List<Object> all = new ArrayList<>(List.of(new NodeCommand()));
-        all.addAll(clientCommands());
+        all.addAll(clientCommands(context));
         all.add(2, new ShellCommand(new Syntax()));
         all.add(new DemoCommand(context.lines()::out, context.interactive(), context.environment()));
         all.add(new BenchCommand(context.lines()::out));
@@ -161,26 +162,32 @@ public final class GavelNode {
         return all;
     }
 
-    private static List<Object> clientCommands() {
+    private static List<Object> clientCommands(CommandContext context) {
         return List.of(new StatusCommand(), new ListCommand(), new StartCommand(), new JoinCommand(), new BidCommand(), new LeaveCommand(), new KillCommand(),
                 new PauseCommand(), new IsolateCommand(), new ForgetCommand(), new ReleaseCommand(), new MoveNameCommand(), new SellCommand(), new SaleCommand(),
                 new ClerkCommand(), new ResultsCommand(), new CorrectCommand(), new CheckoutCommand(), new GuestsCommand(), new ChargeCommand(),
-                new LedgerCommand(), new CardsCommand(), new EraseNamesCommand(), new ExplainCommand());
+                new LedgerCommand(), new CardsCommand(), new EraseNamesCommand(), new ExplainCommand(), ItemCommands.group(context));
     }
 
     /** The client's words, without the program's name. */
     private static CommandLine shellCommandLine(CommandContext context, ClientOptions outer) {
-        List<Object> words = new ArrayList<>(clientCommands());
+        List<Object> words = new ArrayList<>(clientCommands(context));
         words.addAll(List.of(new WaitCommand(), new QuitCommand(), new HelpCommand()));
         CommandLine line = assemble(context, "", words, null);
         line.getCommandSpec().usageMessage().synopsisHeading("").customSynopsis("These are the shell's commands; 'help COMMAND' explains one.").description("");
+        useShellConnection(line, outer);
+        return line;
+    }
+
+    /** Makes the client commands at every depth act as the shell's user, and hides their connection options. */
+    private static void useShellConnection(CommandLine line, ClientOptions outer) {
         for (CommandLine word : line.getSubcommands().values()) {
+            useShellConnection(word, outer);
             if (word.getCommand() instanceof ClientCommand) {
                 Shell.FIXED.forEach(option -> hide(word.getCommandSpec(), option));
                 word.setDefaultValueProvider(argument -> argument.isOption() && ((OptionSpec) argument).longestName().equals("--as") ? outer.as() : null);
             }
         }
-        return line;
     }
 
     /** From the help alone. */

@@ -7,9 +7,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.Spelling;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.text.Names;
 import picocli.CommandLine.Model.CommandSpec;
@@ -53,10 +55,11 @@ final class IdResolver {
             throw refusal;
         }
         AuctionList list = ClientCommand.await(house.list());
+        List<ItemInfo> items = list.hasMore() ? withSimilar(house, list.items()) : list.items();
         boolean auction = argument.paramLabel().equals(AUCTION);
         List<String> matches = auction
                 ? named(list.auctions(), AuctionInfo::itemId, AuctionInfo::title, AuctionInfo::auctionId)
-                : named(list.items(), ItemInfo::id, ItemInfo::title, ItemInfo::id);
+                : named(items, ItemInfo::id, ItemInfo::title, ItemInfo::id);
         if (matches.size() == 1 && !matches.get(0).equals(argument.getValue())) {
             argument.setValue(matches.get(0));
             return;
@@ -65,10 +68,22 @@ final class IdResolver {
                 ? new RefusedException("'" + typed + "' could mean " + String.join(" or ", matches) + "; choose one")
                 : new RefusedException(
                         auction
-                                        && !named(list.items(), ItemInfo::id, ItemInfo::title, ItemInfo::id)
+                                        && !named(items, ItemInfo::id, ItemInfo::title, ItemInfo::id)
                                                 .isEmpty()
                                 ? "no auction of '" + typed + "' is running; 'start' begins one"
-                                : refusal.getMessage() + suggestion(list, auction));
+                                : refusal.getMessage() + suggestion(list, items, auction));
+    }
+
+    /** Adds items from beyond the first page. It searches for each half too, since a typo usually spares one. */
+    private List<ItemInfo> withSimilar(AuctionHouse house, List<ItemInfo> firstPage) {
+        if (typed.length() > Item.TITLE_CHARS_MAX) {
+            return firstPage;
+        }
+        int middle = typed.offsetByCodePoints(0, typed.codePointCount(0, typed.length()) / 2);
+        Stream<ItemInfo> found = Stream.of(typed, typed.substring(0, middle), typed.substring(middle))
+                .map(text -> ClientCommand.await(house.list(ItemQuery.of(text, ItemQuery.LIMIT_MAX))))
+                .flatMap(page -> page.items().stream());
+        return Stream.concat(firstPage.stream(), found).distinct().toList();
     }
 
     private <T> List<String> named(
@@ -79,12 +94,12 @@ final class IdResolver {
                 .toList();
     }
 
-    private String suggestion(AuctionList list, boolean auction) {
+    private String suggestion(AuctionList list, List<ItemInfo> items, boolean auction) {
         List<String> known = auction
                 ? list.auctions().stream()
                         .flatMap(one -> Stream.of(one.auctionId(), one.itemId()))
                         .toList()
-                : list.items().stream().map(ItemInfo::id).toList();
+                : items.stream().map(ItemInfo::id).toList();
         return Spelling.suggestion(typed, known);
     }
 }

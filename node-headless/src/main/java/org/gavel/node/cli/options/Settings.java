@@ -54,15 +54,25 @@ public final class Settings implements IDefaultValueProvider {
             "reverse",
             "exclude",
             "include",
-            "import");
+            "import",
+            "id",
+            "description",
+            "no-description",
+            "no-reserve",
+            "search",
+            "after");
     /**
      * Options that share a setting's name but mean something else, and so never take its value: a sale's name, a
-     * scratch folder, histories that are overwritten instead of appended to, and the sizes of clusters made for one
-     * run.
+     * scratch folder, histories that are overwritten instead of appended to, the sizes of clusters made for one run,
+     * and an item's new values.
      */
     private static final Set<String> OTHER_MEANING = Set.of(
             "sell --name",
             "ledger --title",
+            "edit --title",
+            "edit --start-price",
+            "edit --increment",
+            "edit --reserve",
             "bench --data",
             "bench --history",
             "demo --history",

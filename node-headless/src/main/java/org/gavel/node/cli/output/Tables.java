@@ -46,6 +46,7 @@ public final class Tables {
                     + "No auction or sale can start, and no result is recorded, until the ring has a quorum again.");
         }
         lines.addAll(MachineRisk.sentences(status.machineRisks()));
+        lines.addAll(CatalogueLines.status(status.catalogue()));
         lines.add("");
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("RING", "NODE", "UID", "ADDRESS", "ROLE", "AUCTION", "LAST HEARD"));
@@ -136,9 +137,6 @@ public final class Tables {
     }
 
     public static List<String> items(List<ItemInfo> items) {
-        if (items.isEmpty()) {
-            return List.of("no item is available");
-        }
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("ITEM", "TITLE", "FROM", "STEP"));
         for (ItemInfo item : items) {

@@ -62,12 +62,17 @@ public final class ListOptions {
 
     /** Reads a list of lots, and refuses it if a sale would. */
     public LotList read(Path file) {
+        LotList list = readUnchecked(file);
+        SaleCheck.complaint(list.lots()).ifPresent(complaint -> {
+            throw CliException.usage(SystemText.name(file) + ", " + complaint);
+        });
+        return list;
+    }
+
+    /** Reads a list of lots without applying the limits of a sale. */
+    public LotList readUnchecked(Path file) {
         try {
-            LotList list = LotsFile.read(file, hints(Meaning.OF_LOTS));
-            SaleCheck.complaint(list.lots()).ifPresent(complaint -> {
-                throw CliException.usage(SystemText.name(file) + ", " + complaint);
-            });
-            return list;
+            return LotsFile.read(file, hints(Meaning.OF_LOTS));
         } catch (LotsFileException e) {
             throw refusal(e);
         }

@@ -34,7 +34,7 @@ record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options,
                     .variable(LineReader.HISTORY_FILE_SIZE, HISTORY_LINES_MAX)
                     .completer((itself, line, candidates) -> {
                         shell[0].refresh();
-                        shell[0].candidates(line.words().subList(0, line.wordIndex())).forEach(word -> candidates.add(new Candidate(word)));
+                        shell[0].candidates(line.words().subList(0, line.wordIndex()), line.word()).forEach(word -> candidates.add(new Candidate(word)));
                     })
                     .build();
             shell[0] = new Shell(syntax, context, options, house, new AbovePrompt(reader), question -> answer(reader, question));

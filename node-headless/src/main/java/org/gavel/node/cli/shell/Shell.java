@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.gavel.node.cli.command.ClientCommand;
@@ -23,6 +24,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Lines;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.ItemQuery;
 import org.jline.reader.SyntaxError;
 import picocli.CommandLine;
 
@@ -32,6 +34,8 @@ public final class Shell implements ShellSession {
     static final int FOLLOWED_MAX = 1_024;
     /** Words kept for completion, of each sort. */
     static final int KNOWN_MAX = 4_096;
+    /** How long completion waits for a search. */
+    private static final long SEARCH_MS = 500;
 
     /** Options of every command that belong to the connection. */
     public static final List<String> FIXED = List.of("--cluster", "--port", "--bind", "--peer", "--as", "--timeout", "--history", "--passphrase-file");
@@ -141,14 +145,27 @@ public final class Shell implements ShellSession {
         house.list().thenAccept(this::learn);
     }
 
-    /** What may stand behind the words so far. */
-    Set<String> candidates(List<String> wordsBefore) {
+    /** Returns the known items and those that a search finds, which may lie beyond the first page. */
+    private Set<String> itemsFor(String typed) {
+        Set<String> all = new TreeSet<>(items);
+        house.list(ItemQuery.of(typed, ItemQuery.LIMIT_MAX))
+                .thenApply(AuctionList::items)
+                .exceptionally(failure -> List.of())
+                .completeOnTimeout(List.of(), SEARCH_MS, TimeUnit.MILLISECONDS)
+                .join()
+                .forEach(item -> all.add(item.id()));
+        return all;
+    }
+
+    /** Returns what may follow the words so far, given the beginning of the next word. */
+    Set<String> candidates(List<String> wordsBefore, String typed) {
         Set<String> all = new TreeSet<>();
         if (wordsBefore.isEmpty()) {
             all.addAll(commands.getSubcommands().keySet());
         } else if (wordsBefore.size() == 1) {
             switch (wordsBefore.get(0).toLowerCase(Locale.ROOT)) {
-                case "start", "release" -> all.addAll(items);
+                case "start", "release" -> all.addAll(itemsFor(typed));
+                case "item" -> all.addAll(commands.getSubcommands().get("item").getSubcommands().keySet());
                 case "join", "bid", "leave", "wait" -> all.addAll(auctions);
                 case "explain" -> {
                     all.addAll(auctions);
@@ -157,6 +174,8 @@ public final class Shell implements ShellSession {
                 case "help" -> all.addAll(commands.getSubcommands().keySet());
                 default -> { }
             }
+        } else if (String.join(" ", wordsBefore).matches("(?i)item (edit|remove)")) {
+            all.addAll(itemsFor(typed));
         }
         return all;
     }

@@ -1,0 +1,44 @@
+package org.gavel.node.cli.output;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.gavel.protocol.client.CatalogueStatus;
+import org.gavel.protocol.text.PlainText;
+
+/** Describes a cluster's catalogue for people. A null status stands for the built-in catalogue. */
+public final class CatalogueLines {
+    private CatalogueLines() {}
+
+    /** Returns the lines that {@code status} shows. */
+    public static List<String> status(CatalogueStatus catalogue) {
+        if (catalogue == null) {
+            return List.of("catalogue: built in");
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add("catalogue: " + (catalogue.location() == null ? "a database" : catalogue.location())
+                + (catalogue.isAvailable() ? "" : " (unavailable)"));
+        if (!catalogue.isAvailable()) {
+            lines.add(catalogue.problem());
+        }
+        int waiting = catalogue.waitingResults();
+        if (waiting > 0) {
+            lines.add((waiting == 1 ? "1 result is" : waiting + " results are")
+                    + " waiting to be written to the database");
+        }
+        catalogue.invalidRows().forEach(row -> lines.add("skipped: " + row));
+        return lines.stream().map(PlainText::line).toList();
+    }
+
+    /** Returns the reasons why {@code list} may be incomplete. */
+    public static List<String> gaps(CatalogueStatus catalogue) {
+        if (catalogue == null) {
+            return List.of();
+        }
+        if (!catalogue.isAvailable()) {
+            return List.of(PlainText.line(catalogue.problem()));
+        }
+        return catalogue.invalidRows().isEmpty()
+                ? List.of()
+                : List.of("the database has invalid rows, which are skipped; 'status' shows them");
+    }
+}

@@ -1,0 +1,180 @@
+package org.gavel.node.cli.item;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.gavel.node.catalogue.ItemCatalogue;
+import org.gavel.node.cli.Program;
+import org.gavel.node.cli.SimulatedHouse;
+import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.output.CatalogueLines;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.CatalogueStatus;
+import org.gavel.protocol.client.ItemInfo;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the catalogue's commands against simulated nodes that have the sample items. */
+class ItemCommandsTest {
+    private static final List<String> SAMPLES =
+            ItemCatalogue.samples().items().stream().map(Item::id).toList();
+
+    private final Program program = new Program();
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void startCluster() {
+        program.opener = new SimulatedHouse(new World(1).startNodes(5))::open;
+    }
+
+    /** Runs a command, in which {@code @name} stands for a file in the test's folder and {@code _} for a space. */
+    private int run(String command) {
+        program.out.clear();
+        program.err.clear();
+        return program.run(Arrays.stream(command.split(" "))
+                .map(word ->
+                        word.startsWith("@") ? folder.resolve(word.substring(1)).toString() : word.replace('_', ' '))
+                .toArray(String[]::new));
+    }
+
+    private List<String> succeed(String command) {
+        assertThat(run(command)).as("%s: %s", command, program.err).isZero();
+        return List.copyOf(program.out);
+    }
+
+    private String fail(int exitCode, String command) {
+        assertThat(run(command)).as("%s: %s", command, program.err).isEqualTo(exitCode);
+        return String.join("\n", program.err);
+    }
+
+    private AuctionList list(String options) {
+        return ClientCommand.GSON.fromJson(succeed("list --json " + options).get(0), AuctionList.class);
+    }
+
+    @Test
+    void shouldAddEditAndRemoveAnItem() {
+        assertThat(succeed("item add Oak table --start-price 80 --increment 2 --reserve 90 --description Old"))
+                .containsExactly("added oak-table from 80.00 in steps of 2.00; 'start oak-table' auctions it");
+        assertThat(list("--search OAK").items())
+                .containsExactly(new ItemInfo("oak-table", "Oak table", "Old", 80_00, 2_00, 90_00L));
+
+        program.environment = Map.of("GAVEL_CONFIG", "none", "GAVEL_START_PRICE", "1");
+        assertThat(succeed("item edit OAK-TABLE --title Desk --no-reserve --no-description --json"))
+                .containsExactly("{\"edited\":\"oak-table\"}");
+        assertThat(list("--search oak").items())
+                .containsExactly(new ItemInfo("oak-table", "Desk", null, 80_00, 2_00, null));
+
+        assertThat(succeed("item remove Desk --json")).containsExactly("{\"removed\":\"oak-table\"}");
+        assertThat(succeed("list --search oak")).contains("no available item matches 'oak'");
+    }
+
+    @Test
+    void shouldExplainMistakes() {
+        assertThat(fail(2, "item")).contains("needs a subcommand");
+        assertThat(fail(2, "item ad Vase")).contains("did you mean 'add'");
+        assertThat(fail(2, "item add Vase")).contains("add --start-price AMOUNT");
+        assertThat(fail(2, "item add Vase --start-price 5 --id a/b")).contains("'a/b' is not an item id");
+        assertThat(fail(2, "item add Vase --start-price 5 --increment 0")).contains("at least 0.01");
+        assertThat(fail(4, "item add Vase --start-price 5 --id lamp")).contains("lamp");
+        assertThat(fail(2, "item edit lamp")).contains("say what to change");
+        assertThat(fail(2, "item edit lamp --reserve 5 --no-reserve")).contains("either");
+        assertThat(fail(4, "item remove lmap")).contains("did you mean 'lamp'");
+        assertThat(fail(2, "item import @none.json")).endsWith("does not exist; check the path");
+        assertThat(fail(2, "list --limit 0")).contains("from 1 to 1000");
+        assertThat(succeed("item add --help")).anyMatch(line -> line.contains("--start-price"));
+    }
+
+    @Test
+    void shouldNotChangeAnItemInARunningAuction() {
+        succeed("start lamp");
+        assertThat(fail(4, "item edit lamp --start-price 1")).contains("lamp");
+        assertThat(fail(4, "item remove lamp")).contains("lamp");
+    }
+
+    @Test
+    void shouldImportOnlyWhatIsNew() throws IOException {
+        Files.writeString(folder.resolve("a.csv"), "title,Preis A\nVase,10\nVase,12\n");
+        Files.writeString(folder.resolve("b.csv"), "title,start price\nRug,30\nVase,99\n");
+        Files.writeString(
+                folder.resolve("c.json"),
+                "[{\"id\":\"kite\",\"title\":\"Kite\",\"startPriceCents\":500,\"incrementCents\":50}]");
+
+        assertThat(succeed("item import @a.csv --column B=start_price"))
+                .containsExactly("added 2 items (vase, vase-2)");
+        assertThat(program.err).anyMatch(line -> line.contains("Preis A = start price"));
+        assertThat(succeed("item import @b.csv --json"))
+                .containsExactly("{\"added\":[\"rug\"],\"existing\":[\"vase\"]}");
+        assertThat(succeed("item import @c.json")).containsExactly("added 1 item (kite)");
+        assertThat(list("--search vase").items())
+                .extracting(ItemInfo::startPriceCents)
+                .containsExactly(10_00L, 12_00L);
+    }
+
+    @Test
+    void shouldPageThroughEveryItemOnce() {
+        AuctionList page = list("--limit 5");
+        assertThat(succeed("list --limit 5"))
+                .contains("there are more items; repeat the command with '--after " + page.next()
+                        + "', or use '--search TEXT'");
+        List<ItemInfo> seen = new ArrayList<>(page.items());
+        while (page.hasMore()) {
+            page = list("--limit 5 --after " + page.next());
+            seen.addAll(page.items());
+        }
+        assertThat(seen).extracting(ItemInfo::id).containsExactlyInAnyOrderElementsOf(SAMPLES);
+    }
+
+    @Test
+    void shouldResolveAnItemBeyondTheFirstPage() throws IOException {
+        List<String> rows = new ArrayList<>(List.of("title,start price"));
+        IntStream.range(0, 1_000).forEach(i -> rows.add("Book " + i + ",5"));
+        Files.write(folder.resolve("books.csv"), rows);
+        succeed("item import @books.csv");
+        succeed("item add Alpine zither --start-price 5 --id zither");
+        assertThat(list("").items()).extracting(ItemInfo::id).doesNotContain("zither");
+
+        assertThat(fail(4, "start zithre")).contains("did you mean 'zither'");
+        assertThat(succeed("start alpine_zither").get(0)).startsWith("auction zither-1 ");
+    }
+
+    @Test
+    void shouldWorkInTheShellAndSayHowToRefillAnEmptyCatalogue() {
+        StringBuilder script = new StringBuilder();
+        SAMPLES.forEach(id -> script.append("item remove ").append(id).append('\n'));
+        program.input = script
+                + """
+                list
+                item add "Oak table" --start-price 80 --id table
+                item add Vase --start-price 5
+                list --search table
+                list
+                """;
+        assertThat(succeed("client"))
+                .contains("no item is available; 'item add TITLE --start-price AMOUNT' adds one")
+                .filteredOn(line -> line.startsWith("vase "))
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldDescribeTheCatalogueInStatus() {
+        assertThat(succeed("status")).contains("catalogue: built in");
+        assertThat(CatalogueLines.status(new CatalogueStatus("db/shop", "no connection", 2, List.of("row x"))))
+                .containsExactly(
+                        "catalogue: db/shop (unavailable)",
+                        "no connection",
+                        "2 results are waiting to be written to the database",
+                        "skipped: row x");
+    }
+}
