@@ -3,23 +3,27 @@ package org.gavel.node.cli.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.CatalogueLines;
+import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.ItemQuery;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,7 +87,7 @@ class ItemCommandsTest {
     @Test
     void shouldExplainMistakes() {
         assertThat(fail(2, "item")).contains("needs a subcommand");
-        assertThat(fail(2, "item ad Vase")).contains("did you mean 'add'");
+        assertThat(fail(2, "item remvoe lamp")).contains("did you mean 'remove'");
         assertThat(fail(2, "item add Vase")).contains("add --start-price AMOUNT");
         assertThat(fail(2, "item add Vase --start-price 5 --id a/b")).contains("'a/b' is not an item id");
         assertThat(fail(2, "item add Vase --start-price 5 --increment 0")).contains("at least 0.01");
@@ -137,16 +141,27 @@ class ItemCommandsTest {
     }
 
     @Test
-    void shouldResolveAnItemBeyondTheFirstPage() throws IOException {
-        List<String> rows = new ArrayList<>(List.of("title,start price"));
-        IntStream.range(0, 1_000).forEach(i -> rows.add("Book " + i + ",5"));
-        Files.write(folder.resolve("books.csv"), rows);
-        succeed("item import @books.csv");
+    void shouldResolveAnItemBeyondTheFirstPage() {
         succeed("item add Alpine zither --start-price 5 --id zither");
+        CommandContext.Opener whole = program.opener;
+        program.opener = options -> withShortPages(whole.open(options));
         assertThat(list("").items()).extracting(ItemInfo::id).doesNotContain("zither");
 
         assertThat(fail(4, "start zithre")).contains("did you mean 'zither'");
         assertThat(succeed("start alpine_zither").get(0)).startsWith("auction zither-1 ");
+    }
+
+    /** A built-in catalogue fits on one page, so this shortens the pages to three items. */
+    private static AuctionHouse withShortPages(AuctionHouse house) {
+        InvocationHandler shortening = (proxy, method, arguments) -> {
+            if (!method.getName().equals("list")) {
+                return method.invoke(house, arguments);
+            }
+            ItemQuery query = arguments == null ? ItemQuery.ALL : (ItemQuery) arguments[0];
+            return house.list(new ItemQuery(query.text(), query.after(), 3));
+        };
+        return (AuctionHouse) Proxy.newProxyInstance(
+                AuctionHouse.class.getClassLoader(), new Class<?>[] {AuctionHouse.class}, shortening);
     }
 
     @Test

@@ -79,8 +79,15 @@ class SettingsTest {
                 new CommandLine(new ListCommand()).getCommandSpec().options();
         CommandContext context = new CommandContext(program, null, false, Map.of(), null, null, null);
         List<String> applied = new ArrayList<>();
-        for (Object command : GavelNode.commands(context)) {
-            CommandSpec spec = new CommandLine(command).getCommandSpec();
+        CommandLine root = new CommandLine(context);
+        GavelNode.commands(context).forEach(root::addSubcommand);
+        List<CommandLine> commands = new ArrayList<>(root.getSubcommands().values());
+        root.getSubcommands()
+                .values()
+                .forEach(group -> commands.addAll(group.getSubcommands().values()));
+        for (CommandLine line : commands) {
+            Object command = line.getCommand();
+            CommandSpec spec = line.getCommandSpec();
             for (OptionSpec option : spec.options()) {
                 boolean isClientOption = command instanceof ClientCommand
                         && common.stream().anyMatch(one -> one.longestName().equals(option.longestName()));
