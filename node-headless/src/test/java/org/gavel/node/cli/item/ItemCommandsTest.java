@@ -116,7 +116,7 @@ class ItemCommandsTest {
                 "[{\"id\":\"kite\",\"title\":\"Kite\",\"startPriceCents\":500,\"incrementCents\":50}]");
 
         assertThat(succeed("item import @a.csv --column B=start_price"))
-                .containsExactly("added 2 items (vase, vase-2)");
+                .containsExactly("added 2 items (vase, vase-no2)");
         assertThat(program.err).anyMatch(line -> line.contains("Preis A = start price"));
         assertThat(succeed("item import @b.csv --json"))
                 .containsExactly("{\"added\":[\"rug\"],\"existing\":[\"vase\"]}");

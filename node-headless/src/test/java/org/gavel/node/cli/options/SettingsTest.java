@@ -106,6 +106,7 @@ class SettingsTest {
                 .containsExactlyInAnyOrder(
                         "status --watch",
                         "explain --watch",
+                        "catalogue --catalogue-password-file",
                         "operator --as",
                         "operator --passphrase-file",
                         "bench --no-crash-hints");
