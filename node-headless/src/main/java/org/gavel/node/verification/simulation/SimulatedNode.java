@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation;
 
 import java.util.List;
+import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.ServerNode;
 import org.gavel.node.server.context.NodeControl;
@@ -21,10 +22,10 @@ public final class SimulatedNode implements NodeControl {
     private final long startedAtMs;
     private String refusal = "";
 
-    SimulatedNode(SimulatedHost host, NodeSettings settings, WorldSettings world, long nowMs) {
+    SimulatedNode(SimulatedHost host, NodeSettings settings, WorldSettings world, long nowMs, StoreExecutor database) {
         this.host = host;
         startedAtMs = nowMs;
-        node = new ServerNode(settings, host, world.items(), this);
+        node = new ServerNode(settings, host, world.items(), this, database);
         inspection = new NodeInspection(node);
         remembers(true);
         host.start(node.receiver());

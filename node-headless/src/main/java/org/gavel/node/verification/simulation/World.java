@@ -38,6 +38,7 @@ public final class World {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final List<OperationObserver> observers = new ArrayList<>();
     private final List<Consumer<SimulatedNode>> onStart = new ArrayList<>();
+    private SimulatedDatabase database;
     private long operations;
     private long notes;
     private long clientTimeoutMs;
@@ -62,6 +63,11 @@ public final class World {
     }
 
     // ---------------------------------------------------------------- who is in it
+
+    /** Gives this external catalogue to the nodes that start from now on; with null they have none. */
+    public void connect(SimulatedDatabase catalogue) {
+        database = catalogue;
+    }
 
     /** Starts {@code count} nodes, each on a machine of its own, with uids 0x0100.., 0x0200.. in the order of their names. */
     public World startNodes(int count) {
@@ -107,7 +113,8 @@ public final class World {
     private SimulatedNode add(SimulatedHost host, Uid uid, String name, int place, ProcessIdentity process) {
         SimulatedNode node = new SimulatedNode(host, new NodeSettings(settings.cluster(), uid, PersistentState.incarnation(host.store(), host.wallClockMs()), name,
             settings.lasting() ? process : process.at(0), settings.heartbeatMs(),
-            NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true), settings, nowMs());
+            NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true), settings, nowMs(),
+            database == null ? null : database.executor(host));
         byHost.put(host, node);
         onStart.forEach(listener -> listener.accept(node));
         if (place < 0) {

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.gavel.node.server.replication.InvariantViolation;
+import org.gavel.node.verification.simulation.SimulatedDatabase;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
+import org.gavel.node.verification.simulation.check.DatabaseCheck;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.node.verification.simulation.check.LedgerCheck;
@@ -26,6 +28,8 @@ public final class Run {
     private static final long HEALED_EVERY_MS = 250;
     /** The nodes of an auction that is over answer for 30 s, from the election of an active or INM on if there was one since; and elections take a while. */
     private static final long FREED_MS = 40_000;
+    /** An auction may end in the last moment of a run, and its result needs this long at most to reach the database. */
+    private static final long DATABASE_MS = 2_000;
     private static final long NODE_START_SPREAD_MS = 400;
     private static final int ITEMS = 120;
 
@@ -39,6 +43,8 @@ public final class Run {
     private final ResumeCheck goesOn;
     private final ResultsCheck results;
     private final LedgerCheck ledger;
+    /** Null with the built-in catalogue. */
+    private final DatabaseCheck database;
 
     private Run(RunSpec spec, int recentEvents, Consumer<World> beforehand) {
         this.spec = spec;
@@ -48,6 +54,7 @@ public final class Run {
         invariants = new Invariants(world);
         world.traces(event -> Paths.count(coverage, event));
         history = new RunHistory(world);
+        database = spec.catalogue() ? connectDatabase() : null;
         beforehand.accept(world);
         Customers customers = new Customers(world, spec, coverage);
         invariants.onAuctionOver(customers::over);
@@ -60,6 +67,13 @@ public final class Run {
         Restarts comebacks = new Restarts(world, spec, tolerance, coverage);
         Killer killer = new Killer(world, plan, tolerance, comebacks, invariants, coverage);
         new FaultDriver(world, spec, plan, customers, killer, new PowerCuts(world, spec, comebacks, killer, goesOn, coverage), coverage);
+    }
+
+    private DatabaseCheck connectDatabase() {
+        SimulatedDatabase catalogue = new SimulatedDatabase(world, spec.seed(), items());
+        world.connect(catalogue);
+        new DatabaseFaults(world, spec, catalogue, coverage);
+        return new DatabaseCheck(world, catalogue.tables());
     }
 
     private static List<Item> items() {
@@ -159,6 +173,10 @@ public final class Run {
         coverage.count("sales over and kept", invariants.judgeSales());
         coverage.count("ledger entries acknowledged and kept", ledger.judge());
         setFree();
+        if (database != null) {
+            comesWithin(DATABASE_MS, database::isSettled);
+            coverage.count("results in the database", database.judge());
+        }
     }
 
     /** They are switched off, as a person would; all others get no more time by that. */

@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
  * @param faults     numbers of the plan's faults to inject; null: all
  * @param sales      of many lots, at the same time
  * @param nodesPerMachine if positive, machines have this many nodes and are lost as a whole; if 0, the seed places the nodes
+ * @param catalogue whether the items are in an external catalogue that is slow and fails
  */
-public record RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales, int nodesPerMachine) {
+public record RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales, int nodesPerMachine,
+                      boolean catalogue) {
     /** The quiet end of every run. */
     public static final long HEALING_MS = 30_000;
 
@@ -25,7 +27,7 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
 
     /** Leaves it to the seed how nodes share machines. */
     public RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales) {
-        this(seed, durationMs, nodes, auctions, clients, faults, sales, 0);
+        this(seed, durationMs, nodes, auctions, clients, faults, sales, 0, false);
     }
 
     /** Without sales. */
@@ -34,23 +36,23 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
     }
 
     RunSpec withDurationMs(long ms) {
-        return new RunSpec(seed, ms, nodes, auctions, clients, faults, sales, nodesPerMachine);
+        return new RunSpec(seed, ms, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue);
     }
 
     RunSpec withNodes(int count) {
-        return new RunSpec(seed, durationMs, count, auctions, clients, faults, sales, nodesPerMachine);
+        return new RunSpec(seed, durationMs, count, auctions, clients, faults, sales, nodesPerMachine, catalogue);
     }
 
     RunSpec withAuctions(int count) {
-        return new RunSpec(seed, durationMs, nodes, count, clients, faults, sales, nodesPerMachine);
+        return new RunSpec(seed, durationMs, nodes, count, clients, faults, sales, nodesPerMachine, catalogue);
     }
 
     RunSpec withClients(int count) {
-        return new RunSpec(seed, durationMs, nodes, auctions, count, faults, sales, nodesPerMachine);
+        return new RunSpec(seed, durationMs, nodes, auctions, count, faults, sales, nodesPerMachine, catalogue);
     }
 
     RunSpec withFaults(Collection<Integer> numbers) {
-        return new RunSpec(seed, durationMs, nodes, auctions, clients, List.copyOf(numbers), sales, nodesPerMachine);
+        return new RunSpec(seed, durationMs, nodes, auctions, clients, List.copyOf(numbers), sales, nodesPerMachine, catalogue);
     }
 
     /** When the faults stop. */
@@ -63,6 +65,7 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
         String only = faults == null ? "" : " --faults " + (faults.isEmpty() ? "none" : faults.stream().map(String::valueOf).collect(Collectors.joining(",")));
         String minutes = String.format(Locale.ROOT, "%.5f", durationMs / 60_000.0).replaceAll("\\.?0+$", "");
         return "java -jar gavel-node.jar simulate --seeds " + seed + " --minutes " + minutes + " --nodes " + nodes + " --auctions " + auctions + " --clients "
-            + clients + (sales == 0 ? "" : " --sales " + sales) + (nodesPerMachine == 0 ? "" : " --nodes-per-machine " + nodesPerMachine) + only;
+            + clients + (sales == 0 ? "" : " --sales " + sales) + (nodesPerMachine == 0 ? "" : " --nodes-per-machine " + nodesPerMachine)
+            + (catalogue ? " --catalogue" : "") + only;
     }
 }

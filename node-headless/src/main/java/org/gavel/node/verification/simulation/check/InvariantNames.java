@@ -54,6 +54,12 @@ public final class InvariantNames {
     public static final String ENTRY_KEPT = "ledger-entry-kept-once";
     /** 11. Every bill equals the reference model's, and two desks never pay the same bill. */
     public static final String BILLS_RIGHT = "bills-match-the-model";
+    /** 12. An auction holds its item's claim in an external catalogue from before its election until its result. */
+    public static final String CLAIM_HELD = "database-claim-held";
+    /** 12. An external catalogue ends up with exactly the sales that the ring has committed. */
+    public static final String RESULT_WRITTEN = "database-result-written-once";
+    /** 12. After healing, neither the database nor the ring holds anything for an auction that gave up its item. */
+    public static final String NO_CLAIM_LEFT = "no-database-claim-left";
     /** Nothing unexpected is thrown on a host's thread. */
     public static final String NO_EXCEPTION = "no-exception";
     /** One seed, run twice, is the same run. */
