@@ -1,5 +1,7 @@
 package org.gavel.node.cli.output;
 
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.client.CatalogueStatus;
@@ -16,7 +18,7 @@ public final class CatalogueLines {
         }
         List<String> lines = new ArrayList<>();
         lines.add("catalogue: " + (catalogue.location() == null ? "a database" : catalogue.location())
-                + (catalogue.isAvailable() ? "" : " (unavailable)"));
+                + (catalogue.isAvailable() ? "" : " (unavailable" + since(catalogue.downSinceMs()) + ")"));
         if (!catalogue.isAvailable()) {
             lines.add(catalogue.problem());
         }
@@ -26,7 +28,19 @@ public final class CatalogueLines {
                     + " waiting to be written to the database");
         }
         catalogue.invalidRows().forEach(row -> lines.add("skipped: " + row));
+        long unnamed = catalogue.invalidRowCount() - catalogue.invalidRows().size();
+        if (unnamed > 0) {
+            lines.add("skipped: " + unnamed + " more; 'catalogue check' shows the invalid rows");
+        }
+        if (catalogue.conflict() != null) {
+            lines.add(catalogue.conflict());
+        }
         return lines.stream().map(PlainText::line).toList();
+    }
+
+    private static String since(long atMs) {
+        ZoneId here = ZoneId.systemDefault();
+        return atMs == 0 ? "" : " since " + Timestamps.text(atMs, here, LocalDate.now(here));
     }
 
     /** Returns the reasons why {@code list} may be incomplete. */

@@ -185,11 +185,14 @@ class ItemCommandsTest {
     @Test
     void shouldDescribeTheCatalogueInStatus() {
         assertThat(succeed("status")).contains("catalogue: built in");
-        assertThat(CatalogueLines.status(new CatalogueStatus("db/shop", "no connection", 2, List.of("row x"))))
+        CatalogueStatus troubled = new CatalogueStatus("db/shop", "no connection", 2, List.of("row x"), 3, 0, "a conflict");
+        assertThat(CatalogueLines.status(troubled))
                 .containsExactly(
                         "catalogue: db/shop (unavailable)",
                         "no connection",
                         "2 results are waiting to be written to the database",
-                        "skipped: row x");
+                        "skipped: row x",
+                        "skipped: 2 more; 'catalogue check' shows the invalid rows",
+                        "a conflict");
     }
 }
