@@ -33,6 +33,11 @@ public record ItemEdit(
                 removeReserve ? null : newReserve);
     }
 
+    /** Returns why no item may have these values, or nothing if they are valid. */
+    public Optional<String> complaint() {
+        return applyTo(new Item("any", "Any item", null, 0, 1, null)).complaint();
+    }
+
     /** Returns the form that requests and log entries carry. */
     public JsonObject toJson() {
         JsonObject json = Json.object("title", title, "description", description, "startPriceCents", startPriceCents);
@@ -49,8 +54,7 @@ public record ItemEdit(
                 in.numberOr("incrementCents", null),
                 in.numberOr("reserveCents", null),
                 in.flagOr("removeReserve", false));
-        Optional<String> complaint =
-                edit.applyTo(new Item("any", "Any item", null, 0, 1, null)).complaint();
+        Optional<String> complaint = edit.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());
         }

@@ -8,6 +8,7 @@ import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.CatalogueException;
 import org.gavel.node.server.catalogue.ItemPage;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.manager.AuctionDesk;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ItemCalls;
@@ -45,12 +46,13 @@ final class ListRequests {
     }
 
     private void search(NodeRef client, Message.Request request, ItemQuery query) {
-        Catalogue catalogue = current.desk().catalogue();
+        AuctionDesk desk = current.desk();
+        Catalogue catalogue = desk.catalogue();
         CompletableFuture<ItemPage> search = withTimeout(catalogue.search(query));
         searching.add(request.requestId());
         search.whenComplete((page, failure) -> {
             searching.remove(request.requestId());
-            if (current.view() == null || current.desk().catalogue() != catalogue) {
+            if (current.view() == null || current.desk() != desk) {
                 return; // This node has left the ring, and the client will ask another.
             }
             if (failure != null) {

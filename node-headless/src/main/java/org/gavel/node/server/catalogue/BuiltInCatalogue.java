@@ -73,6 +73,10 @@ public final class BuiltInCatalogue implements Catalogue {
 
     @Override
     public CompletableFuture<Void> edit(Author author, String itemId, ItemEdit edit) {
+        if (edit.complaint().isPresent()) {
+            return CompletableFuture.failedFuture(
+                    CatalogueException.refused(edit.complaint().get()));
+        }
         return change(author, new ItemChange.Edit(itemId, edit)).thenApply(result -> null);
     }
 

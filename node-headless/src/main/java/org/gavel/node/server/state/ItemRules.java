@@ -26,7 +26,7 @@ final class ItemRules {
             return importAll(list.items(), owner);
         }
         if (change instanceof ItemChange.Edit edit) {
-            stock.replace(valid(edit.edit().applyTo(changeable(edit.itemId(), owner))));
+            stock.replace(edit.edit().applyTo(changeable(edit.itemId(), owner)));
         } else {
             stock.withdraw(
                     changeable(((ItemChange.Remove) change).itemId(), owner).id());
@@ -38,6 +38,9 @@ final class ItemRules {
         Item item = add.item();
         for (int attempt = 2; add.derivedId() && isTaken(item); attempt++) {
             item = NewItem.numbered(add.item(), attempt);
+        }
+        if (item.complaint().isPresent()) {
+            throw new IllegalArgumentException(item.complaint().get());
         }
         if (isTaken(item)) {
             throw new IllegalArgumentException("an item '" + item.id() + "' already exists; choose another ID");
@@ -56,7 +59,9 @@ final class ItemRules {
     }
 
     private void addAll(List<Item> items, String owner) {
-        items.forEach(ItemRules::valid);
+        if (items.stream().anyMatch(item -> item.sale() != null)) {
+            throw new IllegalArgumentException("a sale of many lots cannot be added as an item");
+        }
         int room = ItemCatalogue.ITEMS_MAX - stock.unsoldCount();
         if (items.size() > room) {
             throw new IllegalArgumentException("the built-in catalogue holds at most " + ItemCatalogue.ITEMS_MAX
@@ -69,16 +74,6 @@ final class ItemRules {
 
     private boolean isTaken(Item item) {
         return stock.item(item.id()).isPresent();
-    }
-
-    private static Item valid(Item item) {
-        if (item.sale() != null) {
-            throw new IllegalArgumentException("'" + item.id() + "' is a sale of many lots, not an item");
-        }
-        item.complaint().ifPresent(complaint -> {
-            throw new IllegalArgumentException(complaint);
-        });
-        return item;
     }
 
     private Item changeable(String itemId, String owner) {
