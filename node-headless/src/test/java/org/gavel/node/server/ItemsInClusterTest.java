@@ -16,6 +16,7 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -140,6 +141,7 @@ class ItemsInClusterTest {
 
     /** JSON needs seven bytes for a line separator in a message, which is more than for any other character. */
     @Test
+    @Tag("full")
     void shouldShortenAPageThatWouldNotFitInAMessage() {
         cluster.items(List.of()).start(3).settle();
         assertThat(cluster.refusal(items.importAll(lots(0, 1_000, "\u2028")))).contains("split the list");

@@ -33,7 +33,8 @@ public record CatalogueStatus(
 
     /** Returns the same status with this problem. */
     public CatalogueStatus withProblem(String sentence) {
-        return new CatalogueStatus(location, sentence, waitingResults, invalidRows);
+        return new CatalogueStatus(
+                location, sentence, waitingResults, invalidRows, invalidRowCount, downSinceMs, conflict);
     }
 
     public boolean isAvailable() {
