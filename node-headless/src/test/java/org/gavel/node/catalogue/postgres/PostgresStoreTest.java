@@ -1,0 +1,219 @@
+package org.gavel.node.catalogue.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.gavel.node.catalogue.store.ItemClaim;
+import org.gavel.node.catalogue.store.ItemSale;
+import org.gavel.node.catalogue.store.ItemStore.Status;
+import org.gavel.node.catalogue.store.StoreException;
+import org.gavel.protocol.auction.Item;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests what the catalogue's contract leaves out: other programs' rows and views, rival clusters, and outages. */
+@Tag("full")
+class PostgresStoreTest {
+    private static final Item LAMP = new Item("lamp", "Lamp", null, 4_000, 500, null);
+    private static final ItemClaim OURS = new ItemClaim("lamp", "a1", "lamp-1", "r1");
+    private static final ItemClaim THEIRS = new ItemClaim("lamp", "b2", "lamp-1", "r2");
+
+    private static TemporaryPostgres postgres;
+    private PostgresStore store;
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        postgres = TemporaryPostgres.start();
+    }
+
+    @AfterAll
+    static void stopServer() {
+        if (postgres != null) {
+            postgres.close();
+        }
+    }
+
+    @BeforeEach
+    void createTables() throws Exception {
+        postgres.clear();
+        store = new PostgresStore(postgres.database());
+        store.init();
+    }
+
+    @AfterEach
+    void disconnect() {
+        store.close();
+    }
+
+    /** Reads every page, two items at a time. */
+    private List<String> search(String text) throws StoreException {
+        List<String> ids = new ArrayList<>();
+        List<Item> page;
+        do {
+            page = store.search(text, Set.of(), ids.isEmpty() ? "" : ids.get(ids.size() - 1), 2);
+            page.forEach(item -> ids.add(item.id()));
+        } while (page.size() == 2);
+        return ids;
+    }
+
+    @Test
+    void shouldOfferARowWithOnlyTheRequiredColumns() throws Exception {
+        postgres.execute("INSERT INTO gavel_items (id, title, start_price_cents) VALUES ('vase', 'Vase', 900)");
+
+        assertThat(store.search("", Set.of(), "", 9)).containsExactly(new Item("vase", "Vase", null, 900, 100, null));
+    }
+
+    @Test
+    void shouldSkipInvalidRowsThatAppearAfterTheLatestScan() throws Exception {
+        assertThat(store.check().invalidRows()).isZero();
+        postgres.execute("""
+                INSERT INTO gavel_items VALUES
+                  ('a', 'Good', E'two\\nlines', 0, 1, 0), ('b', 'Negative', null, -1, 1, null),
+                  ('c', repeat('x', 121), null, 1, 1, null), ('d', 'Long', repeat('x', 401), 1, 1, null),
+                  ('e', repeat(U&'\\+01F600', 61), null, 1, 1, null), ('f', repeat('é', 120), null, 1, 1, null),
+                  ('G', 'Capital', null, 1, 1, null), ('h', U&' \\3000', null, 1, 1, null),
+                  ('i', E'Bell\\007', null, 1, 1, null), ('j', 'No step', null, 1, 0, null),
+                  ('k', 'Too dear', null, 1, 1, 9223372036854775807), (repeat('l', 41), 'Long ID', null, 1, 1, null),
+                  ('', 'No ID', null, 1, 1, null), ('z', 'Good', null, 1, 1, null)""");
+
+        assertThat(search("")).containsExactly("a", "f", "z");
+        assertThat(store.check().invalidRows()).isEqualTo(11);
+        assertThat(store.skippedRows().reported())
+                .contains(new SkippedRows.Skipped("b", "start_price_cents is negative (-1); write cents, 0 or more"));
+    }
+
+    @Test
+    void shouldReadAViewWithOtherTypesAndNeverWriteThroughIt() throws Exception {
+        postgres.execute("""
+                DROP TABLE gavel_items;
+                CREATE TABLE stock (sku int, name varchar(50), price numeric, step text);
+                INSERT INTO stock VALUES (1, 'Good', 12.50, '50'), (2, 'Fraction', 0.125, null), (3, 'Twin', 1, null),
+                  (3, 'Other twin', 1, null), (4, null, 1, null), (null, 'No ID', 1, null), (5, 'No price', null, null),
+                  (6, 'Word', 1, 'ten'), (7, 'Not a number', 'NaN', null), (8, 'Huge', 1e40, null), (10, 'Good', 3, null);
+                CREATE VIEW gavel_items AS
+                  SELECT sku AS id, name AS title, price * 100 AS start_price_cents, step AS increment_cents FROM stock""");
+
+        assertThat(store.init()).first().isEqualTo(new Schema.Step("gavel_items", true, false));
+        assertThat(search("")).containsExactly("1", "10");
+        assertThat(search("other twin")).isEmpty();
+        assertThat(store.check().invalidRows()).isEqualTo(9);
+        assertThat(store.find("1").orElseThrow().item()).isEqualTo(new Item("1", "Good", null, 1_250, 50, null));
+        assertThat(store.find("2")).isEmpty();
+        assertThat(store.find("3")).isEmpty();
+        assertThat(store.find("lamp")).isEmpty();
+        assertThat(store.remove("1", null)).isEqualTo(Status.READ_ONLY);
+        assertThat(store.claim(new ItemClaim("1", "a1", "1-1", "r1"))).isEqualTo(Status.DONE);
+        assertThat(search("good")).containsExactly("10");
+    }
+
+    @Test
+    void shouldTreatUsersTextAsText() throws Exception {
+        String title = "'); DROP TABLE gavel_items; -- 50%_\\ Äpfel?";
+        store.add(new Item("odd", title, null, 1, 1, null), "o'brien");
+        store.add(LAMP, "");
+
+        for (String text : List.of("%", "_", "\\", "'", "?", "äPFEL", "drop table", title)) {
+            assertThat(search(text)).as(text).containsExactly("odd");
+        }
+        assertThat(search("\0")).isEmpty();
+        assertThat(store.find("odd").orElseThrow().owner()).isEqualTo("o'brien");
+    }
+
+    @Test
+    void shouldGiveAnItemToOneOfManyClusters() throws Exception {
+        store.add(LAMP, "");
+        List<Callable<Status>> rivals = IntStream.range(0, 8)
+                .<Callable<Status>>mapToObj(i -> () -> store.claim(new ItemClaim("lamp", "c" + i, "lamp-1", "r")))
+                .toList();
+        ExecutorService threads = Executors.newFixedThreadPool(rivals.size());
+        List<Status> answers = new ArrayList<>();
+        try {
+            for (Future<Status> answer : threads.invokeAll(rivals)) {
+                answers.add(answer.get());
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+
+        assertThat(answers).containsOnlyOnce(Status.DONE).containsOnly(Status.DONE, Status.CLAIMED);
+    }
+
+    @Test
+    void shouldIgnoreLateClaimsAndReleases() throws Exception {
+        store.add(LAMP, "");
+        store.release(OURS);
+        assertThat(store.claim(OURS)).isEqualTo(Status.RELEASED);
+        assertThat(store.claim(THEIRS)).isEqualTo(Status.DONE);
+        store.release(OURS);
+
+        assertThat(store.claim(THEIRS)).isEqualTo(Status.DONE);
+        assertThat(store.claims()).extracting(Claims.Held::claim).containsExactly(THEIRS);
+    }
+
+    @Test
+    void shouldKeepOneResultThroughACrashOfTheDatabase() throws Exception {
+        ItemSale sale = new ItemSale(OURS, "2a", "Zoë", 4_500);
+        store.add(LAMP, "");
+        store.claim(OURS);
+        assertThat(store.record(sale)).isEqualTo(Status.DONE);
+
+        postgres.restart();
+
+        assertThat(store.record(sale)).isEqualTo(Status.DONE);
+        assertThat(store.claim(THEIRS)).isEqualTo(Status.SOLD);
+        assertThat(store.record(new ItemSale(THEIRS, "2b", "Ben", 1))).isEqualTo(Status.SOLD);
+        assertThat(postgres.rows("SELECT item_id, winner_name, price_cents FROM gavel_results"))
+                .containsExactly("lamp|Zoë|4500");
+        assertThat(store.claims()).isEmpty();
+    }
+
+    @Test
+    void shouldFailWhileTheDatabaseIsDownAndThenReconnect() throws Exception {
+        postgres.stop();
+        try {
+            assertThatThrownBy(store::check).isInstanceOf(StoreException.class).hasMessageContaining("refused");
+        } finally {
+            postgres.restart();
+        }
+
+        assertThat(store.check().invalidRows()).isZero();
+    }
+
+    @Test
+    void shouldGiveUpOnALockedTable() throws Exception {
+        try (Connection other = postgres.connect();
+                Statement statement = other.createStatement()) {
+            other.setAutoCommit(false);
+            statement.execute("LOCK TABLE gavel_items");
+
+            assertThatThrownBy(store::check).hasMessage("the database did not answer within 3 s");
+        }
+    }
+
+    @Test
+    void shouldUndoAWholeRequestThatAnotherProgramsConstraintRefuses() throws Exception {
+        postgres.execute("ALTER TABLE gavel_items ADD CHECK (start_price_cents > 10)");
+
+        String answer = store.once(
+                "r1", inside -> inside.add(LAMP, "") + " " + inside.add(new Item("pin", "Pin", null, 1, 1, null), ""));
+
+        assertThat(answer).isEqualTo("DONE READ_ONLY");
+        assertThat(store.once("r1", inside -> "again")).isEqualTo(answer);
+        assertThat(search("")).isEmpty();
+    }
+}
