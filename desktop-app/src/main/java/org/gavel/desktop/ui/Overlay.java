@@ -11,6 +11,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Spinner;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -19,7 +20,7 @@ import javafx.scene.layout.VBox;
 
 /**
  * A dialog inside the main window: a heading, content that scrolls when the window is too small for it, and a row of
- * buttons. Every button closes the overlay and then runs its callback. {@link Overlays} shows it.
+ * buttons. A button closes the overlay and then runs its callback, unless it submits a form. {@link Overlays} shows it.
  */
 public final class Overlay extends VBox {
     private static final double LINE_PX = 40;
@@ -58,6 +59,19 @@ public final class Overlay extends VBox {
         button.setOnAction(event -> close(action));
         buttons.getChildren().add(button);
         return button;
+    }
+
+    /** Adds the default button of a form that can be refused. The overlay stays open until {@link #close()}. */
+    public Button addSubmitButton(String text, Runnable action) {
+        Button button = addButton(text, action);
+        button.setOnAction(event -> action.run());
+        setDefault(button);
+        return button;
+    }
+
+    /** Closes the overlay without pressing a button. */
+    public void close() {
+        close(() -> {});
     }
 
     /**
@@ -100,11 +114,11 @@ public final class Overlay extends VBox {
         }
         Node focus = getScene().getFocusOwner();
         switch (event.getCode()) {
-            case ESCAPE -> close(() -> {});
+            case ESCAPE -> close();
             case TAB -> moveFocus(event.isShiftDown() ? -1 : 1);
             case ENTER -> {
                 Button pressed = focus instanceof Button focused ? focused : defaultButton;
-                if (pressed == null) {
+                if (pressed == null || focus instanceof TextArea) {
                     return false;
                 }
                 pressed.fire();

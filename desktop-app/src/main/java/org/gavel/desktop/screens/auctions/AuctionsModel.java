@@ -88,7 +88,7 @@ final class AuctionsModel {
     void tick(ClusterView view) {
         Market market = view.market();
         if (market.list() != null) {
-            market.list().items().forEach(item -> items.put(item.id(), item));
+            market.list().items().forEach(this::remember);
         }
         Map<String, AuctionInfo> infos = infos(market);
         fresh.keySet().removeAll(infos.keySet());
@@ -109,6 +109,11 @@ final class AuctionsModel {
         rows = List.copyOf(next);
         rows.stream().filter(row -> !infos.get(row.auctionId()).isSale()).forEach(this::compare);
         rows.stream().filter(row -> sales.containsKey(row.auctionId())).forEach(row -> sales.get(row.auctionId()).clockStopped(!row.state().equals("running") || row.paused()));
+    }
+
+    /** Keeps an item's details for the time when it is on auction and the catalogue does not list it. */
+    void remember(ItemInfo item) {
+        items.put(item.id(), item);
     }
 
     private static Map<String, AuctionInfo> infos(Market market) {

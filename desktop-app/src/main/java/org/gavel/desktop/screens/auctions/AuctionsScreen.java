@@ -193,7 +193,7 @@ public final class AuctionsScreen implements Screen {
         if (view.isStale() != root.getStyleClass().contains(STALE)) {
             root.getStyleClass().setAll(view.isStale() ? List.of("auctions", "bidding", STALE) : List.of("auctions", "bidding"));
         }
-        starting.show(view);
+        starting.show();
         boolean isSale = openSale.isSale(selected);
         board.showBeside(starting.isOpen() || row == null ? null : isSale ? openSale.card() : detail);
         if (row != null && !isSale) {

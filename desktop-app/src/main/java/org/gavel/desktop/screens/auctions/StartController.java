@@ -1,17 +1,20 @@
 package org.gavel.desktop.screens.auctions;
 
+import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.Failures;
-import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.text.PlainText;
 
 /**
  * Follows a new auction from the form to the answer. A user who leaves the form before the answer keeps the current
@@ -21,6 +24,7 @@ final class StartController {
     private static final long SAMPLE_MS = 600_000;
 
     private final Desk desk;
+    private final ItemSearchModel items;
     private final StartForm form;
     private final Consumer<String> onStarted;
     private final Runnable onLeave;
@@ -39,7 +43,39 @@ final class StartController {
         this.desk = desk;
         this.onStarted = onStarted;
         this.onLeave = onLeave;
-        form = StartForm.load(request -> desk.feeds().withName(() -> start(request)), this::cancel);
+        items = new ItemSearchModel(desk::house, desk.ui(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        form = new StartForm(
+                Clock.systemDefaultZone(),
+                items,
+                new ItemPicker.Actions(this::addItem, this::editItem, this::removeItem),
+                request -> desk.feeds().withName(() -> start(request)),
+                this::cancel);
+    }
+
+    private void addItem() {
+        openEditor(ItemEditorModel.ofNewItem());
+    }
+
+    private void editItem(ItemInfo item) {
+        openEditor(ItemEditorModel.of(item));
+    }
+
+    private void openEditor(ItemEditorModel editor) {
+        new ItemEditor(desk, editor, saved -> {
+                    items.saved(saved);
+                    form.focusTerms();
+                })
+                .show();
+    }
+
+    private void removeItem(ItemInfo item) {
+        Dialogs.Question question = new Dialogs.Question(
+                "item-removal",
+                "Remove this item?",
+                "“" + PlainText.line(item.title()) + "” will be removed from the catalogue for everyone.",
+                "Remove item",
+                "Keep it");
+        Dialogs.confirm(desk, question, () -> desk.feeds().withName(() -> items.remove(item)));
     }
 
     StartForm form() {
@@ -76,14 +112,17 @@ final class StartController {
         open = false;
     }
 
-    void show(ClusterView view) {
-        boolean known = view.market().list() != null;
-        form.items(known ? view.market().list().items() : List.of(), known);
+    /** Updates the form. The manager is asked for items only while the form is open. */
+    void show() {
+        if (open) {
+            form.tick(desk.view().get().market().list());
+        }
     }
 
     private void start(StartRequest request) {
         awaited = request;
         form.underWay();
+        items.selected().ifPresent(auctions::remember);
         auctions.startAsked(request.itemId());
         desk.house()
                 .start(request)
@@ -116,9 +155,10 @@ final class StartController {
         return hasStarted;
     }
 
-    /** Forgets the starts on the previous feed. */
+    /** Forgets the starts and the items of the previous feed. */
     void forget() {
         hasStarted = false;
+        items.clear();
     }
 
     boolean isSampleStarting() {

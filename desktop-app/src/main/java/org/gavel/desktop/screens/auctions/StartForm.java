@@ -1,39 +1,32 @@
 package org.gavel.desktop.screens.auctions;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Clock;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.fxml.FXML;
-import javafx.fxml.FXMLLoader;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.TextField;
-import javafx.scene.control.TextInputControl;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
-import org.controlsfx.control.SearchableComboBox;
+import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.text.PlainText;
 
 /** The controls of start-form.fxml. Each field says what is wrong with it. */
 public final class StartForm {
     private final StartModel model;
+    private final ItemSearchModel items;
+    private final ItemPicker picker;
     @FXML
     private VBox root;
     @FXML
-    private SearchableComboBox<ItemInfo> item;
+    private GridPane columns;
+    @FXML
+    private Label itemTitle;
     @FXML
     private TextField duration;
     @FXML
@@ -58,38 +51,19 @@ public final class StartForm {
     private Button start;
     @FXML
     private Button cancel;
-    private List<ItemInfo> items = List.of();
-    private final Set<String> repeated = new HashSet<>();
     private boolean underWay;
-    private boolean known;
-    /** Id of the item that was chosen and is not for sale now, as during a start; else empty. */
-    private String missed = "";
 
-    private StartForm(Clock clock) {
+    StartForm(Clock clock, ItemSearchModel items, ItemPicker.Actions actions, Consumer<StartRequest> onStart, Runnable onCancel) {
+        this.items = items;
         model = new StartModel(clock);
-    }
-
-    static StartForm load(Consumer<StartRequest> onStart, Runnable onCancel) {
-        return load(Clock.systemDefaultZone(), onStart, onCancel);
-    }
-
-    static StartForm load(Clock clock, Consumer<StartRequest> onStart, Runnable onCancel) {
-        StartForm form = new StartForm(clock);
-        FXMLLoader loader = new FXMLLoader(StartForm.class.getResource("start-form.fxml"));
-        loader.setControllerFactory(type -> form);
-        loader.setController(form);
-        try {
-            loader.load();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the resource start-form.fxml", e);
-        }
-        form.wire(onStart, onCancel);
-        return form;
+        picker = new ItemPicker(items, actions);
+        Fxml.load(this, "start-form.fxml");
+        columns.getChildren().add(0, picker);
+        wire(onStart, onCancel);
     }
 
     private void wire(Consumer<StartRequest> onStart, Runnable onCancel) {
         root.setId(Ids.Auctions.START_FORM);
-        item.setId(Ids.Auctions.START_ITEM);
         duration.setId(Ids.Auctions.START_DURATION);
         startPrice.setId(Ids.Auctions.START_PRICE);
         reserve.setId(Ids.Auctions.START_RESERVE);
@@ -97,10 +71,8 @@ public final class StartForm {
         start.setId(Ids.Auctions.START_BUTTON);
         cancel.setId(Ids.Auctions.START_CANCEL);
         message.setId(Ids.Auctions.START_MESSAGE);
-        item.setConverter(new ItemText());
-        item.setButtonCell(new ChosenItem());
-        item.addEventFilter(KeyEvent.KEY_PRESSED, this::leaveTheList);
-        item.valueProperty().addListener((property, was, now) -> changed(() -> model.item(now)));
+        picker.setOnChosen(this::focusTerms);
+        items.setOnChange(this::refresh);
         duration.textProperty().addListener((property, was, now) -> changed(() -> model.duration(now)));
         startPrice.textProperty().addListener((property, was, now) -> changed(() -> model.startPrice(now)));
         reserve.textProperty().addListener((property, was, now) -> changed(() -> model.reserve(now)));
@@ -113,21 +85,6 @@ public final class StartForm {
             }
         });
         clear();
-    }
-
-    /** The list of items would keep Tab, and all that is typed behind it, for its search. */
-    private void leaveTheList(KeyEvent event) {
-        if (event.getCode() == KeyCode.TAB && item.isShowing()) {
-            if (item.getValue() == null && event.getTarget() instanceof TextInputControl search) {
-                String words = search.getText().toLowerCase(Locale.ROOT);
-                items.stream().filter(one -> titleOf(one).toLowerCase(Locale.ROOT).contains(words)).findFirst().ifPresent(item::setValue);
-            }
-            event.consume();
-            // Before its place is hidden, and again, as a list that closes calls the keyboard back.
-            duration.requestFocus();
-            item.hide();
-            duration.requestFocus();
-        }
     }
 
     private void changed(Runnable change) {
@@ -150,8 +107,7 @@ public final class StartForm {
     /** A fresh form. */
     void clear() {
         underWay = false;
-        missed = "";
-        item.setValue(null);
+        items.clear();
         duration.setText(StartModel.DURATION);
         model.duration(StartModel.DURATION);
         startPrice.clear();
@@ -162,29 +118,18 @@ public final class StartForm {
     }
 
     void focus() {
-        item.requestFocus();
+        picker.focus();
     }
 
-    /**
-     * What can be sold now; a chosen item stays chosen while it is there, and is chosen again when it comes back.
-     *
-     * @param isKnown false before the INM has said it
-     */
-    void items(List<ItemInfo> newItems, boolean isKnown) {
-        // This is called on every tick, and the end time moves with the clock.
-        if (known != isKnown || !durationMessage.getText().equals(durationText())) {
-            known = isKnown;
-            refresh();
-        }
-        if (!newItems.equals(items) && !item.isShowing()) {
-            String wanted = item.getValue() == null ? missed : item.getValue().id();
-            items = newItems;
-            repeated.clear();
-            Set<String> titles = new HashSet<>();
-            items.stream().map(ItemInfo::title).filter(title -> !titles.add(title)).forEach(repeated::add);
-            item.getItems().setAll(newItems);
-            item.setValue(newItems.stream().filter(one -> one.id().equals(wanted)).findFirst().orElse(null));
-            missed = item.getValue() == null ? wanted : "";
+    /** Moves the focus past the choice of an item. */
+    void focusTerms() {
+        duration.requestFocus();
+    }
+
+    /** Keeps the items and the end time, which moves with the clock, up to date. */
+    void tick(AuctionList overview) {
+        items.tick(overview);
+        if (!durationMessage.getText().equals(durationText())) {
             refresh();
         }
     }
@@ -215,11 +160,17 @@ public final class StartForm {
     }
 
     private void refresh() {
-        show(itemMessage, known && model.item() == null && items.isEmpty() ? "No items are available" : "", model::itemUnderstood);
+        // An item leaves the list as soon as its start has claimed it, which is before the answer.
+        if (!underWay) {
+            model.item(items.selected().orElse(null));
+        }
+        picker.refresh();
+        itemTitle.setText(model.item() == null ? model.itemComplaint() : PlainText.line(model.item().title()));
+        itemMessage.setText(model.itemUnderstood());
         show(durationMessage, model.durationComplaint(), model::durationUnderstood);
         show(startPriceMessage, model.startPriceComplaint(), model::startPriceUnderstood);
         show(reserveMessage, model.reserveComplaint(), model::reserveUnderstood);
-        item.setDisable(underWay);
+        picker.setDisable(underWay);
         duration.setDisable(underWay);
         startPrice.setDisable(underWay);
         reserve.setDisable(underWay);
@@ -234,31 +185,5 @@ public final class StartForm {
         boolean wrong = !complaint.isEmpty();
         label.setText(wrong ? complaint : understood.get());
         label.getStyleClass().setAll("label", wrong ? "field-message" : "understood");
-    }
-
-    /** Things of the same title are told apart by their ids. */
-    private String titleOf(ItemInfo info) {
-        return PlainText.line(info.title()) + (repeated.contains(info.title()) ? " · " + info.id() : "");
-    }
-
-    /** Says what is to be done also when a choice was taken back. */
-    private final class ChosenItem extends ListCell<ItemInfo> {
-        @Override
-        protected void updateItem(ItemInfo info, boolean empty) {
-            super.updateItem(info, empty);
-            setText(empty || info == null ? item.getPromptText() : titleOf(info));
-        }
-    }
-
-    private final class ItemText extends StringConverter<ItemInfo> {
-        @Override
-        public String toString(ItemInfo info) {
-            return info == null ? "" : titleOf(info);
-        }
-
-        @Override
-        public ItemInfo fromString(String text) {
-            return items.stream().filter(info -> toString(info).equals(text)).findFirst().orElse(null);
-        }
     }
 }

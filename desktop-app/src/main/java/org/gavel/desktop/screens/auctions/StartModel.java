@@ -59,9 +59,9 @@ final class StartModel {
         return item;
     }
 
-    /** What tells it from others of the same title. */
+    /** Returns the item's description, or an empty string. */
     String itemUnderstood() {
-        return item == null ? "" : item.description() == null ? item.id() : PlainText.line(item.description());
+        return item == null ? "" : item.description() == null ? "" : PlainText.line(item.description());
     }
 
     String itemComplaint() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -69,10 +68,15 @@ class BidPanelTest extends AuctionsWindow {
         open(false);
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-05T08:22:00Z"));
         InstantSource time = now::get;
-        StartForm form = TestWindow.call(() -> StartForm.load(time.withZone(ZoneOffset.UTC), request -> {}, () -> {}));
+        StartForm form = TestWindow.call(() -> new StartForm(
+                time.withZone(ZoneOffset.UTC),
+                new ItemSearchModel(() -> house, Runnable::run, () -> 0),
+                new ItemPicker.Actions(() -> {}, item -> {}, item -> {}),
+                request -> {},
+                () -> {}));
 
         now.set(Instant.parse("2026-01-05T08:25:00Z"));
-        TestWindow.run(() -> form.items(List.of(), false));
+        TestWindow.run(() -> form.tick(null));
 
         assertThat(TestWindow.call(() -> form.root().lookupAll(".understood")))
                 .extracting(label -> ((Label) label).getText())

@@ -11,8 +11,12 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.ItemEdit;
+import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
+import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
@@ -32,6 +36,16 @@ final class FakeHouse implements AuctionHouse {
     /** A sale that was asked for. */
     record Opened(SaleRequest request, CompletableFuture<StartResult> answer) { }
 
+    /** A search of the catalogue that waits for its answer. */
+    record Search(ItemQuery query, CompletableFuture<AuctionList> answer) { }
+
+    /** A new item that waits for its answer. */
+    record Addition(NewItem item, CompletableFuture<ItemInfo> answer) { }
+
+    final List<Search> searches = new CopyOnWriteArrayList<>();
+    final List<Addition> additions = new CopyOnWriteArrayList<>();
+    final Map<String, ItemEdit> edits = new ConcurrentHashMap<>();
+    final Map<String, CompletableFuture<Void>> removals = new ConcurrentHashMap<>();
     final List<Opened> sales = new CopyOnWriteArrayList<>();
     final List<Said> said = new CopyOnWriteArrayList<>();
     final List<Bid> bids = new CopyOnWriteArrayList<>();
@@ -75,6 +89,31 @@ final class FakeHouse implements AuctionHouse {
     @Override
     public CompletableFuture<AuctionList> list() {
         return new CompletableFuture<>();
+    }
+
+    @Override
+    public CompletableFuture<AuctionList> list(ItemQuery query) {
+        Search search = new Search(query, new CompletableFuture<>());
+        searches.add(search);
+        return search.answer;
+    }
+
+    @Override
+    public CompletableFuture<ItemInfo> addItem(NewItem item) {
+        Addition addition = new Addition(item, new CompletableFuture<>());
+        additions.add(addition);
+        return addition.answer;
+    }
+
+    @Override
+    public CompletableFuture<Void> editItem(String itemId, ItemEdit edit) {
+        edits.put(itemId, edit);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletableFuture<Void> removeItem(String itemId) {
+        return removals.computeIfAbsent(itemId, id -> new CompletableFuture<>());
     }
 
     @Override

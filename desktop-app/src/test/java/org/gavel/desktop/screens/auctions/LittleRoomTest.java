@@ -7,10 +7,10 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.text.Text;
-import org.controlsfx.control.SearchableComboBox;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
@@ -75,7 +75,7 @@ class LittleRoomTest {
                 }
                 window.window().newAuction();
                 laidOut(window);
-                ((SearchableComboBox<?>) root.lookup("#" + Ids.Auctions.START_ITEM)).getSelectionModel().selectFirst();
+                ((ListView<?>) root.lookup("#item-list")).getSelectionModel().selectFirst();
                 for (String id : List.of(Ids.Auctions.START_DURATION, Ids.Auctions.START_PRICE, Ids.Auctions.START_RESERVE)) {
                     ((TextField) root.lookup("#" + id)).setText("-1");
                 }

@@ -3,12 +3,12 @@ package org.gavel.desktop.screens.auctions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import javafx.scene.Node;
+import java.util.function.Supplier;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import org.controlsfx.control.SearchableComboBox;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
@@ -27,12 +27,7 @@ class StartFormTest extends AuctionsWindow {
         open(false);
         robot.type(KeyCode.N);
         TestWindow.await("the form has the focus", () -> isThere(Ids.Auctions.START_FORM));
-        TestWindow.run(() -> {
-            SearchableComboBox<?> items = window.find(Ids.Auctions.START_ITEM, SearchableComboBox.class);
-            items.getSelectionModel().selectFirst();
-        });
-        TestWindow.run(
-                () -> window.find(Ids.Auctions.START_DURATION, TextField.class).requestFocus());
+        robot.type(KeyCode.DOWN, KeyCode.ENTER);
         robot.press(KeyCode.CONTROL, KeyCode.A)
                 .release(KeyCode.A, KeyCode.CONTROL)
                 .write("90s");
@@ -67,9 +62,7 @@ class StartFormTest extends AuctionsWindow {
             robot.type(KeyCode.N);
             TestWindow.await("the form", () -> isThere(Ids.Auctions.START_FORM));
             TestWindow.run(() -> {
-                window.find(Ids.Auctions.START_ITEM, SearchableComboBox.class)
-                        .getSelectionModel()
-                        .selectFirst();
+                items().getSelectionModel().selectFirst();
                 window.find(Ids.Auctions.START_BUTTON, Button.class).fire();
             });
             TestWindow.run(() -> cards().requestFocus());
@@ -90,28 +83,26 @@ class StartFormTest extends AuctionsWindow {
         }
     }
 
-    /** An item is not for sale while a start has claimed it. */
+    private ListView<?> items() {
+        return window.find("item-list", ListView.class);
+    }
+
+    private String textOf(String labelId) {
+        return window.find(labelId, Label.class).getText();
+    }
+
     @Test
     void shouldKeepTheItemOfAStartThatFailed() {
         open(false);
-        robot.type(KeyCode.N);
-        SearchableComboBox<?> items = window.find(Ids.Auctions.START_ITEM, SearchableComboBox.class);
-        TestWindow.run(() -> {
-            items.getSelectionModel().selectFirst();
-            window.find(Ids.Auctions.START_BUTTON, Button.class).fire();
-        });
-        Market all = Auctions.market(feed.nowMs());
-        feed.market(new Market(
-                new AuctionList(all.list().items().subList(1, 2), List.of(), null), all.status(), feed.nowMs(), ""));
-        TestWindow.await("it is claimed", () -> items.getItems().size() == 1);
+        robot.type(KeyCode.N, KeyCode.DOWN);
+        Button start = window.find(Ids.Auctions.START_BUTTON, Button.class);
+        TestWindow.run(start::fire);
+
         house.starts.get(0).answer().completeExceptionally(new RefusedException("no computer is free"));
-        TestWindow.await("the refusal", () -> window.find(Ids.Auctions.START_MESSAGE, Label.class)
-                .getText()
-                .equals("no computer is free"));
-        feed.market(all);
-        TestWindow.await(
-                "it is for sale again, and still chosen",
-                () -> items.getValue() instanceof ItemInfo item && item.id().equals("lamp"));
+
+        TestWindow.await("the refusal", () -> textOf(Ids.Auctions.START_MESSAGE).equals("no computer is free"));
+        assertThat(textOf("start-chosen")).isEqualTo("Banker's lamp");
+        assertThat(start.isDisabled()).isFalse();
     }
 
     @Test
@@ -172,42 +163,20 @@ class StartFormTest extends AuctionsWindow {
 
     @Tag("full")
     @Test
-    void shouldLeaveTheItemListWithTab() {
+    void shouldChooseAnItemBySearchingAndPressingEnter() {
         open(false);
-        robot.type(KeyCode.N);
-        TestWindow.await("the form has the focus", () -> isThereNow(Ids.Auctions.START_FORM));
-        SearchableComboBox<?> items = window.find(Ids.Auctions.START_ITEM, SearchableComboBox.class);
-        TestWindow.run(items::show);
-        TestWindow.await("the list is open", items::isShowing);
-        robot.write("vas").type(KeyCode.TAB);
-        TestWindow.await("it is left", () -> !items.isShowing());
+        robot.type(KeyCode.N).write("vas");
+        Supplier<FakeHouse.Search> last = () -> house.searches.get(house.searches.size() - 1);
+        TestWindow.await("the search", () -> last.get().query().text().equals("vas"));
+        ItemInfo vase = Auctions.market(0).list().items().get(1);
+        last.get().answer().complete(new AuctionList(List.of(vase), List.of(), null));
+        TestWindow.await("the match is chosen", () -> textOf("start-chosen").equals("Vase"));
+        robot.type(KeyCode.ENTER);
         assertThat(focused()).isEqualTo(Ids.Auctions.START_DURATION);
-        assertThat(((ItemInfo) items.getValue()).id()).isEqualTo("vase");
     }
 
     @Test
-    void shouldDistinguishItemsWithTheSameTitleByTheirIds() {
-        open(false);
-        StartForm form = TestWindow.call(() -> StartForm.load(request -> {}, () -> {}));
-        ItemInfo first = new ItemInfo("lot-5", "Chair", null, 100, 100, null);
-        TestWindow.run(() -> form.items(
-                List.of(
-                        first,
-                        new ItemInfo("lot-6", "Chair", null, 100, 100, null),
-                        new ItemInfo("lamp", "Lamp", null, 100, 100, null)),
-                true));
-        SearchableComboBox<ItemInfo> items = itemsOf(form);
-        assertThat(items.getItems().stream().map(items.getConverter()::toString))
-                .containsExactly("Chair · lot-5", "Chair · lot-6", "Lamp");
-    }
-
-    @SuppressWarnings("unchecked")
-    private static SearchableComboBox<ItemInfo> itemsOf(StartForm form) {
-        return (SearchableComboBox<ItemInfo>) form.root().lookup("#" + Ids.Auctions.START_ITEM);
-    }
-
-    @Test
-    void shouldSayThatNothingIsForSaleWhereTheCatalogueIsEmpty() {
+    void shouldOfferANewItemWhenAllIsSoldAndKeepItsInputAfterARefusal() {
         feed.house(house);
         feed.market(new Market(new AuctionList(List.of(), List.of(), null), null, feed.nowMs(), ""));
         window = TestWindow.open(feed);
@@ -215,11 +184,25 @@ class StartFormTest extends AuctionsWindow {
                 "the market is known",
                 () -> window.window().view().get().market().list() != null);
         robot.type(KeyCode.N);
-        TestWindow.await("the message is shown", () -> robot.lookup("No items are available")
-                .tryQuery()
-                .filter(Node::isVisible)
-                .isPresent());
-        assertThat(window.find(Ids.Auctions.START_BUTTON, Button.class).isDisabled())
-                .isTrue();
+        TestWindow.await("the message", () -> textOf("item-empty").equals("No items are left to sell."));
+        Button start = window.find(Ids.Auctions.START_BUTTON, Button.class);
+        assertThat(start.isDisabled()).isTrue();
+        TestWindow.run(() -> {
+            window.find("item-empty-new", Button.class).fire();
+            window.find("item-title", TextField.class).setText("Oak table");
+            window.find("item-start-price", TextField.class).setText("80");
+        });
+        robot.type(KeyCode.ENTER);
+        house.additions.get(0).answer().completeExceptionally(new RefusedException("the catalogue is full"));
+        TestWindow.await("the refusal", () -> textOf("item-refusal").endsWith("the catalogue is full"));
+
+        robot.type(KeyCode.ENTER);
+        FakeHouse.Addition second = house.additions.get(1);
+        assertThat(second.item()).isEqualTo(house.additions.get(0).item());
+        second.answer().complete(ItemInfo.of(second.item().withId("oak-table")));
+
+        TestWindow.await("the new item is chosen", () -> textOf("start-chosen").equals("Oak table"));
+        assertThat(isThere(ItemEditor.ID)).isFalse();
+        assertThat(start.isDisabled()).isFalse();
     }
 }
