@@ -1,29 +1,40 @@
 package org.gavel.desktop.model;
 
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import org.gavel.desktop.feed.Market;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.text.PlainText;
 
-/** Warns that the database behind the catalogue cannot be used, and says how many results wait for it. */
+/** Warns about the database behind the catalogue: that it cannot be used, or that it has refused a result. */
 final class CatalogueBanner {
     private CatalogueBanner() {}
 
-    static Optional<Banner> of(Market market) {
+    static List<Banner> of(Market market) {
         boolean known = market.status() != null && market.trouble().isEmpty();
         CatalogueStatus catalogue = known ? market.status().catalogue() : null;
-        if (catalogue == null || catalogue.isAvailable()) {
-            return Optional.empty();
+        List<Banner> banners = new ArrayList<>();
+        if (catalogue != null && !catalogue.isAvailable()) {
+            String state = catalogue.downSinceMs() > 0
+                    ? "The item database is down. Running auctions continue."
+                    : "The manager is not using the item database.";
+            banners.add(warning(state + waiting(catalogue.waitingResults()), catalogue.problem()));
         }
-        String waiting =
-                switch (catalogue.waitingResults()) {
-                    case 0 -> "";
-                    case 1 -> " 1 result is waiting to be written.";
-                    default -> " " + catalogue.waitingResults() + " results are waiting to be written.";
-                };
-        return Optional.of(new Banner(
-                Banner.Kind.WARNING,
-                "The item database is unavailable. Running auctions continue." + waiting,
-                PlainText.line(catalogue.problem())));
+        if (catalogue != null && catalogue.conflict() != null) {
+            banners.add(warning("The item database refused a result because it has another one.", catalogue.conflict()));
+        }
+        return banners;
+    }
+
+    private static String waiting(int results) {
+        return switch (results) {
+            case 0 -> "";
+            case 1 -> " 1 result is waiting to be written.";
+            default -> " " + results + " results are waiting to be written.";
+        };
+    }
+
+    private static Banner warning(String sentence, String details) {
+        return new Banner(Banner.Kind.WARNING, sentence, PlainText.line(details));
     }
 }

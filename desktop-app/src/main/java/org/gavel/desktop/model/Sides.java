@@ -64,7 +64,7 @@ final class Sides {
         } else if (!told.isEmpty() && !power.isStarting()) {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
         }
-        CatalogueBanner.of(frame.market()).ifPresent(banners::add);
+        banners.addAll(CatalogueBanner.of(frame.market()));
         // What has gone wrong already matters more than what might.
         machineRisk.update(frame.market(), now).filter(risk -> banners.isEmpty()).ifPresent(banners::add);
         return banners;

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 
 class CatalogueBannerTest {
     private static Market market(String problem, int waiting) {
-        CatalogueStatus catalogue = new CatalogueStatus("shop", problem, waiting, List.of());
+        return market(new CatalogueStatus("shop", problem, waiting, List.of(), 0, problem == null ? 0 : 5_000, null));
+    }
+
+    private static Market market(CatalogueStatus catalogue) {
         return new Market(
                 null,
                 new ClusterStatus("test", "1.1", null, List.of(), List.of(), null, null, null, null, null, catalogue),
@@ -20,10 +23,20 @@ class CatalogueBannerTest {
 
     @Test
     void shouldSayHowManyResultsWaitForADatabaseThatIsDown() {
-        Banner banner = CatalogueBanner.of(market("connection refused", 3)).orElseThrow();
+        Banner banner = CatalogueBanner.of(market("connection refused", 3)).get(0);
 
-        assertThat(banner.sentence()).contains("database is unavailable", "3 results are waiting");
+        assertThat(banner.sentence()).contains("database is down", "3 results are waiting");
         assertThat(banner.details()).isEqualTo("connection refused");
+    }
+
+    @Test
+    void shouldTellAMissingOptionAndARefusedResultFromAnOutage() {
+        CatalogueStatus status = new CatalogueStatus(null, "no --catalogue", 0, List.of(), 0, 0, "lamp is sold");
+
+        assertThat(CatalogueBanner.of(market(status)))
+                .noneMatch(banner -> banner.sentence().contains("down"))
+                .extracting(Banner::details)
+                .containsExactly("no --catalogue", "lamp is sold");
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.gavel.protocol.client.ItemInfo;
 /** The dialog that adds or edits an item. It stays open until the manager has accepted the item. */
 final class ItemEditor {
     static final String ID = "item-editor";
-    private static final double WIDTH_EM = 38;
+    private static final double WIDTH_EM = 44;
 
     private final Desk desk;
     private final ItemEditorModel model;

@@ -122,7 +122,7 @@ final class ItemEditorModel {
         return switch (field) {
             case TITLE, DESCRIPTION -> "";
             case START_PRICE -> empty ? "The lowest first bid" : "Bids start at " + money.format(cents(field));
-            case INCREMENT -> "Bids rise by " + money.format(incrementCents()) + " or more";
+            case INCREMENT -> "Minimum raise of " + money.format(incrementCents());
             case RESERVE -> empty ? "No reserve" : "Not sold below " + money.format(cents(field));
         };
     }

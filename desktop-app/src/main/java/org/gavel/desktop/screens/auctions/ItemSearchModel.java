@@ -299,7 +299,9 @@ final class ItemSearchModel {
             return loadError.isEmpty() ? "Loading items…" : "";
         }
         if (!isAvailable(page)) {
-            return "Items cannot be listed until the database is available again.";
+            return page.catalogue().downSinceMs() > 0
+                    ? "Items cannot be listed while the database is down."
+                    : PlainText.line(page.catalogue().problem());
         }
         if (page.hasMore()) {
             return "This page has no valid items.";
@@ -319,7 +321,9 @@ final class ItemSearchModel {
         if (invalid.isEmpty()) {
             return "";
         }
-        return (invalid.size() == 1 ? "Skipped an invalid database row: " : "Skipped invalid database rows, such as: ")
-                + PlainText.line(invalid.get(0));
+        String rowsSkipped = status.invalidRowCount() <= 1
+                ? "Skipped 1 invalid database row: "
+                : "Skipped " + status.invalidRowCount() + " invalid database rows, including: ";
+        return rowsSkipped + PlainText.line(invalid.get(0));
     }
 }

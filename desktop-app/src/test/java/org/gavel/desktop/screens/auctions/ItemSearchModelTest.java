@@ -128,11 +128,12 @@ class ItemSearchModelTest {
         answer(page(null));
         assertThat(model.isSoldOut()).isTrue();
 
-        CatalogueStatus down = new CatalogueStatus("shop", "connection refused", 0, List.of("row 7: title is blank"));
+        CatalogueStatus down =
+                new CatalogueStatus("shop", "connection refused", 0, List.of("row 7: title is blank"), 3, 5_000, null);
         answer(new AuctionList(List.of(), List.of(), null, null, null, null, down));
         assertThat(model.isSoldOut()).isFalse();
         assertThat(model.emptyMessage()).contains("database");
-        assertThat(model.skipped()).endsWith("row 7: title is blank");
+        assertThat(model.skipped()).startsWith("Skipped 3 invalid").endsWith("row 7: title is blank");
 
         model.search("harp");
         answer(page(null));

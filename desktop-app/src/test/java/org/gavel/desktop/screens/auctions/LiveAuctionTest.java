@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
+import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
@@ -122,7 +123,7 @@ class LiveAuctionTest {
     private String startByKeyboard() {
         robot.push(KeyCode.N);
         await("the form, with goods to sell", () -> focused().equals(Ids.Auctions.START_ITEM)
-            && live.window().window().view().get().market().list() != null);
+            && !live.window().find("item-list", ListView.class).getItems().isEmpty());
         robot.push(KeyCode.DOWN);
         for (int tabs = 0; tabs < 12 && !focused().equals(Ids.Auctions.START_BUTTON); tabs++) {
             robot.push(KeyCode.TAB);
