@@ -17,7 +17,7 @@ final class CatalogueBanner {
         if (catalogue != null && !catalogue.isAvailable()) {
             String state = catalogue.downSinceMs() > 0
                     ? "The item database is down. Running auctions continue."
-                    : "The manager is not using the item database.";
+                    : "There is a problem with the item database.";
             banners.add(warning(state + waiting(catalogue.waitingResults()), catalogue.problem()));
         }
         if (catalogue != null && catalogue.conflict() != null) {
