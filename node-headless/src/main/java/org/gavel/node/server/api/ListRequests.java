@@ -27,7 +27,7 @@ final class ListRequests {
     private final NodeContext context;
     private final CurrentRing current;
     private final ClusterReporter reporter;
-    /** The requests whose search is under way, so that a client's repetition does not add to a slow store's load. */
+    /** The requests whose search is in flight, so that a client's repetition does not add to a slow store's load. */
     private final Set<Long> searching = new HashSet<>();
 
     ListRequests(NodeContext context, CurrentRing current, ClusterReporter reporter) {
