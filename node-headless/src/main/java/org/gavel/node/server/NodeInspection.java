@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import java.util.List;
 import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.membership.VerdictWatcher;
 import org.gavel.node.server.replication.ReplicatedGroup;
@@ -152,5 +153,10 @@ public final class NodeInspection {
     /** What its link layer has counted. */
     public LinkCounters linkCounters() {
         return node.linkLayer().counters();
+    }
+
+    /** Returns the catalogue that this member uses while it is the manager. */
+    public Catalogue catalogue() {
+        return node.desk().catalogue();
     }
 }

@@ -36,7 +36,7 @@ public final class SimulatedDatabase {
     private List<Fate> fates = List.of(Fate.QUICK);
     private boolean down;
 
-    /** Creates a database with these items. It is used by the nodes that start after {@link World#connect}. */
+    /** Creates a database with these items. */
     public SimulatedDatabase(World world, long seed, List<Item> items) {
         this.world = world;
         random = new SplittableRandom(seed);
@@ -63,7 +63,8 @@ public final class SimulatedDatabase {
         this.observer = observer;
     }
 
-    StoreExecutor executor(Host host) {
+    /** Returns the way from one node to this database, for {@link World#connect}. */
+    public StoreExecutor executor(Host host) {
         return new StoreExecutor() {
             @Override
             public String location() {

@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.context.PersistentState;
+import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
@@ -38,7 +41,7 @@ public final class World {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final List<OperationObserver> observers = new ArrayList<>();
     private final List<Consumer<SimulatedNode>> onStart = new ArrayList<>();
-    private SimulatedDatabase database;
+    private Function<Host, StoreExecutor> database = host -> null;
     private long operations;
     private long notes;
     private long clientTimeoutMs;
@@ -64,8 +67,8 @@ public final class World {
 
     // ---------------------------------------------------------------- who is in it
 
-    /** Gives this external catalogue to the nodes that start from now on; with null they have none. */
-    public void connect(SimulatedDatabase catalogue) {
+    /** Gives this external catalogue to the nodes that start from now on; a node whose executor is null has none. */
+    public void connect(Function<Host, StoreExecutor> catalogue) {
         database = catalogue;
     }
 
@@ -114,7 +117,7 @@ public final class World {
         SimulatedNode node = new SimulatedNode(host, new NodeSettings(settings.cluster(), uid, PersistentState.incarnation(host.store(), host.wallClockMs()), name,
             settings.lasting() ? process : process.at(0), settings.heartbeatMs(),
             NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true), settings, nowMs(),
-            database == null ? null : database.executor(host));
+            database.apply(host));
         byHost.put(host, node);
         onStart.forEach(listener -> listener.accept(node));
         if (place < 0) {

@@ -71,7 +71,7 @@ public final class Run {
 
     private DatabaseCheck connectDatabase() {
         SimulatedDatabase catalogue = new SimulatedDatabase(world, spec.seed(), items());
-        world.connect(catalogue);
+        world.connect(catalogue::executor);
         new DatabaseFaults(world, spec, catalogue, coverage);
         return new DatabaseCheck(world, catalogue.tables());
     }
