@@ -14,6 +14,7 @@ import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.host.udp.UdpCounters;
 import org.gavel.protocol.link.LinkCounters;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -29,6 +30,9 @@ final class NodeSample {
         NodeSample sample = new NodeSample();
         sample.ring(node);
         sample.replicas(node);
+        if (node.isManager() && node.ringState().external().isUsed()) {
+            node.catalogue().status().ifPresent(sample::catalogue);
+        }
         sample.network(node.linkCounters(), datagrams);
         return sample.metrics;
     }
@@ -56,6 +60,12 @@ final class NodeSample {
                 "gavel_auction_participants",
                 "Clients connected to the auction for which this node is the auctioneer",
                 Math.max(0, status.details().participants()));
+    }
+
+    private void catalogue(CatalogueStatus status) {
+        gauge("gavel_catalogue_up", "1 if the manager can use the catalogue's database", status.isAvailable() ? 1 : 0);
+        gauge("gavel_catalogue_results_waiting", "Results not yet written to the database", status.waitingResults());
+        gauge("gavel_catalogue_invalid_rows", "Rows of the database that are skipped", status.invalidRowCount());
     }
 
     private void replicas(NodeInspection node) {

@@ -89,6 +89,12 @@ public final class TemporaryPostgres implements AutoCloseable {
         return new Database(new DatabaseUrl(url()), PASSWORD);
     }
 
+    /** Returns the running server's main process. */
+    public ProcessHandle process() throws IOException {
+        String pid = Files.readAllLines(folder.resolve("data/postmaster.pid")).get(0);
+        return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+    }
+
     /** Opens a connection as another program would. */
     public Connection connect() throws SQLException {
         return DriverManager.getConnection(url(), null, PASSWORD);

@@ -2,6 +2,10 @@ package org.gavel.node.tools.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +29,10 @@ class CatalogueMeasurement {
     private static final int WARM_UPS = 3;
     private static final int ROUNDS = 15;
     private static final long READY_NS = TimeUnit.SECONDS.toNanos(30);
+    /** In /proc/PID/stat, counted from the state: the user time of ended children. Their system time follows. */
+    private static final int CHILDREN_USER_FIELD = 13;
+
+    private static final long TICK_MS = 10;
     private static final String NO_MATCH = "zeppelin";
     private static final String NO_MATCH_BEYOND_ASCII = "größe";
     private static final List<String> TEXTS = List.of("", "brass", "number 777", NO_MATCH, NO_MATCH_BEYOND_ASCII);
@@ -69,19 +77,34 @@ class CatalogueMeasurement {
                 assertThat(System.nanoTime() - startNs).as("the wait for items").isLessThan(READY_NS);
             }
             for (String text : TEXTS) {
+                long cpuBeforeMs = databaseCpuMs(postgres);
                 long[] ms = search(client, text);
                 System.out.printf(
                         Locale.ROOT,
-                        "%s of %d rows, '%s': median %d ms, maximum %d ms%n",
+                        "%s of %d rows, '%s': median %d ms, maximum %d ms, database CPU %d ms%n",
                         kind,
                         rows,
                         text,
                         ms[ms.length / 2],
-                        ms[ms.length - 1]);
+                        ms[ms.length - 1],
+                        (databaseCpuMs(postgres) - cpuBeforeMs) / (WARM_UPS + ROUNDS));
             }
             System.out.printf(
                     Locale.ROOT, "%s of %d rows: %d MB resident%n", kind, rows, Machine.residentKb(manager.pid()) / 1024);
         }
+    }
+
+    /** Returns the CPU time of all the server's processes, including ended ones. Other load hardly changes it. */
+    private static long databaseCpuMs(TemporaryPostgres postgres) throws IOException {
+        ProcessHandle server = postgres.process();
+        String stat = Files.readString(Path.of("/proc/" + server.pid() + "/stat"));
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+        long endedTicks = Long.parseLong(fields[CHILDREN_USER_FIELD]) + Long.parseLong(fields[CHILDREN_USER_FIELD + 1]);
+        return endedTicks * TICK_MS
+                + server.children()
+                        .flatMap(child -> child.info().totalCpuDuration().stream())
+                        .mapToLong(Duration::toMillis)
+                        .sum();
     }
 
     /** Returns the sorted durations. */
