@@ -323,7 +323,7 @@ final class ItemSearchModel {
         }
         String rowsSkipped = status.invalidRowCount() <= 1
                 ? "Skipped 1 invalid database row: "
-                : "Skipped " + status.invalidRowCount() + " invalid database rows, including: ";
+                : "Skipped " + status.invalidRowCount() + " invalid database rows, such as ";
         return rowsSkipped + PlainText.line(invalid.get(0));
     }
 }
