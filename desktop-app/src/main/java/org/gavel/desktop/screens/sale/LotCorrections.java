@@ -14,7 +14,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.ledger.CorrectionDoubts;
+import org.gavel.protocol.client.CorrectionDoubts;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 

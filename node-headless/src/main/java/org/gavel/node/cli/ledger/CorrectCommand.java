@@ -12,7 +12,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.ledger.CorrectionDoubts;
+import org.gavel.protocol.client.CorrectionDoubts;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.text.PlainText;

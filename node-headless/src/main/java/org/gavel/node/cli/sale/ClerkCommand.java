@@ -26,7 +26,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.ledger.CorrectionDoubts;
+import org.gavel.protocol.client.CorrectionDoubts;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;

@@ -1,8 +1,10 @@
-package org.gavel.protocol.ledger;
+package org.gavel.protocol.client;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
 
 /**
  * Finds the reasons to ask before a correction is recorded. Each is a full sentence, and an empty list means that no
