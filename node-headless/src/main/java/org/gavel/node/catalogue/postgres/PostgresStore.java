@@ -6,8 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
@@ -21,27 +19,21 @@ import org.gavel.protocol.auction.Item;
  * the item's ID, because the rows of a view cannot always be locked.
  */
 public final class PostgresStore implements ItemStore, AutoCloseable {
-    /** A scan for invalid rows is repeated after this time at the earliest. */
-    private static final long SCAN_PAUSE_NS_MIN = TimeUnit.SECONDS.toNanos(2);
-    /** The pause is this many times as long as the scan, so that scans of a large table stay a small load. */
-    private static final int SCAN_PAUSE_FACTOR = 20;
-
-    private record Scan(SkippedRows skipped, long dueNs) {}
-
     private final Transactions transactions;
-    /** Holds null until the first scan, and after a skipped row has been changed. */
-    private final AtomicReference<Scan> latestScan;
+    private final RowScanner scanner;
     /** Is the shape of the items if all calls share one transaction, and null otherwise. */
     private final ItemTable knownShape;
 
     public PostgresStore(Database database) {
-        this(new Connections(database), new AtomicReference<>(), null);
+        transactions = new Connections(database);
+        scanner = new RowScanner(transactions);
+        knownShape = null;
     }
 
-    private PostgresStore(Transactions transactions, AtomicReference<Scan> latestScan, ItemTable knownShape) {
-        this.transactions = transactions;
-        this.latestScan = latestScan;
-        this.knownShape = knownShape;
+    private PostgresStore(Transaction shared, RowScanner scanner) throws SQLException {
+        transactions = shared;
+        this.scanner = scanner;
+        knownShape = ItemTable.read(shared);
     }
 
     /** Creates the tables that are missing. */
@@ -51,7 +43,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
 
     /** Scans the items for invalid rows. */
     public SkippedRows skippedRows() throws StoreException {
-        return transactions.transact(sql -> scan(sql, ItemTable.read(sql)).skipped());
+        return transactions.transact(scanner::scan);
     }
 
     /** Returns the claims of all clusters, oldest first. */
@@ -64,9 +56,8 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
         return transactions.transact(sql -> {
             ItemTable items = ItemTable.read(sql);
             sql.query("SELECT FROM " + items.source() + ", gavel_results, gavel_claims, gavel_requests LIMIT 0", row -> true);
-            Scan scan = latestScan.get();
-            SkippedRows skipped = (scan == null || System.nanoTime() - scan.dueNs() >= 0 ? scan(sql, items) : scan)
-                    .skipped();
+            scanner.startIfDue();
+            SkippedRows skipped = scanner.latest();
             return new Health(
                     skipped.count(),
                     skipped.reported().stream()
@@ -74,15 +65,6 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
                             .map(row -> row.id() + ": " + row.reason())
                             .orElse(""));
         });
-    }
-
-    private Scan scan(Transaction sql, ItemTable items) throws SQLException {
-        long startNs = System.nanoTime();
-        SkippedRows skipped = SkippedRows.scan(sql, items);
-        long endNs = System.nanoTime();
-        Scan scan = new Scan(skipped, endNs + Math.max(SCAN_PAUSE_NS_MIN, SCAN_PAUSE_FACTOR * (endNs - startNs)));
-        latestScan.set(scan);
-        return scan;
     }
 
     @Override
@@ -93,9 +75,8 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
         }
         return transactions.transact(sql -> {
             ItemTable items = ItemTable.read(sql);
-            Scan known = latestScan.get();
             Set<String> leftOut = new HashSet<>(excluded);
-            leftOut.addAll((known == null ? scan(sql, items) : known).skipped().ids());
+            leftOut.addAll(scanner.latest().ids());
             while (true) {
                 List<ItemRow> rows = new ItemSearch(items, text, leftOut, after).page(sql, limit);
                 Set<String> invalid = invalidIds(rows);
@@ -104,7 +85,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
                 }
                 // A short page would look like the last one, so the search is repeated without these rows.
                 leftOut.addAll(invalid);
-                leftOut.addAll(scan(sql, items).skipped().ids());
+                leftOut.addAll(scanner.scan(sql).ids());
             }
         });
     }
@@ -157,7 +138,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
             if (!earlier.isEmpty()) {
                 return earlier.get(0);
             }
-            String answer = work.run(new PostgresStore(sql, latestScan, ItemTable.read(sql)));
+            String answer = work.run(new PostgresStore(sql, scanner));
             sql.update("DELETE FROM gavel_requests WHERE answered_at < now() - interval '2 days'");
             sql.update("INSERT INTO gavel_requests (request_id, answer) VALUES (?, ?)", requestId, answer);
             return answer;
@@ -167,7 +148,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     /** This is one statement without a lock, because an import adds a thousand items in one transaction. */
     @Override
     public Status add(Item item, String owner) throws StoreException {
-        return write(item.id(), (sql, items) -> {
+        return write((sql, items) -> {
             String columns = "title, description, start_price_cents, increment_cents, reserve_cents, id";
             String stored = items.hasOwner() ? columns + ", owner" : columns;
             int added = sql.update(
@@ -204,7 +185,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
 
     private Status change(String itemId, String requiredOwner, String statement, Object... parameters)
             throws StoreException {
-        return write(itemId, (sql, items) -> {
+        return write((sql, items) -> {
             sql.lock(itemId);
             List<ItemRow> rows = rows(sql, items, itemId);
             if (rows.isEmpty()) {
@@ -218,6 +199,9 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
                 return Status.NOT_OWNER;
             }
             sql.update(statement, parameters);
+            if (scanner.latest().ids().contains(itemId)) {
+                scanner.scan(sql); // A repaired row is listed at once.
+            }
             return Status.DONE;
         });
     }
@@ -233,8 +217,8 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
         Status run(Transaction sql, ItemTable items) throws SQLException;
     }
 
-    private Status write(String itemId, Write write) throws StoreException {
-        Status status = transactions.transact(sql -> {
+    private Status write(Write write) throws StoreException {
+        return transactions.transact(sql -> {
             ItemTable items = knownShape != null ? knownShape : ItemTable.read(sql);
             if (!items.isWritable()) {
                 return Status.READ_ONLY;
@@ -250,11 +234,6 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
                 return Status.READ_ONLY;
             }
         });
-        Scan scan = latestScan.get();
-        if (scan != null && scan.skipped().ids().contains(itemId)) {
-            latestScan.set(null);
-        }
-        return status;
     }
 
     @Override

@@ -39,7 +39,7 @@ public final class SkippedRows {
     private final List<Skipped> reported = new ArrayList<>();
     private long count;
 
-    private SkippedRows() {}
+    SkippedRows() {}
 
     static SkippedRows scan(Transaction sql, ItemTable items) throws SQLException {
         SkippedRows skipped = new SkippedRows();

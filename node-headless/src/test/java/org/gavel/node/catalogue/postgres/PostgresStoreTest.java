@@ -2,10 +2,12 @@ package org.gavel.node.catalogue.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +82,7 @@ class PostgresStoreTest {
 
     @Test
     void shouldSkipInvalidRowsThatAppearAfterTheLatestScan() throws Exception {
-        assertThat(store.check().invalidRows()).isZero();
+        assertThat(store.skippedRows().count()).isZero();
         postgres.execute("""
                 INSERT INTO gavel_items VALUES
                   ('a', 'Good', E'two\\nlines', 0, 1, 0), ('b', 'Negative', null, -1, 1, null),
@@ -192,6 +194,25 @@ class PostgresStoreTest {
         }
 
         assertThat(store.check().invalidRows()).isZero();
+    }
+
+    @Test
+    void shouldStayAvailableWhileAScanIsSlow() throws Exception {
+        postgres.execute("""
+                DROP TABLE gavel_items;
+                CREATE VIEW gavel_items AS SELECT 'Bad' AS id, 'Slow' AS title, 1 AS start_price_cents
+                  WHERE pg_advisory_xact_lock_shared(7)::text = ''""");
+        try (Connection other = postgres.connect();
+                Statement statement = other.createStatement()) {
+            statement.execute("SELECT pg_advisory_lock(7)");
+
+            assertThat(store.check().invalidRows()).isZero();
+        }
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+            while (store.check().invalidRows() == 0) {
+                Thread.yield();
+            }
+        });
     }
 
     @Test
