@@ -14,15 +14,22 @@ import org.gavel.node.verification.simulation.MemoryItemStore;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedDatabase;
 import org.gavel.node.verification.simulation.SimulatedDatabase.Fate;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.DatabaseCheck;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.wire.MalformedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A simulated cluster whose database fails at chosen moments. */
+@Tag("full")
 class ExternalCatalogueTest {
     private static final long AUCTION_MS = 4_000;
     private static final ItemClaim RIVAL = new ItemClaim("vase", "rival", "vase-9", "1");
@@ -105,6 +112,32 @@ class ExternalCatalogueTest {
         assertThat(status().isAvailable()).isTrue();
         assertThat(listed()).containsExactly("urn");
         assertThatThrownBy(() -> start("vase")).hasMessageContaining("was sold in vase-1");
+    }
+
+    @Test
+    void shouldStartASaleOfManyLotsWhileTheDatabaseIsDown() {
+        database.setDown(true);
+        startCluster();
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL);
+        assertThat(await(seller.startSale(SaleRequest.of("evening", "Evening", terms))).auctionId())
+                .isEqualTo("evening-1");
+        assertThat(state().external().obligations()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheClaimOfAnAuctionThatLostItsNodesUntilItIsReleased() {
+        DatabaseCheck check = startCluster();
+        world.startNodes(4);
+        until(() -> world.isSettled() && world.manager() == world.nodes().get(9));
+        String auctionId = start("vase");
+        world.followers(auctionId).forEach(SimulatedNode::terminate);
+        world.active(auctionId).terminate();
+        world.run(20_000);
+        assertThat(tables.claims()).hasSize(1);
+        await(seller.client().release("vase"));
+        assertThat(start("vase")).isEqualTo("vase-2");
+        until(check::isSettled);
+        assertThat(tables.claims()).extracting(ItemClaim::auctionId).containsExactly("vase-2");
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulationSeedsTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(30, 300));
     private static final long SALE_SEEDS = Math.max(10, SEEDS / 15);
+    private static final long CATALOGUE_SEEDS = Math.max(5, SEEDS / 15);
     private static final long MACHINE_SEEDS = Math.max(10, SEEDS / 5);
     private static final long DURATION_MS = 60_000;
 
@@ -57,6 +58,14 @@ class SimulationSeedsTest {
         Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2));
         assertThat(campaign.summary().coverage().of("bids answered without a machine")).isGreaterThan(MACHINE_SEEDS / 3);
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
+    }
+
+    @Test
+    void shouldWriteEachResultOnceToADatabaseThatFails() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(1, CATALOGUE_SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, true));
+        assertThat(campaign.summary().coverage().of("results in the database")).isPositive();
+        assertThat(campaign.summary().coverage().of("database outages")).isPositive();
+        assertThat(campaign.summary().coverage().of("database calls: late")).isPositive();
     }
 
     private static Campaign run(long first, long last) throws InterruptedException {
