@@ -64,7 +64,7 @@ public final class Settings implements IDefaultValueProvider {
     /**
      * Options that share a setting's name but mean something else, and so never take its value: a sale's name, a
      * scratch folder, histories that are overwritten instead of appended to, the sizes of clusters made for one run,
-     * and an item's new values.
+     * a simulated catalogue, and an item's new values.
      */
     private static final Set<String> OTHER_MEANING = Set.of(
             "sell --name",
@@ -77,6 +77,7 @@ public final class Settings implements IDefaultValueProvider {
             "bench --history",
             "demo --history",
             "demo --nodes",
+            "simulate --catalogue",
             "simulate --history",
             "simulate --nodes",
             "simulate --machines");
