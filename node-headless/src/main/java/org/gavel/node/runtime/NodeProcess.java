@@ -203,6 +203,7 @@ public final class NodeProcess {
         node.addNamesTo(status.names());
         lines.addAll(status.elections(host.wallClockMs()));
         status.line(node.summary()).ifPresent(lines::add);
+        lines.addAll(status.catalogue(node.catalogueMismatch().orElse("")));
     }
 
     private List<Item> readItems() {

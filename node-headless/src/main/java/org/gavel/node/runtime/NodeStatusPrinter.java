@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.gavel.node.server.catalogue.ExternalCatalogue;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.explain.ElectionAccount;
@@ -23,7 +24,9 @@ final class NodeStatusPrinter {
     private final List<String> reported = new ArrayList<>(List.of("", "", ""));
     private final ElectionAccounts elections = ElectionAccounts.ofOneNode();
     private final NodeNameIndex names = new NodeNameIndex();
+    private final List<String> databaseLines = new ArrayList<>();
     private NodeSummary before;
+    private String reportedMismatch = "";
 
     /** Describes where a node listens and who can reach it there. */
     static String listening(String name, String cluster, String address, boolean thisMachineOnly) {
@@ -53,6 +56,25 @@ final class NodeStatusPrinter {
     void onTraceEvent(TraceEvent event) {
         names.learn(event);
         elections.add(event);
+        if (ExternalCatalogue.TRACE_DOWN.equals(event.kind()) || ExternalCatalogue.TRACE_UP.equals(event.kind())) {
+            databaseLines.add(PlainText.line("this node " + event.sentence()));
+        }
+    }
+
+    /**
+     * Describes the database's failures and recoveries since the last poll, and warns once of a mismatch.
+     *
+     * @param mismatch says why this node's {@code --catalogue} does not match its cluster; it is empty if it does
+     */
+    List<String> catalogue(String mismatch) {
+        List<String> lines = new ArrayList<>();
+        if (!mismatch.isEmpty() && !mismatch.equals(reportedMismatch)) {
+            reportedMismatch = mismatch;
+            lines.add(mismatch);
+        }
+        lines.addAll(databaseLines);
+        databaseLines.clear();
+        return lines;
     }
 
     /** Returns the names of the other nodes. */

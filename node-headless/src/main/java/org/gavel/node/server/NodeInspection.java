@@ -24,6 +24,11 @@ public final class NodeInspection {
         this.node = node;
     }
 
+    /** Returns the node's warning about its {@code --catalogue}, or an empty string. */
+    public String catalogueMismatch() {
+        return node.catalogueMismatch().orElse("");
+    }
+
     /** What the node would tell a watcher now. */
     public NodeStatus status() {
         return node.api().status().snapshot();

@@ -1,9 +1,11 @@
 package org.gavel.node.server;
 
 import java.util.List;
+import java.util.Optional;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.auction.Auctions;
+import org.gavel.node.server.catalogue.ExternalCatalogue;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSettings;
@@ -151,6 +153,13 @@ public final class ServerNode {
                 : participant.ring().state().items().stream()
                         .map(CatalogueItem::item)
                         .toList();
+    }
+
+    /** Returns a warning if this node has joined a cluster that does not match its {@code --catalogue}. */
+    public Optional<String> catalogueMismatch() {
+        return summary().members().isEmpty()
+                ? Optional.empty()
+                : ExternalCatalogue.mismatch(context, participant.ring().state());
     }
 
     // ---------------------------------------------------------------- for NodeInspection and tests

@@ -91,6 +91,17 @@ class NodeStatusPrinterTest {
     }
 
     @Test
+    void shouldReportTheDatabaseAndAMismatchOnce() {
+        Uid self = new Uid(2_000);
+        news.onTraceEvent(new TraceEvent(1, self, "ring", "catalogue-down", Links.RING_GROUP, Uid.NOBODY, "fails: x"));
+        news.onTraceEvent(new TraceEvent(2, self, "ring", "catalogue-up", Links.RING_GROUP, Uid.NOBODY, "is back"));
+
+        assertThat(news.catalogue("")).containsExactly("this node fails: x", "this node is back");
+        assertThat(news.catalogue("no --catalogue")).containsExactly("no --catalogue");
+        assertThat(news.catalogue("no --catalogue")).isEmpty();
+    }
+
+    @Test
     void shouldNotReportTransientStates() {
         for (int look = 0; look < 10; look++) {
             news.line(new NodeSummary(FOUR, List.of(), 0, FOUR.get(look % 4), Duty.IDLE, ""))

@@ -69,13 +69,21 @@ public final class Database {
                 .replaceFirst("^(ERROR|FATAL): ", "")
                 .replaceFirst("\\.$", "");
         return switch (state) {
-            case "28P01", "08004" ->
-                "the database refused the login; check the user in the URL, and the password in "
-                        + "--catalogue-password-file, PGPASSWORD or .pgpass";
+            case "28P01", "08004" -> refusedLogin(state, message);
             case "42P01" -> message + "; create the tables with 'gavel-node catalogue init'";
             case "42703" -> message + "; gavel_items needs the columns " + String.join(", ", Schema.ITEM_COLUMNS);
             case "57014" -> "the database did not answer within " + STATEMENT_TIMEOUT_MS / 1_000 + " s";
             default -> message;
         };
+    }
+
+    /** The driver reports a missing password as 08004, a state that it also uses for other refusals. */
+    private String refusedLogin(String state, String message) {
+        if (password == null && state.equals("08004") && message.contains("password")) {
+            return "the database needs a password for the login, but none was given; put it into a file for "
+                    + "--catalogue-password-file, into PGPASSWORD or into .pgpass";
+        }
+        return "the database refused the login; check the user in the URL, and the password in "
+                + (password == null ? ".pgpass" : "--catalogue-password-file or, without that option, in PGPASSWORD");
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.gavel.node.catalogue.store.ColumnNames;
 import org.gavel.protocol.auction.Item;
 
 /**
@@ -44,8 +45,6 @@ record ItemRow(Item item, String owner, List<String> unreadable) {
 
     /** Returns why the row cannot be auctioned, in the table's own column names. */
     Optional<String> complaint() {
-        return unreadable.stream().findFirst().or(item::complaint).map(text -> text.replaceFirst(
-                        "^startPriceCents", "start_price_cents")
-                .replaceFirst("^(increment|reserve)Cents", "$1_cents"));
+        return unreadable.stream().findFirst().or(item::complaint).map(ColumnNames::in);
     }
 }

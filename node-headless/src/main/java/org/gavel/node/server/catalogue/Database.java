@@ -71,9 +71,9 @@ final class Database {
             sinceMs = context.host().wallClockMs();
         }
         if (changed && reason.isEmpty()) {
-            trace("catalogue-up", "reaches the catalogue's database again");
+            trace(ExternalCatalogue.TRACE_UP, "reaches the catalogue's database again");
         } else if (changed) {
-            trace("catalogue-down", "cannot reach the catalogue's database: " + reason);
+            trace(ExternalCatalogue.TRACE_DOWN, "cannot reach the catalogue's database: " + reason);
         }
         problem = reason;
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.gavel.node.catalogue.store.ColumnNames;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreException;
@@ -73,7 +74,8 @@ public final class DatabaseClaims {
     private static String refusal(String itemId, ItemStore.Row row) {
         String item = "item '" + itemId + "'";
         if (row == null) {
-            return "there is no " + item + "; 'list' shows what can be auctioned";
+            return "there is no " + item + ", or its row is invalid; 'list' shows what can be auctioned, and "
+                    + "'gavel-node catalogue check' lists the invalid rows";
         }
         if (row.soldIn() != null) {
             return item + " was sold in " + shortened(row.soldIn()) + "; 'list' shows what is left";
@@ -84,7 +86,7 @@ public final class DatabaseClaims {
         }
         return row.item()
                 .complaint()
-                .map(complaint -> "the database's row for " + item + " is not valid: " + complaint)
+                .map(complaint -> "the database's row for " + item + " is not valid: " + ColumnNames.in(complaint))
                 .orElse(null);
     }
 

@@ -13,6 +13,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.CatalogueItem;
 import org.gavel.node.server.state.ExternalItems;
 import org.gavel.node.server.state.Obligation;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ImportResult;
@@ -26,6 +27,11 @@ import org.gavel.protocol.host.Timers;
  * items that this cluster is using, because the database learns of their fate later.
  */
 public final class ExternalCatalogue implements Catalogue {
+    /** The kind of the trace event with which the manager reports that the database has failed. */
+    public static final String TRACE_DOWN = "catalogue-down";
+    /** The kind of the trace event with which the manager reports that the database is back. */
+    public static final String TRACE_UP = "catalogue-up";
+
     /** The manager checks the database, and retries what it owes it, this often. */
     static final long CHECK_MS = 1_000;
 
@@ -171,11 +177,7 @@ public final class ExternalCatalogue implements Catalogue {
     public Optional<CatalogueStatus> status() {
         String location = context.database() == null ? null : context.database().location();
         if (!state().isUsed()) {
-            String ignored = "this cluster was founded with the built-in catalogue, so " + context.self().name()
-                    + " ignores --catalogue; start a new cluster to use the database";
-            return location == null || !ring.state().hasCatalogue()
-                    ? Optional.empty()
-                    : Optional.of(new CatalogueStatus(location, ignored, 0, List.of()));
+            return mismatch(context, ring.state()).map(ignored -> new CatalogueStatus(location, ignored, 0, List.of()));
         }
         ItemStore.Health health = database.health();
         return Optional.of(new CatalogueStatus(
@@ -186,6 +188,21 @@ public final class ExternalCatalogue implements Catalogue {
                 health.invalidRows(),
                 database.problem().isEmpty() ? 0 : database.sinceMs(),
                 state().conflict().isEmpty() ? null : state().conflict()));
+    }
+
+    /** Returns a warning with a remedy if the node's {@code --catalogue} does not match its cluster. */
+    public static Optional<String> mismatch(NodeContext context, RingState cluster) {
+        String name = context.self().name();
+        if (cluster.external().isUsed()) {
+            return context.database() != null
+                    ? Optional.empty()
+                    : Optional.of("this cluster sells the items of a database, but " + name + " was started without "
+                            + "--catalogue, so no auction can start while it is the manager; restart it with that option");
+        }
+        return context.database() == null || !cluster.hasCatalogue()
+                ? Optional.empty()
+                : Optional.of("this cluster was founded with the built-in catalogue, so " + name
+                        + " ignores --catalogue; start a new cluster to use the database");
     }
 
     private String problem() {

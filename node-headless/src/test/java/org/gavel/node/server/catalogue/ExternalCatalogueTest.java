@@ -212,7 +212,9 @@ class ExternalCatalogueTest {
         assertThat(status().invalidRowCount()).isEqualTo(1);
         assertThat(status().invalidRows()).singleElement().asString().contains("bad", "negative");
         assertThat(listed()).containsExactly("urn", "vase");
-        assertThatThrownBy(() -> start("bad")).hasMessageContaining("is not valid");
+        assertThatThrownBy(() -> start("bad")).hasMessageContaining("is not valid")
+                .hasMessageNotContaining("Cents");
+        assertThatThrownBy(() -> start("unreadable")).hasMessageContaining("'gavel-node catalogue check' lists");
     }
 
     @Test
@@ -225,6 +227,8 @@ class ExternalCatalogueTest {
         database.setDown(false);
         world.run(2 * ExternalCatalogue.CHECK_MS);
         assertThat(status().problem()).contains("was started without --catalogue");
+        assertThat(world.manager().inside().catalogueMismatch()).contains("without --catalogue");
+        assertThat(world.nodes().get(0).inside().catalogueMismatch()).isEmpty();
         assertThat(status().waitingResults()).isEqualTo(1);
         world.manager().terminate();
         until(check::isSettled);
@@ -240,6 +244,8 @@ class ExternalCatalogueTest {
         world.startNodes(1);
         until(() -> world.manager() == world.nodes().get(4));
         assertThat(status().problem()).contains("ignores --catalogue");
+        assertThat(world.manager().inside().catalogueMismatch()).contains("ignores --catalogue");
+        assertThat(world.nodes().get(0).inside().catalogueMismatch()).isEmpty();
         start(listed().get(0));
         assertThat(tables.claims()).isEmpty();
     }
