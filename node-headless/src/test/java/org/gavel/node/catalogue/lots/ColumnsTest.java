@@ -61,6 +61,7 @@ class ColumnsTest {
             Title,Surname,Item,Start~Dr.,One,Kite,8~Ms,Two,Drum,5                        | 1 Kite 800~2 Drum 500
             Item,Price,Lowest bid,Reserved price~Kite,20,8,9                             | 1 Kite 800 900
             Item,Value,Price~Kite,20,8                                                   | 1 Kite 800
+            Item,Price,Premium,To pay~Kite,8,1,9                                         | 1 Kite 800
             Job title,Item,Start~Baker,Kite,8                                            | 1 Kite 800
             Item,Start,Not to be sold under~Kite,8,9                                     | 1 Kite 800 900
             Föremål;Utropspris~Drake;80:-                                                | 1 Drake 8000
