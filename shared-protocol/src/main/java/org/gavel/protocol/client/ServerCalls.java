@@ -69,6 +69,8 @@ final class ServerCalls {
         final Map<PeerId, Long> asked = new LinkedHashMap<>();
         /** When it was first said that there is no manager, in ms of the host's clock; -1: never. */
         long readOnlySinceMs = -1;
+        /** What the ring is waiting for, if the latest reply said that it is forming; otherwise null. */
+        String formingReason;
         Host.Cancellable repeat;
         Host.Cancellable discovery;
         Host.Cancellable deadline;
@@ -218,6 +220,7 @@ final class ServerCalls {
         if (call == null) {
             return;
         }
+        call.formingReason = reply.code().equals("forming") ? reply.body() : null;
         switch (reply.code()) {
             case "ok" -> finish(call, reply.body(), null);
             case "not-inm" -> onTurnedAway(call);
@@ -327,6 +330,10 @@ final class ServerCalls {
     }
 
     private void onDeadline(Call call) {
+        if (call.formingReason != null) {
+            finish(call, null, new NoAnswerException(call.formingReason));
+            return;
+        }
         finish(call, null, heard ? new NoAnswerException("the cluster is reachable, but no manager answered within "
                 + settings.timeoutMs() + " ms; try again, perhaps with a larger --timeout") : noCluster());
     }

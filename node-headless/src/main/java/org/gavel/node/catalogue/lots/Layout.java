@@ -70,6 +70,11 @@ final class Layout {
                 || numbered && columns.in(row, Meaning.TITLE).merged();
     }
 
+    /** Returns whether a row that is not a lot was taken for a heading, because it has nothing but a title. */
+    boolean isTakenForHeading(int index, List<Lot> above) {
+        return isOwn(rows.get(index), Meaning.TITLE) && !isTotal(rows.get(index), above);
+    }
+
     /** Returns whether a cell has a value that is not merely merged down from the row above. */
     private boolean isOwn(Row row, Meaning meaning) {
         return !columns.in(row, meaning).isEmpty() && !columns.in(row, meaning).merged();

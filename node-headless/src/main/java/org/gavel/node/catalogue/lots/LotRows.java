@@ -29,6 +29,7 @@ final class LotRows {
 
     private final List<Lot> lots = new ArrayList<>();
     private final List<String> quantities = new ArrayList<>();
+    private final List<String> headingRows = new ArrayList<>();
     private final Map<String, Integer> rowOfLot = new LinkedHashMap<>();
     /** The first currency symbol in the amounts, or null. */
     private String currency;
@@ -59,6 +60,9 @@ final class LotRows {
         for (int index = 0; index < rows.size(); index++) {
             if (!layout.isLot(index, lots)) {
                 findings.skip(rows.get(index));
+                if (layout.isTakenForHeading(index, lots)) {
+                    headingRows.add(String.valueOf(rows.get(index).number()));
+                }
             } else if (lots.size() == LotList.LOTS_MAX) {
                 throw new LotsFileException(
                         name + " has more than " + LotList.LOTS_MAX
@@ -174,6 +178,10 @@ final class LotRows {
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>(findings.notes("lot"));
+        if (!headingRows.isEmpty()) {
+            notes.add("a title alone in its row was taken for a heading (" + (headingRows.size() == 1 ? "row " : "rows ")
+                    + Findings.listed(headingRows, ", ") + "); if it is a lot, give it a start price or a lot number");
+        }
         prices.note().ifPresent(notes::add);
         long unpriced =
                 lots.stream().filter(lot -> lot.startPriceCents() == null).count();

@@ -27,9 +27,10 @@ import picocli.CommandLine.Option;
 public final class ListCommand extends ClientCommand {
     @Option(
             names = "--search",
+            arity = "1..*",
             paramLabel = "TEXT",
             description = "show only items whose ID, title or description contains this text")
-    String search = "";
+    List<String> searchWords;
 
     @Option(
             names = "--limit",
@@ -71,6 +72,7 @@ public final class ListCommand extends ClientCommand {
         if (limit < 1 || limit > ItemQuery.LIMIT_MAX) {
             throw CliException.usage("--limit must be from 1 to " + ItemQuery.LIMIT_MAX + ", not " + limit);
         }
+        String search = searchWords == null ? "" : String.join(" ", searchWords);
         if (search.length() > ItemQuery.TEXT_CHARS_MAX) {
             throw CliException.usage("--search takes at most " + ItemQuery.TEXT_CHARS_MAX + " characters; shorten it");
         }

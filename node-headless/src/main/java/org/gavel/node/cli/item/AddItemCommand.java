@@ -43,7 +43,14 @@ final class AddItemCommand extends BidderCommand {
 
     @Override
     public int run(AuctionHouse house) {
-        ItemInfo added = await(house.addItem(item()));
+        NewItem item = item();
+        ItemInfo added = await(house.addItem(item));
+        String firstId = item.candidate(1).id();
+        if (!added.id().equals(firstId)) {
+            context.lines()
+                    .err("the ID " + firstId + " is already taken, so this is a separate item; if you did not want"
+                            + " another one, 'item remove " + added.id() + "' removes it");
+        }
         out(
                 added,
                 "added " + added.id() + " from " + Money.format(added.startPriceCents()) + " in steps of "

@@ -40,24 +40,35 @@ final class ImportItemsCommand extends BidderCommand {
     @Mixin
     ListOptions reading;
 
+    /** Holds the items of a file, and the advice on giving them other IDs, which depends on where the IDs come from. */
+    private record Source(List<Item> items, String remedy) {}
+
     @Override
     public int run(AuctionHouse house) {
-        ImportResult result = await(house.importItems(read()));
+        Source source = read();
+        ImportResult result = await(house.importItems(source.items()));
         out(result, "added " + summary(result.added()));
         if (!json() && !result.existing().isEmpty()) {
-            out(PlainText.line("already in the catalogue and left unchanged: " + summary(result.existing())));
+            out(PlainText.line("not imported, because the IDs are already taken: " + summary(result.existing())));
+            out("the items with those IDs are unchanged; 'item edit ID' changes one");
+            out("to add them as new items, " + source.remedy());
         }
         return ExitCode.DONE;
     }
 
-    private List<Item> read() {
+    private Source read() {
         try {
             if (!ItemsFile.hasListExtension(file)) {
-                return ItemsFile.readJson(file, "check the path").items();
+                return new Source(ItemsFile.readJson(file, "check the path").items(), "give them other IDs");
             }
             LotList list = reading.readUnchecked(file);
             list.report().forEach(context.lines()::err);
-            return ListedItems.toImport(list, file).items();
+            return new Source(
+                    ListedItems.toImport(list, file).items(),
+                    list.hasLotNumbers()
+                            ? "give them other lot numbers, or ignore that column (as in --column Lot=ignore), which"
+                                    + " derives every row's ID from its title"
+                            : "give them other titles, or use 'item add'");
         } catch (LotsFileException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }

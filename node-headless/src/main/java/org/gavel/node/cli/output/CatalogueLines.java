@@ -53,6 +53,6 @@ public final class CatalogueLines {
         }
         return catalogue.invalidRows().isEmpty()
                 ? List.of()
-                : List.of("the database has invalid rows, which are skipped; 'status' shows them");
+                : List.of("the database has invalid rows, which are skipped; 'catalogue check' shows them");
     }
 }

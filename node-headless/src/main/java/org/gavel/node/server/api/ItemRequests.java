@@ -10,6 +10,7 @@ import org.gavel.node.server.catalogue.Author;
 import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.CatalogueException;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.manager.Founding;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ItemCalls;
@@ -35,7 +36,7 @@ final class ItemRequests {
 
     void onChange(RequestKind kind, NodeRef client, Message.Request request) {
         if (!current.ring().state().founded() || !current.ring().state().hasCatalogue()) {
-            reply(client, request, ReplyCode.FORMING, "the cluster is still forming");
+            reply(client, request, ReplyCode.FORMING, Founding.explain("items can be changed", context, current.ring()));
             return;
         }
         try {

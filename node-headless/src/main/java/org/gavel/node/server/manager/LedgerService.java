@@ -118,7 +118,8 @@ public final class LedgerService {
             return;
         }
         if (!ring.state().founded()) {
-            answers.give(client, request.requestId(), ReplyCode.FORMING, "the cluster is still forming");
+            String reason = Founding.explain("the ledger can be changed", context, ring);
+            answers.give(client, request.requestId(), ReplyCode.FORMING, reason);
             return;
         }
         String requestId = Answers.name(request.requestId());

@@ -9,7 +9,6 @@ import java.util.function.Function;
 import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.catalogue.DatabaseClaims;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
@@ -265,16 +264,8 @@ public final class StartAuctionService {
     }
 
     private String refusal(RingCommand.Start start) {
-        int missing = context.settings().founders() - ring.view().size();
         if (!state().founded()) {
-            return missing <= 0
-                    ? "the ring is still forming; try again in a moment"
-                    : "auctions start once the ring has had "
-                            + context.settings().founders() + " members; it has "
-                            + ring.view().size() + " ("
-                            + NodeSummary.joinNames(ring.view().nodes().stream()
-                                    .map(NodeRef::name)
-                                    .toList()) + "); start " + missing + " more, or use --founders";
+            return Founding.explain("auctions start", context, ring);
         }
         int needed = 1 + context.settings().minFollowers();
         int free = idle.free().size();

@@ -127,6 +127,53 @@ class ItemCommandsTest {
     }
 
     @Test
+    void shouldSayThatTheRingNeedsMoreMembers() {
+        program.opener = new SimulatedHouse(new World(1).startNodes(1))::open;
+        assertThat(fail(5, "item add Hat --start-price 5")).contains("once the ring has had 3 members", "start 2 more");
+    }
+
+    @Test
+    void shouldSayThatALoneTitleWasTakenForAHeading() throws IOException {
+        Files.writeString(
+                folder.resolve("a.csv"), "Title,Description,Start price,Reserve\nRug,Red,5,\nHat,Old,6,\nMystery box,,,\n");
+        succeed("item import @a.csv");
+        assertThat(program.err).anyMatch(line -> line.contains("heading (row 4); if it is a lot, give it a start price"));
+    }
+
+    @Test
+    void shouldNameARemedyForLotNumbersThatAreTaken() throws IOException {
+        Files.writeString(folder.resolve("a.csv"), "Lot,Title,Start price\n1,Rug,10\n");
+        Files.writeString(folder.resolve("b.csv"), "Lot,Title,Start price\n1,Sofa,10\n");
+        succeed("item import @a.csv");
+        assertThat(String.join("\n", succeed("item import @b.csv")))
+                .contains("already taken: 1 item (1)", "item edit", "--column Lot=ignore");
+        assertThat(succeed("item import @b.csv --column Lot=ignore")).containsExactly("added 1 item (sofa)");
+    }
+
+    @Test
+    void shouldPointOutASecondItemWithTheSameTitle() {
+        succeed("item add Oak table --start-price 80");
+        assertThat(program.err).noneMatch(line -> line.contains("taken"));
+        succeed("item add Oak table --start-price 80");
+        assertThat(program.err).anyMatch(line -> line.contains("oak-table is already taken"));
+    }
+
+    @Test
+    void shouldSearchForSeveralWords() {
+        succeed("item add Red bike --start-price 80");
+        succeed("item add Red hat --start-price 8");
+        assertThat(list("--search red bike --limit 5").items())
+                .extracting(ItemInfo::id)
+                .containsExactly("red-bike");
+    }
+
+    @Test
+    void shouldPointToTheCommandThatShowsEveryInvalidRow() {
+        assertThat(CatalogueLines.gaps(new CatalogueStatus("db/shop", null, 0, List.of("row x"), 3, 0, null)))
+                .containsExactly("the database has invalid rows, which are skipped; 'catalogue check' shows them");
+    }
+
+    @Test
     void shouldPageThroughEveryItemOnce() {
         AuctionList page = list("--limit 5");
         assertThat(succeed("list --limit 5"))
