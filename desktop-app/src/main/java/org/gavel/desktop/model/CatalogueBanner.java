@@ -21,7 +21,8 @@ final class CatalogueBanner {
             banners.add(warning(state + waiting(catalogue.waitingResults()), catalogue.problem()));
         }
         if (catalogue != null && catalogue.conflict() != null) {
-            banners.add(warning("The item database refused a result because it has another one.", catalogue.conflict()));
+            banners.add(
+                    warning("The item database refused a result because it has another one.", catalogue.conflict()));
         }
         return banners;
     }

@@ -139,7 +139,8 @@ class CatalogueIT {
             long insertedNs = System.nanoTime();
             database.execute("INSERT INTO gavel_items (id, title, start_price_cents) "
                     + "VALUES ('zither', 'Alpine zither', 4000), ('bad-price', 'Bad price', -1)");
-            String auction = await(seller.start(StartRequest.of("zither", 8_000))).auctionId();
+            String auction =
+                    await(seller.start(StartRequest.of("zither", 8_000))).auctionId();
             assertThat(Duration.ofNanos(System.nanoTime() - insertedNs)).isLessThan(Duration.ofSeconds(5));
 
             database.stop();

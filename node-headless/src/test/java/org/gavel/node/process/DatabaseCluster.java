@@ -66,14 +66,18 @@ final class DatabaseCluster implements AutoCloseable {
             metricsPorts.put(name, free.getLocalPort());
         }
         List<String> options = new ArrayList<>(List.of("--catalogue", database.url()));
-        options.addAll(List.of("--catalogue-password-file", database.passwordFile().toString()));
+        options.addAll(
+                List.of("--catalogue-password-file", database.passwordFile().toString()));
         if (inspected) {
             options.add("--verbose");
             options.addAll(List.of("--data", folder.resolve(name).toString()));
             options.addAll(List.of("--metrics", String.valueOf(metricsPorts.get(name))));
         }
         List<String> redirect = List.of(
-                "sh", "-c", "exec \"$@\" 2>\"$0\"", folder.resolve(name + ".err").toString());
+                "sh",
+                "-c",
+                "exec \"$@\" 2>\"$0\"",
+                folder.resolve(name + ".err").toString());
         Uid uid = new Uid((100 - number) * UID_STEP);
         cluster.processes()
                 .start(new NodeLaunch(

@@ -37,11 +37,10 @@ public final class ItemCalls {
 
     /** Adds an item, and returns it with its ID. */
     public CompletableFuture<ItemInfo> add(NewItem item) {
-        return item.complaint()
-                .map(ItemCalls::<ItemInfo>refused)
-                .orElseGet(() -> calls.call("item-add", item.toJson().toString())
-                        .thenApply(body -> ItemInfo.of(
-                                item.withId(AuctionClient.read(body, Added.class).id()))));
+        return item.complaint().map(ItemCalls::<ItemInfo>refused).orElseGet(() -> calls.call(
+                        "item-add", item.toJson().toString())
+                .thenApply(body -> ItemInfo.of(
+                        item.withId(AuctionClient.read(body, Added.class).id()))));
     }
 
     /** Changes an available item. */
@@ -64,7 +63,8 @@ public final class ItemCalls {
         }
         for (int i = 0; i < items.size(); i++) {
             if (items.get(i).complaint().isPresent()) {
-                return refused("item " + (i + 1) + ": " + items.get(i).complaint().get());
+                return refused(
+                        "item " + (i + 1) + ": " + items.get(i).complaint().get());
             }
         }
         String argument = Json.object("items", Json.array(items, Item::toJson)).toString();

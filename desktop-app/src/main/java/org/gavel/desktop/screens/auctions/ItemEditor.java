@@ -100,10 +100,8 @@ final class ItemEditor {
     }
 
     private void submit() {
-        model.validate()
-                .ifPresentOrElse(
-                        field -> inputs.get(field).control().requestFocus(),
-                        () -> desk.feeds().withName(this::send));
+        model.validate().ifPresentOrElse(field -> inputs.get(field).control().requestFocus(), () -> desk.feeds()
+                .withName(this::send));
         refresh();
     }
 

@@ -200,9 +200,8 @@ final class ItemSearchModel {
                 .removeItem(item.id())
                 .whenCompleteAsync(
                         (done, failure) -> {
-                            removalError = failure == null
-                                    ? ""
-                                    : "Could not remove the item: " + Failures.message(failure);
+                            removalError =
+                                    failure == null ? "" : "Could not remove the item: " + Failures.message(failure);
                             if (failure == null && pinned != null && pinned.id().equals(item.id())) {
                                 pinned = null;
                             }
@@ -228,7 +227,8 @@ final class ItemSearchModel {
 
     /** Items with the same title are told apart by their IDs. */
     private static Row row(ItemInfo item, List<ItemInfo> all) {
-        boolean repeated = all.stream().anyMatch(other -> other != item && other.title().equals(item.title()));
+        boolean repeated =
+                all.stream().anyMatch(other -> other != item && other.title().equals(item.title()));
         return new Row(
                 item,
                 PlainText.line(item.title()) + (repeated ? " · " + item.id() : ""),
@@ -290,7 +290,10 @@ final class ItemSearchModel {
 
     /** Returns whether the whole catalogue has nothing left to sell. */
     boolean isSoldOut() {
-        return page != null && rows.isEmpty() && isExhausted(page) && shown.query().text().isEmpty();
+        return page != null
+                && rows.isEmpty()
+                && isExhausted(page)
+                && shown.query().text().isEmpty();
     }
 
     /** Explains a list without rows. */

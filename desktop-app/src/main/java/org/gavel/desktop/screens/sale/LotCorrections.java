@@ -10,11 +10,11 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.CorrectionDoubts;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.client.CorrectionDoubts;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 

@@ -179,8 +179,9 @@ final class LotRows {
     private List<String> notes() {
         List<String> notes = new ArrayList<>(findings.notes("lot"));
         if (!headingRows.isEmpty()) {
-            notes.add("a title alone in its row was taken for a heading (" + (headingRows.size() == 1 ? "row " : "rows ")
-                    + Findings.listed(headingRows, ", ") + "); if it is a lot, give it a start price or a lot number");
+            notes.add("a title alone in its row was taken for a heading ("
+                    + (headingRows.size() == 1 ? "row " : "rows ") + Findings.listed(headingRows, ", ")
+                    + "); if it is a lot, give it a start price or a lot number");
         }
         prices.note().ifPresent(notes::add);
         long unpriced =

@@ -23,7 +23,9 @@ public final class Claims {
     }
 
     static Optional<ItemClaim> holder(Transaction sql, String itemId) throws SQLException {
-        return sql.query("SELECT " + KEY + " FROM gavel_claims WHERE item_id = ? AND held", Claims::read, itemId).stream()
+        return sql
+                .query("SELECT " + KEY + " FROM gavel_claims WHERE item_id = ? AND held", Claims::read, itemId)
+                .stream()
                 .findFirst();
     }
 

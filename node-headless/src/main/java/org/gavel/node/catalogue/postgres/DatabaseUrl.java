@@ -23,7 +23,8 @@ public record DatabaseUrl(String text) {
                     + "--catalogue-password-file, into PGPASSWORD or into .pgpass");
         }
         if (!text.startsWith(SCHEME) || text.replaceFirst("\\?.*", "").contains("@")) {
-            throw new IllegalArgumentException("this is not the URL of a PostgreSQL database; write it like " + EXAMPLE);
+            throw new IllegalArgumentException(
+                    "this is not the URL of a PostgreSQL database; write it like " + EXAMPLE);
         }
     }
 

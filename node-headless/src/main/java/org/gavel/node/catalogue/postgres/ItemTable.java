@@ -20,13 +20,15 @@ final class ItemTable {
     /** Reads the shape. This is cheap, so each transaction does it and sees a replaced view at once. */
     static ItemTable read(Transaction sql) throws SQLException {
         ItemTable items = new ItemTable();
-        sql.stream("""
+        sql.stream(
+                """
                 SELECT attname, atttypid::regtype::text, relkind IN ('r', 'p')
                 FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid
-                WHERE attrelid = 'gavel_items'::regclass AND attnum > 0 AND NOT attisdropped""", row -> {
-            items.types.put(row.getString(1), row.getString(2));
-            items.table = row.getBoolean(3);
-        });
+                WHERE attrelid = 'gavel_items'::regclass AND attnum > 0 AND NOT attisdropped""",
+                row -> {
+                    items.types.put(row.getString(1), row.getString(2));
+                    items.table = row.getBoolean(3);
+                });
         return items;
     }
 

@@ -55,7 +55,9 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     public Health check() throws StoreException {
         return transactions.transact(sql -> {
             ItemTable items = ItemTable.read(sql);
-            sql.query("SELECT FROM " + items.source() + ", gavel_results, gavel_claims, gavel_requests LIMIT 0", row -> true);
+            sql.query(
+                    "SELECT FROM " + items.source() + ", gavel_results, gavel_claims, gavel_requests LIMIT 0",
+                    row -> true);
             scanner.startIfDue();
             SkippedRows skipped = scanner.latest();
             return new Health(
@@ -133,8 +135,8 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     public String once(String requestId, StoreExecutor.Call<String> work) throws StoreException {
         return transactions.transact(sql -> {
             sql.lockAll();
-            List<String> earlier =
-                    sql.query("SELECT answer FROM gavel_requests WHERE request_id = ?", row -> row.getString(1), requestId);
+            List<String> earlier = sql.query(
+                    "SELECT answer FROM gavel_requests WHERE request_id = ?", row -> row.getString(1), requestId);
             if (!earlier.isEmpty()) {
                 return earlier.get(0);
             }
@@ -179,7 +181,12 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
 
     private static Object[] values(Item item) {
         return new Object[] {
-            item.title(), item.description(), item.startPriceCents(), item.incrementCents(), item.reserveCents(), item.id()
+            item.title(),
+            item.description(),
+            item.startPriceCents(),
+            item.incrementCents(),
+            item.reserveCents(),
+            item.id()
         };
     }
 

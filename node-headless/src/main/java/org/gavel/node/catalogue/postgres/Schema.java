@@ -9,7 +9,8 @@ public final class Schema {
     /** The columns that the items must have. All others are optional. */
     static final List<String> ITEM_COLUMNS = List.of("id", "title", "start_price_cents");
 
-    private static final String ITEMS = """
+    private static final String ITEMS =
+            """
             CREATE TABLE gavel_items (
               id text COLLATE "C" PRIMARY KEY,
               title text NOT NULL,
@@ -18,7 +19,8 @@ public final class Schema {
               increment_cents bigint,
               reserve_cents bigint,
               owner text)""";
-    private static final String RESULTS = """
+    private static final String RESULTS =
+            """
             CREATE TABLE gavel_results (
               item_id text COLLATE "C" PRIMARY KEY,
               winner_name text NOT NULL,
@@ -29,7 +31,8 @@ public final class Schema {
               request_id text NOT NULL,
               recorded_at timestamptz NOT NULL DEFAULT now())""";
     /** A released claim keeps its row, so that a delayed attempt to take it is refused. */
-    private static final String CLAIMS = """
+    private static final String CLAIMS =
+            """
             CREATE TABLE gavel_claims (
               item_id text COLLATE "C" NOT NULL,
               cluster_id text NOT NULL,
@@ -40,7 +43,8 @@ public final class Schema {
               PRIMARY KEY (item_id, cluster_id, auction_id, request_id));
             CREATE UNIQUE INDEX gavel_claims_held ON gavel_claims (item_id) WHERE held""";
     /** Keeps the answers to changes of items, so that a repeated request changes nothing. */
-    private static final String REQUESTS = """
+    private static final String REQUESTS =
+            """
             CREATE TABLE gavel_requests (
               request_id text PRIMARY KEY,
               answer text NOT NULL,
@@ -65,7 +69,9 @@ public final class Schema {
 
     private static Step create(Transaction sql, String name, String definition) throws SQLException {
         List<Boolean> view = sql.query(
-                "SELECT relkind IN ('v', 'm') FROM pg_class WHERE oid = to_regclass(?)", row -> row.getBoolean(1), name);
+                "SELECT relkind IN ('v', 'm') FROM pg_class WHERE oid = to_regclass(?)",
+                row -> row.getBoolean(1),
+                name);
         if (view.isEmpty()) {
             sql.update(definition);
         }

@@ -31,7 +31,8 @@ import picocli.CommandLine.ParentCommand;
 /** Administers the catalogue's database directly, without a cluster. */
 @Command(
         name = "catalogue",
-        description = "Prepares and inspects a PostgreSQL database for 'node --catalogue'. It needs no running cluster.",
+        description =
+                "Prepares and inspects a PostgreSQL database for 'node --catalogue'. It needs no running cluster.",
         footer = {
             "",
             "Examples:",
@@ -102,7 +103,9 @@ public final class CatalogueCommand extends BoundedCommand {
     private void check(PostgresStore store) throws StoreException {
         SkippedRows skipped = store.skippedRows();
         for (SkippedRows.Skipped row : skipped.reported()) {
-            print("skipped " + row.id() + ": " + row.reason(), Json.object("skipped", row.id(), "reason", row.reason()));
+            print(
+                    "skipped " + row.id() + ": " + row.reason(),
+                    Json.object("skipped", row.id(), "reason", row.reason()));
         }
         long available = store.countAvailable(skipped);
         print(

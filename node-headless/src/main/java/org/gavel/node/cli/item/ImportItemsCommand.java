@@ -78,7 +78,8 @@ final class ImportItemsCommand extends BidderCommand {
         if (ids.isEmpty()) {
             return "no items";
         }
-        return ids.size() + (ids.size() == 1 ? " item (" : " items (")
+        return ids.size()
+                + (ids.size() == 1 ? " item (" : " items (")
                 + String.join(", ", ids.subList(0, Math.min(IDS_SHOWN, ids.size())))
                 + (ids.size() > IDS_SHOWN ? " and " + (ids.size() - IDS_SHOWN) + " more)" : ")");
     }

@@ -63,8 +63,8 @@ public final class Settings implements IDefaultValueProvider {
             "after");
     /**
      * Options that share a setting's name but mean something else, and so never take its value: a sale's name, a
-     * scratch folder, histories that are overwritten instead of appended to, the sizes of clusters made for one run,
-     * a simulated catalogue, and an item's new values.
+     * scratch folder, histories that are overwritten instead of appended to, the sizes of clusters made for one run, a
+     * simulated catalogue, and an item's new values.
      */
     private static final Set<String> OTHER_MEANING = Set.of(
             "sell --name",

@@ -36,7 +36,11 @@ final class ItemRequests {
 
     void onChange(RequestKind kind, NodeRef client, Message.Request request) {
         if (!current.ring().state().founded() || !current.ring().state().hasCatalogue()) {
-            reply(client, request, ReplyCode.FORMING, Founding.explain("items can be changed", context, current.ring()));
+            reply(
+                    client,
+                    request,
+                    ReplyCode.FORMING,
+                    Founding.explain("items can be changed", context, current.ring()));
             return;
         }
         try {

@@ -63,7 +63,10 @@ final class ListRequests {
             if (page.items().size() <= 1 || ItemCalls.fitsInMessage(body)) {
                 reply(client, request, ReplyCode.OK, body);
             } else {
-                search(client, request, new ItemQuery(query.text(), query.after(), page.items().size() / 2));
+                search(
+                        client,
+                        request,
+                        new ItemQuery(query.text(), query.after(), page.items().size() / 2));
             }
         });
     }

@@ -11,8 +11,8 @@ import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NewItem;
 
 /**
- * The items that a cluster can auction. Calls are made, and futures complete, on the node's thread. A future fails
- * with a {@link CatalogueException}.
+ * The items that a cluster can auction. Calls are made, and futures complete, on the node's thread. A future fails with
+ * a {@link CatalogueException}.
  *
  * <p>A change takes effect once for each {@link Author#requestId}, and a repeated request gets the first answer. An
  * item that is in an auction or was sold cannot be changed. The caller has validated new items.

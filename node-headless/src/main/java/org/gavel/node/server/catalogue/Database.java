@@ -24,7 +24,8 @@ final class Database {
 
     /** Returns the sentence for a request that failed because of the database. */
     static String unavailable(String reason) {
-        return "the catalogue's database is unavailable (" + reason + "); try again when 'status' shows that it is back";
+        return "the catalogue's database is unavailable (" + reason
+                + "); try again when 'status' shows that it is back";
     }
 
     <T> void call(StoreExecutor.Call<T> call, Consumer<T> onAnswer, Consumer<String> onFailure) {
@@ -57,8 +58,10 @@ final class Database {
 
     private void onHealth(ItemStore.Health current) {
         if (current.invalidRows() > 0 && !current.equals(health)) {
-            trace("catalogue-invalid", "skips invalid rows of the catalogue (" + current.invalidRows() + " in all): "
-                    + current.firstInvalid());
+            trace(
+                    "catalogue-invalid",
+                    "skips invalid rows of the catalogue (" + current.invalidRows() + " in all): "
+                            + current.firstInvalid());
         }
         health = current;
         onChecked("");

@@ -60,7 +60,8 @@ public final class DatabaseClaims {
     /** Returns the releases of this item that the database may not have seen yet. */
     List<Obligation> openReleases(String itemId) {
         return ring.state().external().obligations().stream()
-                .filter(o -> o.kind() == Obligation.Kind.RELEASE && o.claim().itemId().equals(itemId))
+                .filter(o -> o.kind() == Obligation.Kind.RELEASE
+                        && o.claim().itemId().equals(itemId))
                 .toList();
     }
 
@@ -110,8 +111,11 @@ public final class DatabaseClaims {
             return;
         }
         attempt.inFlight = true;
-        ItemClaim claim =
-                ring.state().external().obligation(auction.auctionId()).orElseThrow().claim();
+        ItemClaim claim = ring.state()
+                .external()
+                .obligation(auction.auctionId())
+                .orElseThrow()
+                .claim();
         Item item = ring.state().item(claim.itemId()).orElseThrow().item();
         List<Obligation> releases = openReleases(claim.itemId());
         database.call(
@@ -137,9 +141,10 @@ public final class DatabaseClaims {
     /** Returns why the item cannot be had as it was found, or an empty string if it is claimed. */
     private static String take(ItemStore store, ItemClaim claim, Item item) throws StoreException {
         return switch (store.claim(claim)) {
-            case DONE -> store.find(item.id()).filter(row -> row.item().equals(item)).isPresent()
-                    ? ""
-                    : "its item was changed in the meantime";
+            case DONE ->
+                store.find(item.id()).filter(row -> row.item().equals(item)).isPresent()
+                        ? ""
+                        : "its item was changed in the meantime";
             case MISSING -> "its item was removed in the meantime";
             case SOLD -> "its item was sold in the meantime";
             case RELEASED -> "its claim in the database was released";

@@ -152,7 +152,8 @@ public final class ExternalCatalogue implements Catalogue {
         List<Obligation> releases = claims.openReleases(itemId);
         return call(store -> {
                     DatabaseClaims.release(store, releases);
-                    return store.once(author.requestId(), inside -> change.run(new StoreChanges(inside, author, inUse)));
+                    return store.once(
+                            author.requestId(), inside -> change.run(new StoreChanges(inside, author, inUse)));
                 })
                 .thenApply(StoreChanges::accepted);
     }
@@ -196,8 +197,9 @@ public final class ExternalCatalogue implements Catalogue {
         if (cluster.external().isUsed()) {
             return context.database() != null
                     ? Optional.empty()
-                    : Optional.of("this cluster sells the items of a database, but " + name + " was started without "
-                            + "--catalogue, so no auction can start while it is the manager; restart it with that option");
+                    : Optional.of(
+                            "this cluster sells the items of a database, but " + name + " was started without "
+                                    + "--catalogue, so no auction can start while it is the manager; restart it with that option");
         }
         return context.database() == null || !cluster.hasCatalogue()
                 ? Optional.empty()

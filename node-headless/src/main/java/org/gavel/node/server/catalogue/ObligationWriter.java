@@ -43,7 +43,8 @@ final class ObligationWriter {
     /** Starts the obligations that have not been tried yet. */
     void writeNext() {
         failures.keySet().removeIf(id -> ring.state().external().obligation(id).isEmpty());
-        List<Obligation> open = database.problem().isEmpty() ? ring.state().external().obligations() : List.of();
+        List<Obligation> open =
+                database.problem().isEmpty() ? ring.state().external().obligations() : List.of();
         for (Obligation obligation : open) {
             String auctionId = obligation.claim().auctionId();
             if (obligation.kind() != Obligation.Kind.HOLD && inFlight.size() < IN_FLIGHT_MAX && tried.add(auctionId)) {

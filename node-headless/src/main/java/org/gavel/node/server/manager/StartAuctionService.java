@@ -161,7 +161,9 @@ public final class StartAuctionService {
         RingCommand.Start start = start(request, arguments);
         if (context.database() != null && !state().hasCatalogue()) {
             answers.give(client, id, ReplyCode.FORMING, "the catalogue is still being set up");
-        } else if (objection != null || start.sale() != null || !state().external().isUsed()) {
+        } else if (objection != null
+                || start.sale() != null
+                || !state().external().isUsed()) {
             admit(client, start, objection, arguments.leftMs());
         } else if (state().item(start.itemId()).isPresent()) {
             admit(client, start, state().startRefusal(start).orElse(null), arguments.leftMs());
@@ -194,7 +196,11 @@ public final class StartAuctionService {
                 String objection = state().item(start.itemId()).isPresent()
                         ? state().startRefusal(start).orElse(null)
                         : found.refusal();
-                admit(asker, start.withRow(found.item()), objection, deadlineMs - context.host().nowMs());
+                admit(
+                        asker,
+                        start.withRow(found.item()),
+                        objection,
+                        deadlineMs - context.host().nowMs());
             }
         });
     }
@@ -378,8 +384,8 @@ public final class StartAuctionService {
 
     /**
      * Logs the permission to elect. The nodes read it from the ring's log, so an auction without this entry cannot have
-     * been opened. If the log accepts no command at the moment, the timer retries. An item from a database
-     * must be claimed there first, or another cluster could sell it too.
+     * been opened. If the log accepts no command at the moment, the timer retries. An item from a database must be
+     * claimed there first, or another cluster could sell it too.
      */
     private void allowElection(DirectoryEntry auction) {
         if (auction.stage() == AuctionStage.ASSIGNED) {

@@ -80,7 +80,8 @@ public final class ExternalItems {
 
     private static Obligation next(Obligation held, ItemStock stock, AuctionDirectory directory) {
         ItemClaim claim = held.claim();
-        ItemStatus status = stock.item(claim.itemId()).map(CatalogueItem::status).orElse(ItemStatus.AVAILABLE);
+        ItemStatus status =
+                stock.item(claim.itemId()).map(CatalogueItem::status).orElse(ItemStatus.AVAILABLE);
         if (status == ItemStatus.CLAIMED) {
             return held;
         }

@@ -45,7 +45,10 @@ final class ItemStock {
         return changed;
     }
 
-    /** @throws IllegalArgumentException with a sentence naming the item's position and what is wrong with it; then nothing has changed */
+    /**
+     * @throws IllegalArgumentException with a sentence naming the item's position and what is wrong with it; then
+     *     nothing has changed
+     */
     void fill(RingCommand.Catalogue catalogue) {
         new ItemCatalogue(catalogue.items()).items().forEach(item -> list(item, ""));
         startedEmpty = catalogue.isEmpty();
@@ -107,7 +110,10 @@ final class ItemStock {
     }
 
     List<Item> available() {
-        return items.values().stream().filter(i -> i.status() == ItemStatus.AVAILABLE).map(CatalogueItem::item).toList();
+        return items.values().stream()
+                .filter(i -> i.status() == ItemStatus.AVAILABLE)
+                .map(CatalogueItem::item)
+                .toList();
     }
 
     Optional<CatalogueItem> item(String itemId) {
@@ -123,7 +129,10 @@ final class ItemStock {
         putBack(item);
     }
 
-    /** The auction is over: its item is sold or available again, unless it was released and is another's, or nobody's, by now. */
+    /**
+     * The auction is over: its item is sold or available again, unless it was released and is another's, or nobody's,
+     * by now.
+     */
     void settle(DirectoryEntry settled, boolean sold) {
         CatalogueItem item = items.get(settled.itemId());
         if (item == null || !item.isClaimedBy(settled.auctionId())) {
@@ -144,11 +153,20 @@ final class ItemStock {
         }
     }
 
-    /** Until the catalogue is changed, positions follow from the order and nobody owns an item, so neither is stored. */
+    /**
+     * Until the catalogue is changed, positions follow from the order and nobody owns an item, so neither is stored.
+     */
     JsonArray toJson() {
-        return Json.array(items.values(), item -> changed
-                ? Json.add(item.toJson(), "position", positionOf(item.item().id()), "owner", ownerOf(item.item().id()))
-                : item.toJson());
+        return Json.array(
+                items.values(),
+                item -> changed
+                        ? Json.add(
+                                item.toJson(),
+                                "position",
+                                positionOf(item.item().id()),
+                                "owner",
+                                ownerOf(item.item().id()))
+                        : item.toJson());
     }
 
     /** Returns what the snapshot needs beside the items, or null if they say it all. */

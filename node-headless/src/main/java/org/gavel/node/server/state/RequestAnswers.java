@@ -12,14 +12,15 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * What the ring made of the last requests of clients, by request id, but for starts that it accepted: their auctions answer for them. A request that comes again, to
- * whichever INM, gets the same answer and changes nothing more.
+ * What the ring made of the last requests of clients, by request id, but for starts that it accepted: their auctions
+ * answer for them. A request that comes again, to whichever INM, gets the same answer and changes nothing more.
  */
 final class RequestAnswers {
     /** Clients ask again after a second, so the oldest are long known. */
     static final int KEPT_MAX = 1_024;
     /** Longer sentences repeat what somebody made up, and would fill every snapshot. */
     static final int REASON_CHARS_MAX = 400;
+
     private static final String TOO_LONG = "the request was refused; the reason is too long to be stored";
 
     /**
@@ -45,7 +46,8 @@ final class RequestAnswers {
 
     /** Of the request that a command of this type carries. */
     Optional<RingOutcome> of(String requestId, String type) {
-        return Optional.ofNullable(answers.get(requestId)).map(Answer::reason)
+        return Optional.ofNullable(answers.get(requestId))
+                .map(Answer::reason)
                 .map(reason -> new RingOutcome(type, reason.isEmpty(), "", 0, "", true, reason));
     }
 
@@ -54,15 +56,26 @@ final class RequestAnswers {
     }
 
     JsonArray toJson() {
-        return Json.array(answers.entrySet(), one -> Json.object("requestId", one.getKey(), "reason", one.getValue().reason(),
-                "result", one.getValue().result().isEmpty() ? null : one.getValue().result()));
+        return Json.array(
+                answers.entrySet(),
+                one -> Json.object(
+                        "requestId",
+                        one.getKey(),
+                        "reason",
+                        one.getValue().reason(),
+                        "result",
+                        one.getValue().result().isEmpty()
+                                ? null
+                                : one.getValue().result()));
     }
 
     static Map<String, Answer> fromJson(List<JsonFields> all) throws MalformedException {
         Map<String, Answer> read = new LinkedHashMap<>();
         for (JsonFields one : all) {
-            read.put(one.text("requestId", RingCommand.REQUEST_ID_CHARS_MAX),
-                    new Answer(one.text("reason", REASON_CHARS_MAX), one.textOr("result", ItemCatalogue.ITEMS_MAX, "")));
+            read.put(
+                    one.text("requestId", RingCommand.REQUEST_ID_CHARS_MAX),
+                    new Answer(
+                            one.text("reason", REASON_CHARS_MAX), one.textOr("result", ItemCatalogue.ITEMS_MAX, "")));
         }
         return read;
     }

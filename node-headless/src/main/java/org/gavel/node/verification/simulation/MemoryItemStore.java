@@ -54,7 +54,8 @@ public final class MemoryItemStore implements ItemStore {
 
     @Override
     public Optional<Row> find(String itemId) {
-        String soldIn = results.containsKey(itemId) ? results.get(itemId).claim().auctionId() : null;
+        String soldIn =
+                results.containsKey(itemId) ? results.get(itemId).claim().auctionId() : null;
         return Optional.ofNullable(items.get(itemId))
                 .map(item -> new Row(item, owners.get(itemId), claims.get(itemId), soldIn));
     }

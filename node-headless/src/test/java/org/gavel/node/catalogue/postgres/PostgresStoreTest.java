@@ -83,7 +83,8 @@ class PostgresStoreTest {
     @Test
     void shouldSkipInvalidRowsThatAppearAfterTheLatestScan() throws Exception {
         assertThat(store.skippedRows().count()).isZero();
-        postgres.execute("""
+        postgres.execute(
+                """
                 INSERT INTO gavel_items VALUES
                   ('a', 'Good', E'two\\nlines', 0, 1, 0), ('b', 'Negative', null, -1, 1, null),
                   ('c', repeat('x', 121), null, 1, 1, null), ('d', 'Long', repeat('x', 401), 1, 1, null),
@@ -101,7 +102,8 @@ class PostgresStoreTest {
 
     @Test
     void shouldReadAViewWithOtherTypesAndNeverWriteThroughIt() throws Exception {
-        postgres.execute("""
+        postgres.execute(
+                """
                 DROP TABLE gavel_items;
                 CREATE TABLE stock (sku int, name varchar(50), price numeric, step text);
                 INSERT INTO stock VALUES (1, 'Good', 12.50, '50'), (2, 'Fraction', 0.125, null), (3, 'Twin', 1, null),
@@ -198,7 +200,8 @@ class PostgresStoreTest {
 
     @Test
     void shouldStayAvailableWhileAScanIsSlow() throws Exception {
-        postgres.execute("""
+        postgres.execute(
+                """
                 DROP TABLE gavel_items;
                 CREATE VIEW gavel_items AS SELECT 'Bad' AS id, 'Slow' AS title, 1 AS start_price_cents
                   WHERE pg_advisory_xact_lock_shared(7)::text = ''""");

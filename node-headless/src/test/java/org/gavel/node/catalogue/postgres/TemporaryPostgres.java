@@ -159,8 +159,8 @@ public final class TemporaryPostgres implements AutoCloseable {
         builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
         if (builder.start().onExit().join().exitValue() != 0) {
             Path log = folder.resolve("server.log");
-            throw new IOException(
-                    program + " failed: " + Files.readString(output) + (Files.exists(log) ? Files.readString(log) : ""));
+            throw new IOException(program + " failed: " + Files.readString(output)
+                    + (Files.exists(log) ? Files.readString(log) : ""));
         }
     }
 

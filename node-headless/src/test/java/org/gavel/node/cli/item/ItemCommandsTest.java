@@ -135,9 +135,11 @@ class ItemCommandsTest {
     @Test
     void shouldSayThatALoneTitleWasTakenForAHeading() throws IOException {
         Files.writeString(
-                folder.resolve("a.csv"), "Title,Description,Start price,Reserve\nRug,Red,5,\nHat,Old,6,\nMystery box,,,\n");
+                folder.resolve("a.csv"),
+                "Title,Description,Start price,Reserve\nRug,Red,5,\nHat,Old,6,\nMystery box,,,\n");
         succeed("item import @a.csv");
-        assertThat(program.err).anyMatch(line -> line.contains("heading (row 4); if it is a lot, give it a start price"));
+        assertThat(program.err)
+                .anyMatch(line -> line.contains("heading (row 4); if it is a lot, give it a start price"));
     }
 
     @Test
@@ -232,7 +234,8 @@ class ItemCommandsTest {
     @Test
     void shouldDescribeTheCatalogueInStatus() {
         assertThat(succeed("status")).contains("catalogue: built in");
-        CatalogueStatus troubled = new CatalogueStatus("db/shop", "no connection", 2, List.of("row x"), 3, 0, "a conflict");
+        CatalogueStatus troubled =
+                new CatalogueStatus("db/shop", "no connection", 2, List.of("row x"), 3, 0, "a conflict");
         assertThat(CatalogueLines.status(troubled))
                 .containsExactly(
                         "catalogue: db/shop (unavailable)",

@@ -31,7 +31,10 @@ public class ExternalCatalogueContractTest extends CatalogueContract {
         ItemStore store = newStore();
         world.connect(host -> new DirectExecutor(host, store));
         world.startNodes(5);
-        assertThat(world.runUntil(() -> world.isSettled() && world.manager().inside().ringState().founded(), WAIT_MS))
+        assertThat(world.runUntil(
+                        () -> world.isSettled()
+                                && world.manager().inside().ringState().founded(),
+                        WAIT_MS))
                 .isTrue();
     }
 
@@ -58,7 +61,13 @@ public class ExternalCatalogueContractTest extends CatalogueContract {
             await(bidder.bid(auctionId, 50_00));
         }
         assertThat(world.runUntil(
-                        () -> world.manager().inside().ringState().external().obligations().isEmpty(), WAIT_MS))
+                        () -> world.manager()
+                                .inside()
+                                .ringState()
+                                .external()
+                                .obligations()
+                                .isEmpty(),
+                        WAIT_MS))
                 .isTrue();
     }
 

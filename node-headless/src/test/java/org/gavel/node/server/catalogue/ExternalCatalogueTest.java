@@ -95,7 +95,8 @@ class ExternalCatalogueTest {
         assertThatThrownBy(() -> start("vase")).hasMessageContaining("was sold in vase-1");
         RingState restored = new RingState();
         restored.restore(state().snapshot());
-        assertThat(restored.external().obligations()).isEqualTo(state().external().obligations());
+        assertThat(restored.external().obligations())
+                .isEqualTo(state().external().obligations());
 
         database.setFates(Fate.ANSWER_LOST);
         database.setDown(false);
@@ -119,7 +120,8 @@ class ExternalCatalogueTest {
         database.setDown(true);
         startCluster();
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL);
-        assertThat(await(seller.startSale(SaleRequest.of("evening", "Evening", terms))).auctionId())
+        assertThat(await(seller.startSale(SaleRequest.of("evening", "Evening", terms)))
+                        .auctionId())
                 .isEqualTo("evening-1");
         assertThat(state().external().obligations()).isEmpty();
     }
@@ -159,7 +161,11 @@ class ExternalCatalogueTest {
         until(() -> state().item("vase").isPresent());
         tables.edit(item("vase").withPrices(99_00L, null), null);
         assertThatThrownBy(() -> await(start)).hasMessageContaining("changed in the meantime");
-        assertThat(state().auction(start("vase")).orElseThrow().assignment().item().startPriceCents())
+        assertThat(state().auction(start("vase"))
+                        .orElseThrow()
+                        .assignment()
+                        .item()
+                        .startPriceCents())
                 .isEqualTo(99_00);
     }
 
@@ -212,7 +218,8 @@ class ExternalCatalogueTest {
         assertThat(status().invalidRowCount()).isEqualTo(1);
         assertThat(status().invalidRows()).singleElement().asString().contains("bad", "negative");
         assertThat(listed()).containsExactly("urn", "vase");
-        assertThatThrownBy(() -> start("bad")).hasMessageContaining("is not valid")
+        assertThatThrownBy(() -> start("bad"))
+                .hasMessageContaining("is not valid")
                 .hasMessageNotContaining("Cents");
         assertThatThrownBy(() -> start("unreadable")).hasMessageContaining("'gavel-node catalogue check' lists");
     }

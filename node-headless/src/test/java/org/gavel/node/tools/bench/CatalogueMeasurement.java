@@ -37,7 +37,8 @@ class CatalogueMeasurement {
     private static final String NO_MATCH_BEYOND_ASCII = "größe";
     private static final List<String> TEXTS = List.of("", "brass", "number 777", NO_MATCH, NO_MATCH_BEYOND_ASCII);
 
-    private static final String STOCK = """
+    private static final String STOCK =
+            """
             CREATE TABLE stock AS SELECT n AS sku,
               (ARRAY['Brass', 'Oak', 'Silver', 'Glass'])[n % 4 + 1] || ' thing number ' || n AS name,
               'As good as new, but the box is missing. Reference ' || md5(n::text) AS details,
@@ -46,7 +47,8 @@ class CatalogueMeasurement {
             """;
     private static final String TABLE =
             "INSERT INTO gavel_items SELECT 'item-' || sku, name, details, price * 100 FROM stock";
-    private static final String VIEW = """
+    private static final String VIEW =
+            """
             DROP TABLE gavel_items;
             CREATE VIEW gavel_items AS
               SELECT sku AS id, name AS title, details AS description, price * 100 AS start_price_cents FROM stock""";
@@ -68,7 +70,9 @@ class CatalogueMeasurement {
         postgres.execute(STOCK.replace("ROWS", Integer.toString(rows)) + items);
         postgres.execute("VACUUM ANALYZE");
         List<String> options = List.of(
-                "--catalogue=" + postgres.url(), "--catalogue-password-file=" + postgres.passwordFile(), "--founders=1");
+                "--catalogue=" + postgres.url(),
+                "--catalogue-password-file=" + postgres.passwordFile(),
+                "--founders=1");
         try (BenchGroup group = new BenchGroup(OwnProgram.current(), JvmFlags.SMALL_FOOTPRINT, options, null, false);
                 GavelClient client = group.client("searcher", Bench.BIDDER)) {
             LocalNode manager = group.startNode();
@@ -90,7 +94,11 @@ class CatalogueMeasurement {
                         (databaseCpuMs(postgres) - cpuBeforeMs) / (WARM_UPS + ROUNDS));
             }
             System.out.printf(
-                    Locale.ROOT, "%s of %d rows: %d MB resident%n", kind, rows, Machine.residentKb(manager.pid()) / 1024);
+                    Locale.ROOT,
+                    "%s of %d rows: %d MB resident%n",
+                    kind,
+                    rows,
+                    Machine.residentKb(manager.pid()) / 1024);
         }
     }
 

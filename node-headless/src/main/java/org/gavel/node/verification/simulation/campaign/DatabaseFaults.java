@@ -33,8 +33,8 @@ final class DatabaseFaults implements OperationObserver {
         this.coverage = coverage;
         random = new SplittableRandom(spec.seed() * 53 + 11);
         quietFromMs = spec.quietFromMs();
-        database.observe(fate ->
-                coverage.count("database calls: " + fate.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
+        database.observe(fate -> coverage.count(
+                "database calls: " + fate.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
         world.observe(this);
         nextPhase();
     }

@@ -62,7 +62,8 @@ public final class DatabaseCheck {
         if (!tables.claims().contains(claim)) {
             throw new Violation(
                     InvariantNames.CLAIM_HELD,
-                    auction.auctionId() + " is " + auction.stage().word() + ", but the database does not hold " + claim);
+                    auction.auctionId() + " is " + auction.stage().word() + ", but the database does not hold "
+                            + claim);
         }
         if (auction.stage() == AuctionStage.FINISHED) {
             Outcome end = outcome(auction);
@@ -92,7 +93,8 @@ public final class DatabaseCheck {
 
     /** Returns true if {@link #judge} would find nothing wrong. */
     public boolean isSettled() {
-        return world.manager() != null && violations(world.manager().inside().ringState()).isEmpty();
+        return world.manager() != null
+                && violations(world.manager().inside().ringState()).isEmpty();
     }
 
     /**
