@@ -78,7 +78,7 @@ final class LedgerReader {
         return readFrom(copy, entries, LAG_ATTEMPTS);
     }
 
-    /** Each reading extends the copy that it started with, so several may be under way at once. */
+    /** Each reading extends the copy that it started with, so several may be in flight at once. */
     private CompletableFuture<Ledger> readFrom(Copy before, long minEntries, int attempts) {
         return calls.call("ledger", GSON.toJson(before.next())).thenCompose(body -> {
             LedgerPage page = AuctionClient.read(body, LedgerPage.class);

@@ -178,7 +178,7 @@ public final class Changes {
                 : newNames(holders.get(0), name);
     }
 
-    /** The name also goes on the guest list, so that it outlasts a sale that is left out of the bills. */
+    /** The name is also put on the guest list, so that it outlasts a sale that is left out of the bills. */
     private List<Change.NewName> newNames(Guest guest, String name) {
         List<Bidder> bidders =
                 new ArrayList<>(ledger.guest(guest.reference()).orElse(guest).bidders());

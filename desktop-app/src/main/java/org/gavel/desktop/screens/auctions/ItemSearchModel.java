@@ -92,7 +92,7 @@ final class ItemSearchModel {
         }
     }
 
-    /** Returns to the state of a fresh form, and ignores the answer that is under way. */
+    /** Returns to the state of a fresh form, and ignores the answer that is in flight. */
     void clear() {
         text = "";
         shown = Position.first("");

@@ -24,7 +24,7 @@ import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.SaleResult;
 
-/** The state of one checkout desk: the guest at the counter, the entries under way and those that can be undone. */
+/** The state of one checkout desk: the guest at the counter, the entries in flight and those that can be undone. */
 final class CheckoutModel {
     /** A guest in a list. */
     record GuestRow(Bidder key, String paddle, String name, String due) {}
@@ -43,7 +43,7 @@ final class CheckoutModel {
 
     private int highlighted;
     private Message outcome = Message.NONE;
-    /** Whether the outcome is a failure, which the answer to another entry under way must not replace. */
+    /** Whether the outcome is a failure, which the answer to another entry in flight must not replace. */
     private boolean failed;
 
     /**

@@ -51,7 +51,7 @@ public final class LedgerModel {
         return trouble;
     }
 
-    /** Reads the ledger if that is due and no read is under way. */
+    /** Reads the ledger if that is due and no read is in flight. */
     public void poll(long nowMs) {
         if (reading != null || nowMs < dueMs) {
             return;

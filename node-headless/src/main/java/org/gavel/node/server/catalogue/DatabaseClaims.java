@@ -83,7 +83,7 @@ public final class DatabaseClaims {
         }
         if (row.claim() != null) {
             return item + " is claimed by auction " + row.claim().auctionId() + " of cluster instance "
-                    + row.claim().clusterId() + "; if that cluster is gone for good, see 'catalogue --help'";
+                    + row.claim().clusterId() + "; if that cluster is gone permanently, see 'catalogue --help'";
         }
         return row.item()
                 .complaint()
@@ -99,7 +99,7 @@ public final class DatabaseClaims {
     }
 
     /**
-     * Claims the auction's item unless that is done or under way. If the database refuses, the auction lapses. If it
+     * Claims the auction's item unless that is done or in flight. If the database refuses, the auction lapses. If it
      * does not answer, the caller has to try again.
      */
     public void claim(DirectoryEntry auction, Runnable onConfirmed) {
