@@ -47,19 +47,20 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         List<Operation> clock = new ArrayList<>();
         for (long turn = 0; turn <= returns && sale.way() != SaleWay.LIVE; turn++) {
             if (sale.way() == SaleWay.TIMED) {
-                clock.add(ofClock(Op.NEXT, 0));
+                clock.add(ofClock(Op.NEXT));
             }
-            clock.add(ofClock(Op.RESUME, 0));
+            clock.add(ofClock(Op.RESUME));
         }
         operations.stream()
                 .filter(o -> o.op() == Op.RESTORE && !o.isAnswered() && sale.way() != SaleWay.SILENT)
-                .forEach(o -> clock.add(ofClock(Op.RESTORE, o.invokedAt())));
+                .forEach(o -> clock.add(ofClock(Op.RESTORE)));
         Stream.generate(Operation::end).limit(openings + returns + 2).forEach(clock::add);
         return List.copyOf(clock);
     }
 
-    private static Operation ofClock(Op op, int invokedAt) {
-        return new Operation("", op, Uid.NOBODY, 0, null, invokedAt, Operation.NEVER);
+    /** The search expects operations in the order of their calls, so all of the clock's are called at the start. */
+    private static Operation ofClock(Op op) {
+        return new Operation("", op, Uid.NOBODY, 0, null, 0, Operation.NEVER);
     }
 
     @Override

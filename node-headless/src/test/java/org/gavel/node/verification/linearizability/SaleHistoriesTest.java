@@ -92,6 +92,16 @@ class SaleHistoriesTest {
     }
 
     @Test
+    void shouldAcceptARestoreWithoutAnAnswer() throws Exception {
+        listAndOpen("live");
+        bid("ana", "12", 10, "accepted");
+        clerk("withdraw", "12");
+        addCall("clara", "restore", "evening-1/12", "", "");
+        bid("bo", "12", 11, "accepted");
+        assertValid();
+    }
+
+    @Test
     void shouldAcceptASaleInWhichTheClerkUndoesMistakes() throws Exception {
         listAndOpen("live");
         bid("ana", "12", 10, "accepted");
