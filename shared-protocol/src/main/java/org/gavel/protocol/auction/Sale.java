@@ -117,7 +117,7 @@ final class Sale {
         return lotTime(timeMs) + terms.eachMs();
     }
 
-    /** Returns the time on the lots' clock, which stands still during a pause. */
+    /** Returns the time on the lots' clock, which stops during a pause. */
     private long lotTime(long timeMs) {
         return pausedAtMs < 0 ? timeMs : pausedAtMs;
     }

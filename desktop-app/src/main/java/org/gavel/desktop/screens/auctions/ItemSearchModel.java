@@ -225,7 +225,7 @@ final class ItemSearchModel {
         onChange.run();
     }
 
-    /** Items with the same title are told apart by their IDs. */
+    /** The IDs distinguish items with the same title. */
     private static Row row(ItemInfo item, List<ItemInfo> all) {
         boolean repeated =
                 all.stream().anyMatch(other -> other != item && other.title().equals(item.title()));

@@ -385,7 +385,7 @@ public final class RingState implements StateMachine {
         return answerTo(requestId, "");
     }
 
-    /** The ledger remembers its requests for good, so an entry is not repeated however late its request comes again. */
+    /** The ledger keeps its request IDs permanently, so even a very late retry does not repeat an entry. */
     private Optional<RingOutcome> answerTo(String requestId, String type) {
         return ledger.numberOf(requestId) > 0 ? Optional.of(new RingOutcome(type, true, "", 0, "", true, "")) : answers.of(requestId, type);
     }
