@@ -37,6 +37,9 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <postgresql.version>42.7.15</postgresql.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <jetty.version>12.1.16</jetty.version>
+    <qrcodegen.version>1.8.0</qrcodegen.version>
+    <thumbnailator.version>0.4.21</thumbnailator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <prometheus.version>1.10.0</prometheus.version>
     <javafx.version>21.0.12</javafx.version>
@@ -50,6 +53,8 @@
     <junit.version>5.14.0</junit.version>
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.4.1</archunit.version>
+    <zxing.version>3.5.4</zxing.version>
+    <selenium.version>4.55.0</selenium.version>
   </properties>
 
   <dependencyManagement>
@@ -69,6 +74,11 @@
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><version>${fastexcel.version}</version></dependency>
       <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>${fastexcel.version}</version></dependency>
+      <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty.version}</version></dependency>
+      <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId><version>${qrcodegen.version}</version></dependency>
+      <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId><version>${thumbnailator.version}</version></dependency>
+      <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><version>${zxing.version}</version></dependency>
+      <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version></dependency>
       <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${javafx.version}</version></dependency>
       <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version></dependency>

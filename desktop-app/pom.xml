@@ -44,6 +44,7 @@
     <!-- Not for tests alone: renders a picture where there is no display. -->
     <dependency><groupId>org.testfx</groupId><artifactId>openjfx-monocle</artifactId></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
