@@ -1,0 +1,50 @@
+package org.gavel.node.web.view;
+
+import java.util.List;
+
+/**
+ * One lot as every guest may see it.
+ *
+ * @param lot the lot number
+ * @param stateSeq the auction's seq at which {@code status} last changed, or a later one if this node cannot tell
+ * @param textSeq the same for {@code text}
+ * @param recentBids the latest bids that this node has seen, newest first
+ */
+public record LotView(String lot, Text text, Status status, long stateSeq, long textSeq, List<Bid> recentBids) {
+    /** The fields that rarely change. All but the title may be null; {@code picture} is an ID. */
+    public record Text(String title, String description, String seller, String picture) {}
+
+    /**
+     * The fields that bidding changes.
+     *
+     * @param state waiting, open, sold, passed or withdrawn
+     * @param reserveMet null if the lot has no reserve
+     * @param minimumCents 0 while the lot is not open
+     * @param leaderName null without a bid
+     * @param paddle the high bidder's paddle, or 0
+     * @param endsAtMs by the sale's clock; 0 if no clock ends the lot
+     * @param buyNowCents 0 unless buy now is on offer
+     * @param confirmAboveCents a bid above this amount is probably a slip; 0 while the lot is not open
+     */
+    public record Status(
+            String state,
+            Boolean reserveMet,
+            long priceCents,
+            long minimumCents,
+            long bids,
+            String leaderName,
+            int paddle,
+            int calls,
+            long endsAtMs,
+            long soldAtMs,
+            long buyNowCents,
+            long confirmAboveCents) {}
+
+    /** An accepted bid, with its time by the sale's clock. */
+    public record Bid(String name, int paddle, long amountCents, long timeMs) {}
+
+    /** Returns the seq of the latest change of any field. */
+    public long seq() {
+        return Math.max(stateSeq, textSeq);
+    }
+}

@@ -1,0 +1,62 @@
+package org.gavel.node.web.view;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What a web node knows about its cluster, and what it does there for guests. Every method may be called from any
+ * thread, and none blocks. Futures complete, and listeners run, on the client's thread, which they must not block.
+ * A future fails with a {@link org.gavel.protocol.client.ClientException} if the cluster does not answer, and with a
+ * {@link GuestRefusal} if the request is refused for good.
+ */
+public interface WebModel {
+    /** Hears of changes, once for all that happened in one pass of the client's event loop. */
+    interface Listener {
+        /** Reports a new view of a sale; {@code before} is null if the sale is new to this node. */
+        default void onSale(SaleView before, SaleView after) {}
+
+        /** Reports that a sale was added to {@link #sales} or removed from it. */
+        default void onSales() {}
+
+        /** Reports that the {@link #account} of the guest with this paddle may have changed. */
+        default void onAccount(int paddle) {}
+
+        /** Reports that {@link #event} has changed. */
+        default void onEvent() {}
+    }
+
+    void addListener(Listener listener);
+
+    /** Returns what is known about the cluster as a whole. */
+    EventView event();
+
+    /** Returns the running and recently finished sales and single auctions, oldest first. */
+    List<SaleView> sales();
+
+    /** Returns a sale that this node follows or has kept. */
+    Optional<SaleView> sale(String saleId);
+
+    /** Returns a sale, and asks the cluster first if this node does not know it, since it may just have started. */
+    CompletableFuture<Optional<SaleView>> findSale(String saleId);
+
+    /** Returns the present reading of the sale's clock. */
+    long timeMs(SaleView sale);
+
+    /** Returns the guest who owns this token. An unknown token makes the node read the directory again first. */
+    CompletableFuture<Optional<GuestView>> guest(String token);
+
+    /** Checks a guest in. A repeat with the same token returns the same guest. */
+    CompletableFuture<GuestView> checkIn(String name, String token);
+
+    /**
+     * Places a bid for a guest, exactly once for each key. The future stays incomplete for as long as the auction has
+     * no auctioneer, so the caller sets its own time limit. When it completes, the views already show the bid.
+     *
+     * @param key the guest's idempotency key
+     */
+    CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, Offer offer, String key);
+
+    /** Returns the guest's own lots, maximums and bills. Equal accounts mean that nothing has changed. */
+    Account account(GuestView guest);
+}
