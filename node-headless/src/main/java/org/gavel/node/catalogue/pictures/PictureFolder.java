@@ -1,0 +1,142 @@
+package org.gavel.node.catalogue.pictures;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.gavel.node.text.SystemText;
+
+/**
+ * Matches the pictures in a folder to lots. A file is named by the list's photo column or by the lot's number, as in
+ * 12.jpg, 12a.png or lot_012.jpeg. Case and the extension do not matter.
+ */
+public final class PictureFolder {
+    private static final Pattern NUMBERED =
+            Pattern.compile("(?:lot|los|nr|no|item)?[ ._#-]*0*(\\d+[a-z]?)(?![\\da-z]).*");
+
+    /** A picture file with its name in the form that is compared. */
+    private record Entry(Path file, String name, PictureFormat format) {
+        static Optional<Entry> of(Path file) {
+            String name = key(nameOf(file));
+            // macOS puts a hidden ._12.jpg beside 12.jpg on a memory stick.
+            return name.startsWith(".") || Files.isDirectory(file)
+                    ? Optional.empty()
+                    : formatOf(name).map(format -> new Entry(file, name, format));
+        }
+    }
+
+    private final Path path;
+    private final List<Entry> entries;
+    private final Map<String, Entry> byName = new HashMap<>();
+    private final Map<String, Entry> byStem = new HashMap<>();
+    private final Map<String, Entry> byNumber = new HashMap<>();
+
+    private PictureFolder(Path path, List<Entry> entries) {
+        this.path = path;
+        this.entries = entries;
+        for (Entry entry : entries) {
+            byName.putIfAbsent(entry.name, entry);
+            byStem.merge(stem(entry.name), entry, PictureFolder::preferReadable);
+            number(stem(entry.name)).ifPresent(number -> byNumber.merge(number, entry, PictureFolder::preferReadable));
+        }
+    }
+
+    /** Lists a folder, without its subfolders. No picture is opened. */
+    public static PictureFolder read(Path folder) throws IOException {
+        try (Stream<Path> all = Files.list(folder)) {
+            return new PictureFolder(
+                    folder,
+                    all.flatMap(file -> Entry.of(file).stream())
+                            .sorted(Comparator.comparing((Entry entry) -> stem(entry.name))
+                                    .thenComparing(Entry::file))
+                            .toList());
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** Returns the number of picture files. */
+    public int size() {
+        return entries.size();
+    }
+
+    /** Returns all picture files, by name. */
+    public List<Path> files() {
+        return entries.stream().map(Entry::file).toList();
+    }
+
+    /**
+     * Returns a lot's picture file. It is in a format that Gavel cannot read only if the lot has no other.
+     *
+     * @param photo the lot's cell of the photo column, or null
+     */
+    public Optional<Path> file(String lot, String photo) {
+        return candidates(lot, photo).reduce(PictureFolder::preferReadable).map(Entry::file);
+    }
+
+    /** Returns a file's name without its folder. */
+    static String nameOf(Path file) {
+        String whole = SystemText.name(file);
+        return whole.substring(whole.lastIndexOf(file.getFileSystem().getSeparator()) + 1);
+    }
+
+    /** Returns the number at the start of a file's name, without leading zeros. */
+    static Optional<String> numberIn(Path file) {
+        return number(stem(key(nameOf(file))));
+    }
+
+    /** Returns a lot's number in the form of {@link #numberIn}. */
+    static String plainNumber(String lot) {
+        return key(lot).replaceFirst("^0+(?=\\d)", "");
+    }
+
+    /** Returns whether two files differ only in their extension, as an original and its export do. */
+    static boolean haveSameStem(Path one, Path other) {
+        return stem(key(nameOf(one))).equals(stem(key(nameOf(other))));
+    }
+
+    /** Lists the best match first, so that 12.jpg takes precedence over "12 from behind.jpg". */
+    private Stream<Entry> candidates(String lot, String photo) {
+        String cell = key(photo == null ? "" : photo).replace('\\', '/');
+        String name = cell.substring(cell.lastIndexOf('/') + 1);
+        return Stream.of(byName.get(name), byStem.get(stem(name)), byStem.get(key(lot)), byNumber.get(plainNumber(lot)))
+                .flatMap(Stream::ofNullable);
+    }
+
+    private static Entry preferReadable(Entry first, Entry second) {
+        return first.format.isReadable() || !second.format.isReadable() ? first : second;
+    }
+
+    private static Optional<String> number(String stem) {
+        Matcher number = NUMBERED.matcher(stem);
+        return number.matches() ? Optional.of(number.group(1)) : Optional.empty();
+    }
+
+    private static Optional<PictureFormat> formatOf(String name) {
+        int dot = name.lastIndexOf('.');
+        return dot > 0 ? PictureFormat.ofExtension(name.substring(dot + 1)) : Optional.empty();
+    }
+
+    private static String stem(String name) {
+        return formatOf(name).isPresent() ? name.substring(0, name.lastIndexOf('.')) : name;
+    }
+
+    /** macOS stores an accent as a character of its own, and spreadsheets do not. */
+    private static String key(String name) {
+        return Normalizer.normalize(name.strip(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
+    }
+}
