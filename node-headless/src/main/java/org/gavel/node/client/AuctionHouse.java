@@ -81,6 +81,23 @@ public interface AuctionHouse extends AutoCloseable {
     /** @param note or null */
     CompletableFuture<BidResult> bid(String auctionId, long amountCents, String note);
 
+    /**
+     * Sets, raises or lowers the amount up to which an auction of one item bids for this bidder. {@link #quote} shows it
+     * afterwards. For a lot, {@link #say} takes {@link SaleWord#maximum}.
+     */
+    default CompletableFuture<BidResult> bidMaximum(String auctionId, long maximumCents) {
+        return say(auctionId, SaleWord.maximum("", maximumCents, 0));
+    }
+
+    /**
+     * Buys the item of an auction at once. For a lot, {@link #say} takes {@link SaleWord#buyNow}.
+     *
+     * @param priceCents the price that the buyer saw, from {@link Quote#buyNowCents}
+     */
+    default CompletableFuture<BidResult> buyNow(String auctionId, long priceCents) {
+        return say(auctionId, SaleWord.buyNow("", priceCents, 0));
+    }
+
     /** Starts a sale of many lots; {@link #say} brings its list and begins it. */
     default CompletableFuture<StartResult> startSale(SaleRequest request) {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support sales of many lots"));

@@ -10,9 +10,9 @@ import org.gavel.protocol.wire.MalformedException;
  * A command to an auction, as it stands in the body of a log entry. Clients submit join, leave, bid and what {@link SaleWord} lists; open, close and go-on come
  * from the auctioneer alone.
  *
- * @param type        {@code open, join, leave, bid, close, go-on}, a {@link SaleWord}'s, or a word that no rule knows
+ * @param type        {@code open, join, leave, bid, maximum, buy-now, close, go-on}, a {@link SaleWord}'s, or a word that no rule knows
  * @param name        join: the client's name; bid: the name to join with implicitly; empty if none was given
- * @param amountCents of a bid, else 0
+ * @param amountCents of a bid, a maximum or a buy-now, else 0
  * @param terms       of an open, else null
  * @param word        what is said to a sale of many lots, a bid for one of them included; else null
  * @param paddle      join: the paddle that the cluster allotted, or -1 if it could not be asked; else 0
@@ -24,6 +24,8 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     private static final int NAME_CHARS_READ_MAX = 1_000;
     /** How {@link #bid} begins. */
     private static final byte[] USUAL_BID = "{\"type\":\"bid\",\"amountCents\":".getBytes(StandardCharsets.US_ASCII);
+    /** How {@link SaleWord#maximum} begins. */
+    private static final byte[] MAXIMUM = "{\"type\":\"maximum\"".getBytes(StandardCharsets.US_ASCII);
 
     /** Creates a command that asks for no paddle. */
     public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word) {
@@ -83,6 +85,11 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
         return new FlatJsonWriter().field("type", "go-on").bytes();
     }
 
+    /** Returns true if the body that begins at {@code start} was written by {@link SaleWord#maximum}, without parsing it. */
+    public static boolean isMaximum(byte[] bytes, int start) {
+        return new FlatJsonReader(bytes, start).takes(MAXIMUM);
+    }
+
     /** Reads a body; a {@link MalformedException} says what is wrong with it. */
     public static AuctionCommand parse(byte[] body) throws MalformedException {
         return parse(body, 0);
@@ -130,7 +137,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
             case "open" -> {
                 return new AuctionCommand(type, "", 0, AuctionTerms.fromJson(in));
             }
-            case "bid" -> {
+            case "bid", "maximum", "buy-now" -> {
                 in.textOr("note", NOTE_CHARS_MAX, "");
                 return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), in.number("amountCents"), null,
                         in.has("lot") || in.has("paddle") ? SaleWord.parse(type, in) : null);

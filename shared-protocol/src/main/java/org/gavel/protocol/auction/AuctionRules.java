@@ -11,16 +11,13 @@ import org.gavel.protocol.identity.Uid;
 final class AuctionRules {
     private AuctionRules() {}
 
-    /** Checks a bid in an auction of one item at the given auction time. */
-    static Optional<Reason> checkBid(AuctionState auction, long timeMs, Uid client, long amountCents) {
+    /** Checks that a client may bid in an auction of one item at the given auction time. */
+    static Optional<Reason> checkItem(AuctionState auction, long timeMs, Uid client) {
         Optional<Reason> closed = checkOpen(auction, timeMs);
         if (closed.isPresent()) {
             return closed;
         }
-        if (client.equals(auction.terms().seller())) {
-            return reject(ReasonCode.OWN_ITEM);
-        }
-        return checkAmount(auction.standing(), auction.terms().item().incrementCents(), amountCents);
+        return client.equals(auction.terms().seller()) ? reject(ReasonCode.OWN_ITEM) : Optional.empty();
     }
 
     /** Checks that an amount is valid and reaches the minimum bid. */
@@ -50,7 +47,10 @@ final class AuctionRules {
         return switch (auction.phase()) {
             case PENDING -> reject(ReasonCode.NOT_OPEN_YET);
             case CLOSED -> reject(auction.sold() ? ReasonCode.CLOSED : ReasonCode.CLOSED_UNSOLD, standing.priceCents());
-            case RUNNING -> checkTime(standing.endsAtMs(), timeMs);
+            case RUNNING ->
+                auction.isBought()
+                        ? reject(ReasonCode.BOUGHT, standing.priceCents())
+                        : checkTime(standing.endsAtMs(), timeMs);
         };
     }
 

@@ -20,9 +20,16 @@ import org.gavel.protocol.wire.MalformedException;
  * @param reason       why it was cancelled or not sold, else {@link Reason#NONE}
  * @param participants in the order of their joining
  * @param sale         its lots, if it sells many; else null
+ * @param highBid      the high bidder's maximum, and how the highest bid came about, in an auction of one item
  */
 public record AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing standing, CommandId leadingBid, long timeMs, boolean sold,
-                              Reason reason, List<Participant> participants, SaleSnapshot sale) {
+                              Reason reason, List<Participant> participants, SaleSnapshot sale, HighBid highBid) {
+    /** Creates a snapshot whose highest bid, if any, is a plain one. */
+    public AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing standing, CommandId leadingBid, long timeMs, boolean sold,
+                           Reason reason, List<Participant> participants, SaleSnapshot sale) {
+        this(terms, phase, standing, leadingBid, timeMs, sold, reason, participants, sale, HighBid.PLAIN);
+    }
+
     /** Who has bid or was handed a paddle, and what became of the lots: enough for results and bills. */
     AuctionSnapshot asRecord() {
         return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants.stream().filter(one -> one.bids() > 0 || Participant.isInTheRoom(one.uid())).toList(),
@@ -40,7 +47,7 @@ public record AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing s
         Json.add(json, "state", phase.word(), "priceCents", standing.priceCents(), "leader", hex(standing.leader()), "leaderName", standing.leaderName(),
             "minimumCents", standing.minimumCents(), "bids", standing.bids(), "endsAtMs", standing.endsAtMs(), Outcome.LEADER_SESSION, led ? hex(new Uid(leadingBid.session())) : null,
             Outcome.LEADER_SEQUENCE, led ? leadingBid.sequence() : null, "timeMs", timeMs, "sold", sold, Reason.TEXT_FIELD, reason.text());
-        return JsonFields.bytes(Json.add(reason.addTo(json),
+        return JsonFields.bytes(Json.add(reason.addTo(highBid.addTo(json)),
             "participants", Json.array(participants, AuctionSnapshot::toJson), "sale", sale == null ? null : sale.toJson()));
     }
 
@@ -64,7 +71,7 @@ public record AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing s
         }
         return new AuctionSnapshot(terms, in.word("state", AuctionPhase.class), standing, leadingBid(in, standing), in.number("timeMs"),
                 in.flagOr("sold", false), Reason.fromJson(in), participants,
-                in.has("sale") ? SaleSnapshot.fromJson(in.object("sale", "the sale")) : null);
+                in.has("sale") ? SaleSnapshot.fromJson(in.object("sale", "the sale")) : null, HighBid.fromJson(in));
     }
 
     private static CommandId leadingBid(JsonFields in, Standing standing) throws MalformedException {

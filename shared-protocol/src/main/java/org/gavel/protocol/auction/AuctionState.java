@@ -22,6 +22,7 @@ public final class AuctionState {
     private AuctionPhase phase = AuctionPhase.PENDING;
     private Standing standing = Standing.NONE;
     private CommandId leadingBid = CommandId.NONE;
+    private HighBid highBid = HighBid.PLAIN;
     private long timeMs;
     private boolean sold;
     private Reason reason = Reason.NONE;
@@ -50,7 +51,7 @@ public final class AuctionState {
             return outcome("unknown", Result.REJECTED, client, 0, ReasonCode.MALFORMED_COMMAND.with());
         }
         switch (command.type()) {
-            case "bid" -> {
+            case "bid", "maximum", "buy-now" -> {
                 return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : bid(id, command);
             }
             case "join" -> {
@@ -76,7 +77,7 @@ public final class AuctionState {
     }
 
     private Outcome foreign(AuctionCommand command, Uid client, ReasonCode rule) {
-        return outcome(command.type(), Result.REJECTED, client, command.amountCents(), rule.with(command.type()));
+        return outcome(command.type(), Result.REJECTED, client, command.type().equals("bid") ? command.amountCents() : 0, rule.with(command.type()));
     }
 
     private Outcome open(AuctionTerms opened) {
@@ -118,46 +119,55 @@ public final class AuctionState {
         return new Outcome("leave", Result.ACCEPTED, client, leaver.name(), 0, standing, false, "");
     }
 
+    /** Applies a bid, a maximum or a buy-now. */
     private Outcome bid(CommandId id, AuctionCommand command) {
         Uid client = id.client();
+        BidKind kind = BidKind.ofType(command.type());
         long amountCents = command.amountCents();
         if (sale != null) {
-            return say(id, command.word() == null ? SaleWord.bid("", amountCents, 0) : command.word());
+            return say(id, command.word() == null ? SaleWord.bid(kind, "", amountCents, 0) : command.word());
         }
-        Optional<Reason> refusal = AuctionRules.checkBid(this, timeMs, client, amountCents);
+        Optional<Reason> refusal = AuctionRules.checkItem(this, timeMs, client);
+        if (refusal.isEmpty()) {
+            refusal = PriceRules.of(terms.item()).check(kind, standing, client, amountCents);
+        }
         if (refusal.isEmpty() && bidders.of(client) == null) {
             refusal = bidders.checkAdmission(client, command.name());
         }
         if (refusal.isPresent()) {
-            return outcome("bid", Result.REJECTED, client, amountCents, refusal.get());
+            return told(CommandResult.rejectedBid(kind, amountCents, null, null, refusal.get()), client);
         }
         Participant bidder = bidders.of(client) == null ? bidders.admitted(client, command.name(), false) : bidders.of(client);
-        bidders.put(bidder.withBid());
-        leadingBid = id;
-        standing = standing.withBid(amountCents, client, bidder.name(), terms.item().incrementCents(),
-                AuctionRules.endAfterBid(terms, standing.endsAtMs(), timeMs));
-        return new Outcome("bid", Result.ACCEPTED, client, bidder.name(), amountCents, standing, false, "");
+        BidEffect effect = PriceRules.of(terms.item()).place(kind, standing, highBid.maximumCents(), bidder, amountCents);
+        bidders.put(effect.placesBid() ? bidder.withBid() : bidder);
+        highBid = highBid.after(kind, effect);
+        leadingBid = effect.isWonBy(client) ? id : leadingBid;
+        if (effect.placesBid()) {
+            // A buy-now moves the end to the present, so the auctioneer appends the close at once.
+            standing = effect.after().withEnd(highBid.bought() ? timeMs : AuctionRules.endAfterBid(terms, standing.endsAtMs(), timeMs));
+        }
+        return told(CommandResult.acceptedBid(kind, effect, null, bidder, bidders), client);
     }
 
     /** What is said to a sale of many lots. */
     private Outcome say(CommandId id, SaleWord word) {
         Optional<Reason> closed = AuctionRules.checkOpen(this, timeMs);
-        CommandResult ruling = closed.isPresent() ? CommandResult.rejected(word.type(), closed.get()) : sale.apply(id, word, timeMs);
+        CommandResult ruling = closed.isPresent() ? CommandResult.rejected(word, null, null, closed.get()) : sale.apply(id, word, timeMs);
         if (ruling.accepted() && word.type().equals("end")) {
             return finish();
         }
-        return told(ruling, id.client(), word.amountCents());
+        return told(ruling, id.client());
     }
 
     /** Of a lot the standing is that lot's; of the whole sale that of all lots together. */
-    private Outcome told(CommandResult ruling, Uid by, long amountCents) {
-        standing = sale.standing(standing.endsAtMs());
+    private Outcome told(CommandResult ruling, Uid by) {
+        standing = sale == null ? standing : sale.standing(standing.endsAtMs());
         Participant bidder = ruling.bidder() != null ? ruling.bidder() : bidders.of(by);
         Uid whose = ruling.bidder() != null ? ruling.bidder().uid() : by;
         Participant leader = ruling.lot() == null ? null : bidders.of(ruling.lot().standing().leader());
         return new Outcome(ruling.type(), ruling.accepted() ? Result.ACCEPTED : Result.REJECTED, whose,
-                bidder != null ? bidder.shownName() : whose.isNobody() ? "" : whose.shortForm(), amountCents, ruling.lot() == null ? standing : ruling.lot().standing(), false,
-                ruling.reason(), CommandId.NONE, ruling.lot() == null ? "" : ruling.lot().lot().number(), leader == null ? 0 : leader.paddle());
+                bidder != null ? bidder.shownName() : whose.isNobody() ? "" : whose.shortForm(), ruling.amountCents(), ruling.lot() == null ? standing : ruling.lot().standing(), false,
+                ruling.reason(), CommandId.NONE, ruling.lot() == null ? "" : ruling.lot().lot().number(), leader == null ? 0 : leader.paddle(), ruling.details());
     }
 
     private Outcome goOn() {
@@ -172,7 +182,7 @@ public final class AuctionState {
         if (phase == AuctionPhase.RUNNING && sale != null) {
             CommandResult ruling = timeMs < standing.endsAtMs() ? sale.tick(timeMs) : sale.closeOne(timeMs);
             if (ruling != null) {
-                return told(ruling, Uid.NOBODY, 0);
+                return told(ruling, Uid.NOBODY);
             }
             if (sale.isDone()) {
                 return finish();
@@ -189,6 +199,7 @@ public final class AuctionState {
 
     private Outcome finish() {
         phase = AuctionPhase.CLOSED;
+        highBid = highBid.withoutMaximum();
         sold = sale == null && AuctionRules.isSold(terms, standing);
         if (sale != null) {
             standing = sale.standing(timeMs);
@@ -200,10 +211,14 @@ public final class AuctionState {
     }
 
     private Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why) {
+        return outcome(type, result, by, amountCents, why, type.equals("closed") ? highBid.details() : BidDetails.NONE);
+    }
+
+    private Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why, BidDetails details) {
         Participant participant = bidders.of(by);
         String name = participant != null ? participant.name() : by.isNobody() ? "" : by.shortForm();
         return new Outcome(type, result, by, name, amountCents, standing, sold && type.equals("closed"), why,
-                type.equals("closed") ? leadingBid : CommandId.NONE, "", 0);
+                type.equals("closed") ? leadingBid : CommandId.NONE, "", 0, details);
     }
 
     /** When the auctioneer has to say that it is time, in auction time: this auction ends then, or one of its lots does, or the next one comes. */
@@ -219,6 +234,20 @@ public final class AuctionState {
     /** Returns true if this is a sale of many lots and the client is one of its clerks. */
     public boolean isClerk(Uid client) {
         return sale != null && sale.isClerk(client);
+    }
+
+    /**
+     * Returns the maximum of this bidder, or 0 if the bidder is not winning or has none. Nobody else may be shown it.
+     *
+     * @param lot the lot's number; an auction of one item ignores it
+     */
+    public long maximumOf(Uid bidder, String lot) {
+        return sale != null ? sale.maximumOf(bidder, lot) : bidder.equals(standing.leader()) ? highBid.maximumCents() : 0;
+    }
+
+    /** Returns true if the single item was bought at its buy-now price. The auction then waits only for its close. */
+    boolean isBought() {
+        return highBid.bought();
     }
 
     /** Null while pending. */
@@ -267,7 +296,7 @@ public final class AuctionState {
     }
 
     public AuctionSnapshot snapshot() {
-        return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants(), sale == null ? null : sale.snapshot());
+        return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants(), sale == null ? null : sale.snapshot(), highBid);
     }
 
     /** Puts a snapshot's state in place of the present one. */
@@ -276,6 +305,7 @@ public final class AuctionState {
         phase = snapshot.phase();
         standing = snapshot.standing();
         leadingBid = snapshot.leadingBid();
+        highBid = snapshot.highBid();
         timeMs = snapshot.timeMs();
         sold = snapshot.sold();
         reason = snapshot.reason();

@@ -1,19 +1,59 @@
 package org.gavel.protocol.auction;
 
 /**
- * The result of a command to a sale, or of a step that the sale's clock triggered.
+ * The result of a bid, of another command to a sale, or of a step that the sale's clock triggered.
  *
  * @param lot the lot that it concerns, or null
  * @param bidder the bidder that it concerns, or null for the sender of the command
  * @param reason why the command was rejected, or the remark on an accepted command; otherwise {@link Reason#NONE}
+ * @param amountCents the bid that everybody sees under the bidder's name, or 0
  */
-record CommandResult(String type, boolean accepted, LotState lot, Participant bidder, Reason reason) {
+record CommandResult(
+        String type,
+        boolean accepted,
+        LotState lot,
+        Participant bidder,
+        Reason reason,
+        long amountCents,
+        BidDetails details) {
+    /** Creates the result of a command that is not a bid. */
+    CommandResult(String type, boolean accepted, LotState lot, Participant bidder, Reason reason) {
+        this(type, accepted, lot, bidder, reason, 0, BidDetails.NONE);
+    }
+
     static CommandResult rejected(String type, Reason reason) {
         return new CommandResult(type, false, null, null, reason);
     }
 
     static CommandResult rejected(String type, ReasonCode code, Object... arguments) {
         return rejected(type, code.with(arguments));
+    }
+
+    /** Rejects any command to a sale. */
+    static CommandResult rejected(SaleWord word, LotState lot, Participant bidder, Reason reason) {
+        return word.bidKind() == null
+                ? new CommandResult(word.type(), false, lot, bidder, reason)
+                : rejectedBid(word.bidKind(), word.amountCents(), lot, bidder, reason);
+    }
+
+    /** Rejects a bid. The amount of a maximum is left out, because all participants receive the outcome. */
+    static CommandResult rejectedBid(BidKind kind, long amountCents, LotState lot, Participant bidder, Reason reason) {
+        return kind == BidKind.MAXIMUM
+                ? new CommandResult(kind.type(), false, lot, bidder, reason)
+                : new CommandResult("bid", false, lot, bidder, reason, amountCents, BidDetails.of(kind));
+    }
+
+    /** Accepts a bid. A maximum that moves the price looks like a plain bid of the amount that it has placed. */
+    static CommandResult acceptedBid(
+            BidKind kind, BidEffect effect, LotState lot, Participant bidder, Bidders bidders) {
+        return new CommandResult(
+                effect.placesBid() ? "bid" : kind.type(),
+                true,
+                lot,
+                bidder,
+                Reason.NONE,
+                effect.amountCentsOf(bidder.uid()),
+                effect.details(kind, bidder, bidders));
     }
 
     static CommandResult done(String type, LotState lot) {

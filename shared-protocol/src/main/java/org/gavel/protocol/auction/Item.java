@@ -19,13 +19,20 @@ import org.gavel.protocol.wire.MalformedException;
  * @param incrementCents  by how much a bid must exceed the one before, 1 or more
  * @param reserveCents    below this it is not sold, or null
  * @param sale            the terms of a sale of many lots, which the item stands for; null for one thing
+ * @param buyNowCents     the price at which a bidder can buy it at once, or null
  */
-public record Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, SaleTerms sale) {
+public record Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, SaleTerms sale,
+                   Long buyNowCents) {
     public static final int ID_CHARS_MAX = 40;
     public static final int TITLE_CHARS_MAX = 120;
     /** {@code ItemCatalogue.ITEMS_MAX} reckons with it. */
     public static final int DESCRIPTION_CHARS_MAX = 400;
     private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0," + (ID_CHARS_MAX - 1) + "}");
+
+    /** Creates an item without a buy-now price. */
+    public Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, SaleTerms sale) {
+        this(id, title, description, startPriceCents, incrementCents, reserveCents, sale, null);
+    }
 
     /** One thing. */
     public Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
@@ -47,8 +54,13 @@ public record Item(String id, String title, String description, long startPriceC
         return Stream.of(idComplaint(), titleComplaint(), descriptionComplaint(),
                 amountComplaint("startPriceCents", startPriceCents, 0), amountComplaint("incrementCents", incrementCents, 1),
                 reserveCents == null ? Optional.<String>empty() : amountComplaint("reserveCents", reserveCents, 0),
-                sale == null ? Optional.<String>empty() : sale.complaint())
+                buyNowComplaint(), sale == null ? Optional.<String>empty() : sale.complaint())
                 .flatMap(Optional::stream).toList();
+    }
+
+    private Optional<String> buyNowComplaint() {
+        return buyNowCents == null ? Optional.empty() : amountComplaint("buyNowCents", buyNowCents, 1)
+                .or(() -> PriceRules.buyNowComplaint(buyNowCents, startPriceCents, reserveCents == null ? 0 : reserveCents));
     }
 
     private Optional<String> idComplaint() {
@@ -100,22 +112,29 @@ public record Item(String id, String title, String description, long startPriceC
         return text == null ? "" : text.length() <= ID_CHARS_MAX ? text : text.substring(0, ID_CHARS_MAX) + "...";
     }
 
-    /** The same item with another start price or reserve; null keeps the item's own. */
+    /** The same item with another start price or reserve; null keeps the item's own. A buy-now price below either is dropped. */
     public Item withPrices(Long otherStartPriceCents, Long otherReserveCents) {
-        return new Item(id, title, description, otherStartPriceCents == null ? startPriceCents : otherStartPriceCents, incrementCents,
-                otherReserveCents == null ? reserveCents : otherReserveCents, sale);
+        Item priced = new Item(id, title, description, otherStartPriceCents == null ? startPriceCents : otherStartPriceCents, incrementCents,
+                otherReserveCents == null ? reserveCents : otherReserveCents, sale, buyNowCents);
+        return priced.buyNowComplaint().isPresent() ? priced.withBuyNow(null) : priced;
+    }
+
+    /** Returns the same item with this buy-now price, or without one for null. */
+    public Item withBuyNow(Long cents) {
+        return new Item(id, title, description, startPriceCents, incrementCents, reserveCents, sale, cents);
     }
 
     public JsonObject toJson() {
         return Json.object("id", id, "title", title, "description", description, "startPriceCents", startPriceCents, "incrementCents", incrementCents,
-            "reserveCents", reserveCents, "sale", sale == null ? null : sale.toJson());
+            "reserveCents", reserveCents, "sale", sale == null ? null : sale.toJson(), "buyNowCents", buyNowCents);
     }
 
     /** Reads and validates. Unknown fields are ignored. */
     public static Item fromJson(JsonFields json) throws MalformedException {
         Item item = new Item(json.text("id", Integer.MAX_VALUE), json.text("title", Integer.MAX_VALUE),
                 json.textOr("description", Integer.MAX_VALUE, null), json.number("startPriceCents"), json.number("incrementCents"),
-                json.numberOr("reserveCents", null), json.has("sale") ? SaleTerms.fromJson(json.object("sale", "the sale's terms")) : null);
+                json.numberOr("reserveCents", null), json.has("sale") ? SaleTerms.fromJson(json.object("sale", "the sale's terms")) : null,
+                json.numberOr("buyNowCents", null));
         Optional<String> complaint = item.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());

@@ -17,6 +17,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param calls 0, 1 (going once) or 2 (going twice)
  * @param earlier up to {@link #EARLIER_MAX} previous high bids, newest first, which allow a bid to be undone
  * @param runnerUp the best bid of another bidder, which is kept when the lot has ended
+ * @param maximumCents the high bidder's maximum, which nobody else may be shown; or 0
  */
 public record LotState(
         SaleLot lot,
@@ -25,33 +26,59 @@ public record LotState(
         CommandId leadingBid,
         int calls,
         List<Lead> earlier,
-        RunnerUp runnerUp) {
+        RunnerUp runnerUp,
+        long maximumCents) {
     /** The number of bids in a row that can be undone. A longer run of bids is unlikely to be a mistake. */
     static final int EARLIER_MAX = 3;
 
     static final int CALLS_MAX = 2;
 
-    /** A previous high bid, the command that made it, and the runner-up at that time. */
-    public record Lead(Standing standing, CommandId bid, RunnerUp runnerUp) {}
+    /** A previous high bid, the command that made it, and the runner-up and the maximum at that time. */
+    public record Lead(Standing standing, CommandId bid, RunnerUp runnerUp, long maximumCents) {
+        /** Creates a high bid without a maximum. */
+        public Lead(Standing standing, CommandId bid, RunnerUp runnerUp) {
+            this(standing, bid, runnerUp, 0);
+        }
+    }
+
+    /** Creates the state of a lot whose high bidder has no maximum. */
+    public LotState(
+            SaleLot lot,
+            LotPhase phase,
+            Standing standing,
+            CommandId leadingBid,
+            int calls,
+            List<Lead> earlier,
+            RunnerUp runnerUp) {
+        this(lot, phase, standing, leadingBid, calls, earlier, runnerUp, 0);
+    }
 
     static LotState waiting(SaleLot lot) {
-        return new LotState(lot, LotPhase.WAITING, Standing.NONE, CommandId.NONE, 0, List.of(), RunnerUp.NONE);
+        return new LotState(lot, LotPhase.WAITING, Standing.NONE, CommandId.NONE, 0, List.of(), RunnerUp.NONE, 0);
     }
 
     LotState opened(long endsAtMs) {
         Standing opening = Standing.opening(lot.startPriceCents(), endsAtMs);
-        return new LotState(lot, LotPhase.OPEN, opening, CommandId.NONE, 0, List.of(), RunnerUp.NONE);
+        return new LotState(lot, LotPhase.OPEN, opening, CommandId.NONE, 0, List.of(), RunnerUp.NONE, 0);
     }
 
-    LotState withBid(Standing now, CommandId bid) {
-        List<Lead> leads = new ArrayList<>(List.of(new Lead(standing, leadingBid, runnerUp)));
+    /** Returns the lot after a command that has placed a bid; {@code leading} made the bid that is winning. */
+    LotState withBid(BidEffect effect, CommandId leading, long endsAtMs) {
+        List<Lead> leads = new ArrayList<>(List.of(lead()));
         leads.addAll(earlier.subList(0, Math.min(earlier.size(), EARLIER_MAX - 1)));
-        boolean outbids = standing.bids() > 0 && !standing.leader().equals(now.leader());
-        RunnerUp second = outbids ? new RunnerUp(standing.leader(), standing.priceCents()) : runnerUp;
-        return new LotState(lot, phase, now, bid, 0, List.copyOf(leads), second);
+        RunnerUp second = effect.loser().bidder().isNobody() ? runnerUp : effect.loser();
+        Standing now = effect.after().withEnd(endsAtMs);
+        return new LotState(lot, phase, now, leading, 0, List.copyOf(leads), second, effect.maximumCents());
     }
 
-    /** Undoes the highest bid. The previous high bidder is winning again, and the end time does not change. */
+    private Lead lead() {
+        return new Lead(standing, leadingBid, runnerUp, maximumCents);
+    }
+
+    /**
+     * Undoes the last command that placed a bid, together with the automatic reply to it. The previous high bidder is
+     * winning again, and the end time does not change.
+     */
     LotState withoutLastBid() {
         Lead lead = earlier.get(0);
         Standing before = lead.standing();
@@ -62,23 +89,51 @@ public record LotState(
                 before.minimumCents(),
                 before.bids(),
                 standing.endsAtMs());
-        return new LotState(lot, phase, now, lead.bid(), 0, earlier.subList(1, earlier.size()), lead.runnerUp());
+        List<Lead> rest = earlier.subList(1, earlier.size());
+        return new LotState(lot, phase, now, lead.bid(), 0, rest, lead.runnerUp(), maximumAfterUndo(lead));
+    }
+
+    /** A bidder who stays winning may have changed the maximum since, and must not be held to a higher one. */
+    private long maximumAfterUndo(Lead lead) {
+        if (!lead.standing().leader().equals(standing.leader())) {
+            return lead.maximumCents();
+        }
+        boolean undoesRivalsBid = lead.bid().equals(leadingBid);
+        return undoesRivalsBid ? maximumCents : Math.min(lead.maximumCents(), Math.max(maximumCents, standing.priceCents()));
+    }
+
+    LotState withMaximum(long cents) {
+        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, cents);
+    }
+
+    /** Returns the maximum of this bidder, or 0 if the bidder is not winning or has none, or the lot is not open. */
+    public long maximumOf(Uid bidder) {
+        return phase == LotPhase.OPEN && bidder.equals(standing.leader()) ? maximumCents : 0;
+    }
+
+    /** Returns the buy-now price while the lot is waiting or open and the offer stands, and otherwise 0. */
+    public long buyNowOffer(SaleTerms terms) {
+        return phase.isOver() ? 0 : PriceRules.of(lot, terms).buyNowOffer(standing.bids(), standing.priceCents());
     }
 
     LotState withPhase(LotPhase other) {
-        return new LotState(lot, other, standing, leadingBid, other.isOver() ? calls : 0, earlier, runnerUp);
+        return new LotState(lot, other, standing, leadingBid, other.isOver() ? calls : 0, earlier, runnerUp, maximumCents);
     }
 
     LotState withCalls(int number) {
-        return new LotState(lot, phase, standing, leadingBid, number, earlier, runnerUp);
+        return new LotState(lot, phase, standing, leadingBid, number, earlier, runnerUp, maximumCents);
     }
 
     LotState withLot(SaleLot other) {
-        return new LotState(other, phase, standing, leadingBid, calls, earlier, runnerUp);
+        return new LotState(other, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents);
     }
 
     LotState withEnd(long endsAtMs) {
-        return new LotState(lot, phase, standing.withEnd(endsAtMs), leadingBid, calls, earlier, runnerUp);
+        return withStanding(standing.withEnd(endsAtMs));
+    }
+
+    LotState withStanding(Standing other) {
+        return new LotState(lot, phase, other, leadingBid, calls, earlier, runnerUp, maximumCents);
     }
 
     LotState withLeaderName(Uid leader, String name) {
@@ -93,9 +148,14 @@ public record LotState(
                         leadingBid,
                         calls,
                         earlier.stream()
-                                .map(one -> new Lead(named(one.standing(), leader, name), one.bid(), one.runnerUp()))
+                                .map(one -> new Lead(
+                                        named(one.standing(), leader, name),
+                                        one.bid(),
+                                        one.runnerUp(),
+                                        one.maximumCents()))
                                 .toList(),
-                        runnerUp);
+                        runnerUp,
+                        maximumCents);
     }
 
     private static Standing named(Standing standing, Uid leader, String name) {
@@ -104,7 +164,9 @@ public record LotState(
 
     /** Returns this lot with its undo history discarded. */
     LotState settled() {
-        return earlier.isEmpty() ? this : new LotState(lot, phase, standing, leadingBid, calls, List.of(), runnerUp);
+        return earlier.isEmpty()
+                ? this
+                : new LotState(lot, phase, standing, leadingBid, calls, List.of(), runnerUp, maximumCents);
     }
 
     /** Returns true if the highest bid reaches the reserve. */
@@ -115,21 +177,20 @@ public record LotState(
     JsonObject toJson() {
         JsonObject json = Json.add(lot.toJson(), "state", phase.word());
         if (phase != LotPhase.WAITING) {
-            Json.add(lead(runnerUp.addTo(json), standing, leadingBid), "endsAtMs", standing.endsAtMs());
+            Json.add(write(lead(), json), "endsAtMs", standing.endsAtMs());
         }
         return Json.add(
                 json,
                 "calls",
                 calls > 0 ? calls : null,
                 "earlier",
-                earlier.isEmpty()
-                        ? null
-                        : Json.array(
-                                earlier,
-                                one -> lead(one.runnerUp().addTo(new JsonObject()), one.standing(), one.bid())));
+                earlier.isEmpty() ? null : Json.array(earlier, one -> write(one, new JsonObject())));
     }
 
-    private static JsonObject lead(JsonObject json, Standing standing, CommandId bid) {
+    private static JsonObject write(Lead lead, JsonObject json) {
+        Standing standing = lead.standing();
+        CommandId bid = lead.bid();
+        lead.runnerUp().addTo(json);
         Json.add(json, "priceCents", standing.priceCents(), "minimumCents", standing.minimumCents());
         return standing.bids() == 0
                 ? json
@@ -146,7 +207,9 @@ public record LotState(
                         Outcome.LEADER_SESSION,
                         new Uid(bid.session()).toString(),
                         Outcome.LEADER_SEQUENCE,
-                        bid.sequence());
+                        bid.sequence(),
+                        HighBid.MAXIMUM_FIELD,
+                        lead.maximumCents() == 0 ? null : lead.maximumCents());
     }
 
     static LotState fromJson(JsonFields json) throws MalformedException {
@@ -164,7 +227,8 @@ public record LotState(
                 now.bid(),
                 json.numberOr("calls", 0L).intValue(),
                 json.list("earlier", EARLIER_MAX, one -> readLead(one, endsAtMs)),
-                now.runnerUp());
+                now.runnerUp(),
+                now.maximumCents());
     }
 
     private static Lead readLead(JsonFields json, long endsAtMs) throws MalformedException {
@@ -177,6 +241,7 @@ public record LotState(
         return new Lead(
                 new Standing(json.number("priceCents"), leader, name, json.number("minimumCents"), bids, endsAtMs),
                 bid,
-                RunnerUp.fromJson(json));
+                RunnerUp.fromJson(json),
+                json.numberOr(HighBid.MAXIMUM_FIELD, 0L));
     }
 }

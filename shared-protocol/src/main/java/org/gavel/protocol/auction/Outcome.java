@@ -1,6 +1,7 @@
 package org.gavel.protocol.auction;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -8,21 +9,22 @@ import org.gavel.protocol.wire.MalformedException;
 /**
  * What one committed entry of an auction did: the answer to whoever submitted it and the event for everybody else.
  *
- * @param type        {@code open, join, leave, bid, close, closed, cancel, cancelled, config, empty, unknown}; {@code closed} and
+ * @param type        {@code open, join, leave, bid, maximum, close, closed, cancel, cancelled, config, empty, unknown}; {@code closed} and
  *                    {@code cancelled} occur once and only accepted, so nobody can take a void close for the end
  * @param result      what became of it
  * @param by          the client whose command it was, or NOBODY for the auctioneer
  * @param name        of that client
- * @param amountCents of a bid, else 0
+ * @param amountCents of a bid, else 0; for a maximum, the bid that it has placed
  * @param standing    after this entry
  * @param sold        of a close: there is a winner, who is the standing's leader
  * @param why         why it was rejected, void, cancelled or not sold; otherwise {@link Reason#NONE}
  * @param leadingBid  of the end: the command that made the highest bid, by which a client knows its own; else NONE
  * @param lot         number of the lot that it concerns, whose standing this is then; empty in an auction of one item
  * @param paddle      of whoever leads that lot, else 0
+ * @param details     what maxima and buy now add
  */
 public record Outcome(String type, Result result, Uid by, String name, long amountCents, Standing standing, boolean sold, Reason why,
-                      CommandId leadingBid, String lot, int paddle) {
+                      CommandId leadingBid, String lot, int paddle, BidDetails details) {
     static final String LEADER_SESSION = "leaderSession";
     static final String LEADER_SEQUENCE = "leaderSequence";
     private static final int TEXT_CHARS_MAX = 4_000;
@@ -57,6 +59,12 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
         }
     }
 
+    /** Creates an outcome that concerns neither a maximum nor buy now. */
+    public Outcome(String type, Result result, Uid by, String name, long amountCents, Standing standing, boolean sold, Reason why,
+                   CommandId leadingBid, String lot, int paddle) {
+        this(type, result, by, name, amountCents, standing, sold, why, leadingBid, lot, paddle, BidDetails.NONE);
+    }
+
     /** Creates an outcome that has no leading bid and whose reason is only text. */
     public Outcome(String type, Result result, Uid by, String name, long amountCents, Standing standing, boolean sold, String reason) {
         this(type, result, by, name, amountCents, standing, sold, Reason.ofText(reason), CommandId.NONE, "", 0);
@@ -74,6 +82,16 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
 
     public boolean accepted() {
         return result == Result.ACCEPTED;
+    }
+
+    /** Returns the lines that this entry adds to the price history, oldest first. The last one is winning. */
+    public List<PlacedBid> placedBids() {
+        if (!accepted() || !type.equals("bid")) {
+            return List.of();
+        }
+        PlacedBid winning = new PlacedBid(standing.leader().toString(), standing.leaderName(), paddle,
+                standing.priceCents(), !standing.leader().equals(by));
+        return details.outbid() == null ? List.of(winning) : List.of(details.outbid(), winning);
     }
 
     /** Of an accepted close: who has won, or NOBODY. */
@@ -126,6 +144,7 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
         if (!leadingBid.equals(CommandId.NONE)) {
             json.field(LEADER_SESSION, new Uid(leadingBid.session())).field(LEADER_SEQUENCE, leadingBid.sequence());
         }
+        details.writeTo(json);
         why.writeTo(json);
         return json.bytes();
     }
@@ -142,7 +161,7 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
         long sequence = number(in, LEADER_SEQUENCE);
         CommandId leadingBid = sequence == 0 ? CommandId.NONE : new CommandId(standing.leader(), uid(in, LEADER_SESSION).value(), sequence);
         return new Outcome(text(in, "type"), result, uid(in, "by"), text(in, "name"), number(in, "amountCents"), standing, in.flagOr("sold", false), Reason.fromJson(in),
-            leadingBid, text(in, "lot"), (int) number(in, "paddle"));
+            leadingBid, text(in, "lot"), (int) number(in, "paddle"), BidDetails.fromJson(in));
     }
 
     /** The same from text. */

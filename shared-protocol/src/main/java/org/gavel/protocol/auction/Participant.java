@@ -44,6 +44,10 @@ public record Participant(Uid uid, String name, long bids, int paddle) {
 
     /** Whoever only holds up a number is called by it. */
     String shownName() {
+        return shownName(name, paddle);
+    }
+
+    static String shownName(String name, int paddle) {
         return name.isEmpty() && paddle != 0 ? "paddle " + paddle : name;
     }
 

@@ -39,9 +39,14 @@ final class Sale {
         return desk.isClerk(client);
     }
 
+    long maximumOf(Uid bidder, String number) {
+        LotState lot = lots.lot(number);
+        return lot == null ? 0 : lot.maximumOf(bidder);
+    }
+
     /** Applies a command at the given auction time. */
     CommandResult apply(CommandId id, SaleWord word, long timeMs) {
-        if (word.type().equals("bid")) {
+        if (word.bidKind() != null) {
             return bid(id, word, timeMs);
         }
         if (word.type().equals("clerk")) {
@@ -232,7 +237,7 @@ final class Sale {
     private CommandResult end(LotState lot, boolean sold) {
         nextEndMs = -1;
         soldCents += sold ? lot.standing().priceCents() : 0;
-        LotState ended = lot.withPhase(sold ? LotPhase.SOLD : LotPhase.PASSED);
+        LotState ended = lot.withPhase(sold ? LotPhase.SOLD : LotPhase.PASSED).withMaximum(0);
         return CommandResult.done(
                 sold ? "sold" : "passed", lots.put(terms.way() == SaleWay.SILENT ? ended.settled() : ended));
     }
@@ -245,8 +250,7 @@ final class Sale {
         }
         boolean isCurrent = lot.lot().key().equals(front);
         if (lot.phase() == LotPhase.OPEN && !lot.earlier().isEmpty()) {
-            bids--;
-            return CommandResult.done("undo", lots.put(lot.withoutLastBid()));
+            return CommandResult.done("undo", putCountingBids(lot, lot.withoutLastBid()));
         }
         if (terms.way() == SaleWay.LIVE
                 && isCurrent
@@ -322,8 +326,10 @@ final class Sale {
             return CommandResult.done("restore", offerAfresh(lot, timeMs));
         }
         nextEndMs = -1;
-        return CommandResult.done(
-                "restore", lots.put(lot.withPhase(LotPhase.OPEN).withEnd(endOfSingleLot(timeMs))));
+        // A new list may have changed the reserve while the lot was withdrawn.
+        Standing standing = PriceRules.of(lot.lot(), terms).liftedToReserve(lot.standing(), lot.maximumCents());
+        LotState reopened = lot.withPhase(LotPhase.OPEN).withStanding(standing.withEnd(endOfSingleLot(timeMs)));
+        return CommandResult.done("restore", putCountingBids(lot, reopened));
     }
 
     /** Discards a lot's bids. It opens at once in a silent sale that has begun, and otherwise waits for its turn. */
@@ -443,10 +449,10 @@ final class Sale {
     private CommandResult bid(CommandId id, SaleWord word, long timeMs) {
         LotState lot = lots.lot(word.lot().isEmpty() && word.paddle() > 0 ? front : word.lot());
         if (word.paddle() != 0 && !isClerk(id.client())) {
-            return CommandResult.rejected("bid", ReasonCode.PADDLE_BID_NEEDS_CLERK);
+            return CommandResult.rejected(word, null, null, ReasonCode.PADDLE_BID_NEEDS_CLERK.with());
         }
         if (word.paddle() < 0 || word.paddle() > SaleWord.PADDLE_MAX) {
-            return CommandResult.rejected("bid", ReasonCode.INVALID_PADDLE, SaleWord.PADDLE_MAX);
+            return CommandResult.rejected(word, null, null, ReasonCode.INVALID_PADDLE.with(SaleWord.PADDLE_MAX));
         }
         Participant bidder =
                 word.paddle() == 0 ? bidders.admitted(id.client(), "", true) : bidders.ofPaddle(word.paddle());
@@ -455,9 +461,9 @@ final class Sale {
         }
         Optional<Reason> rejection = checkBid(lot, bidder, word, timeMs);
         if (rejection.isPresent()) {
-            return new CommandResult("bid", false, lot, bidder, rejection.get());
+            return CommandResult.rejected(word, lot, bidder, rejection.get());
         }
-        return accepted(lot, bidder, id, word.amountCents(), timeMs);
+        return accepted(lot, bidder, id, word, timeMs);
     }
 
     /** Returns the reason for rejecting a bid, or an empty result if the bid is accepted. */
@@ -472,8 +478,8 @@ final class Sale {
         }
         return rejection.isPresent()
                 ? rejection
-                : AuctionRules.checkAmount(
-                        lot.standing(), incrementAbove(lot, lot.standing().priceCents()), word.amountCents());
+                : PriceRules.of(lot.lot(), terms)
+                        .check(word.bidKind(), lot.standing(), bidder.uid(), word.amountCents());
     }
 
     private String exampleLot() {
@@ -481,15 +487,26 @@ final class Sale {
         return open == null ? "12" : open.lot().number();
     }
 
-    private long incrementAbove(LotState lot, long priceCents) {
-        return lot.lot().incrementCents() > 0
-                ? lot.lot().incrementCents()
-                : terms.steps().above(priceCents);
+    private CommandResult accepted(LotState lot, Participant bidder, CommandId id, SaleWord word, long timeMs) {
+        BidKind kind = word.bidKind();
+        BidEffect effect = PriceRules.of(lot.lot(), terms)
+                .place(kind, lot.standing(), lot.maximumCents(), bidder, word.amountCents());
+        LotState now;
+        if (effect.placesBid()) {
+            bidders.put(bidder.withBid());
+            CommandId leading = effect.isWonBy(bidder.uid()) ? id : lot.leadingBid();
+            now = putCountingBids(lot, lot.withBid(effect, leading, endAfterBid(lot, timeMs)));
+        } else {
+            now = lots.put(lot.withMaximum(effect.maximumCents()));
+        }
+        if (kind == BidKind.BUY_NOW) {
+            now = end(now.withEnd(timeMs), true).lot();
+        }
+        return CommandResult.acceptedBid(kind, effect, now, bidder, bidders);
     }
 
-    private CommandResult accepted(LotState lot, Participant bidder, CommandId id, long amountCents, long timeMs) {
-        Participant now = bidder.withBid();
-        bidders.put(now);
+    /** Returns the lot's end after a bid, which the soft close may extend. */
+    private long endAfterBid(LotState lot, long timeMs) {
         long before = lot.standing().endsAtMs();
         long endsAtMs = terms.way() != SaleWay.LIVE && before - timeMs < terms.softCloseMs()
                 ? timeMs + terms.softCloseMs()
@@ -497,10 +514,13 @@ final class Sale {
         if (endsAtMs != before && before == nextEndMs) {
             nextEndMs = -1;
         }
-        bids++;
-        Standing led =
-                lot.standing().withBid(amountCents, now.uid(), now.name(), incrementAbove(lot, amountCents), endsAtMs);
-        return new CommandResult("bid", true, lots.put(lot.withBid(led, id)), now, Reason.NONE);
+        return endsAtMs;
+    }
+
+    /** Stores a lot on which bids were placed or undone, and keeps the sale's number of bids in step. */
+    private LotState putCountingBids(LotState before, LotState now) {
+        bids += now.standing().bids() - before.standing().bids();
+        return lots.put(now);
     }
 
     // ---------------------------------------------------------------- The clock

@@ -19,6 +19,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param reserveCents the lowest price at which the lot is sold; 0 if it has no reserve
  * @param seller the donor or seller, or empty
  * @param photo the name of a picture, or empty
+ * @param buyNowCents the price at which a bidder can buy the lot at once, except in a live sale; 0 if it has none
  */
 public record SaleLot(
         String number,
@@ -28,11 +29,25 @@ public record SaleLot(
         long incrementCents,
         long reserveCents,
         String seller,
-        String photo) {
+        String photo,
+        long buyNowCents) {
     public static final int NUMBER_CHARS_MAX = 12;
     public static final int TITLE_CHARS_MAX = 250;
     public static final int DESCRIPTION_CHARS_MAX = 4_000;
     private static final int SELLER_CHARS_MAX = 250;
+
+    /** Creates a lot without a buy-now price. */
+    public SaleLot(
+            String number,
+            String title,
+            String description,
+            long startPriceCents,
+            long incrementCents,
+            long reserveCents,
+            String seller,
+            String photo) {
+        this(number, title, description, startPriceCents, incrementCents, reserveCents, seller, photo, 0);
+    }
 
     /** Returns the lookup key of a lot number, which is the same for 12A and 12a. */
     public static String key(String number) {
@@ -65,9 +80,15 @@ public record SaleLot(
                 .anyMatch(text -> text.chars().anyMatch(Character::isISOControl))) {
             return Optional.of("lot " + number + " contains a control character; use plain text");
         }
-        boolean priced = Stream.of(startPriceCents, incrementCents, reserveCents)
+        boolean priced = Stream.of(startPriceCents, incrementCents, reserveCents, buyNowCents)
                 .allMatch(cents -> cents >= 0 && cents <= Money.AMOUNT_CENTS_MAX);
-        return priced ? Optional.empty() : Optional.of("lot " + number + " has a price that is negative or too large");
+        if (!priced) {
+            return Optional.of("lot " + number + " has a price that is negative or too large");
+        }
+        return buyNowCents == 0
+                ? Optional.empty()
+                : PriceRules.buyNowComplaint(buyNowCents, startPriceCents, reserveCents)
+                        .map(complaint -> "lot " + number + ": " + complaint);
     }
 
     /** Returns this lot with the prices of another one. */
@@ -80,12 +101,13 @@ public record SaleLot(
                 other.incrementCents,
                 other.reserveCents,
                 seller,
-                photo);
+                photo,
+                other.buyNowCents);
     }
 
     /** Returns this lot without its description and photo. */
     SaleLot withoutDetails() {
-        return new SaleLot(number, title, "", startPriceCents, incrementCents, reserveCents, seller, "");
+        return new SaleLot(number, title, "", startPriceCents, incrementCents, reserveCents, seller, "", buyNowCents);
     }
 
     /** Returns the lot as JSON without its empty fields. */
@@ -106,7 +128,9 @@ public record SaleLot(
                 "seller",
                 given(seller),
                 "photo",
-                given(photo));
+                given(photo),
+                "buyNowCents",
+                given(buyNowCents));
     }
 
     private static String given(String text) {
@@ -127,7 +151,8 @@ public record SaleLot(
                 json.numberOr("incrementCents", 0L),
                 json.numberOr("reserveCents", 0L),
                 json.textOr("seller", Integer.MAX_VALUE, ""),
-                json.textOr("photo", Integer.MAX_VALUE, ""));
+                json.textOr("photo", Integer.MAX_VALUE, ""),
+                json.numberOr("buyNowCents", 0L));
         Optional<String> complaint = lot.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());

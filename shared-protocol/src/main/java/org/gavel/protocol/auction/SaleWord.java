@@ -6,14 +6,14 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * A command to a sale of many lots, other than join and leave. All commands except {@link #bid} and {@link #clerk}
- * require a clerk.
+ * A command to a sale of many lots, other than join and leave. All commands except bids of any {@link BidKind} and
+ * {@link #clerk} require a clerk.
  *
  * @param type {@code lots, begin, next, call, sold, passed, undo, withdraw, close-lots, pause, resume, paddle, clerk,
- *     end, bid, accept, reoffer, restore, move-end, admit, close-desk, open-desk}
+ *     end, bid, maximum, buy-now, accept, reoffer, restore, move-end, admit, close-desk, open-desk}
  * @param lot the lot's number, or empty for the current lot
  * @param paddle the paddle that bids or is given a name; 0 for the sender's own
- * @param amountCents the amount of a bid, otherwise 0
+ * @param amountCents the amount of a bid of any kind, otherwise 0
  * @param text the name for a paddle, the reason for an undo or a withdrawal, a bid's note, or the ID of a new clerk;
  *     may be empty
  * @param lots the lots of a {@code lots} command, otherwise empty
@@ -173,7 +173,38 @@ public record SaleWord(
      * @param paddle the paddle for which a clerk bids, or 0 to bid for oneself
      */
     public static SaleWord bid(String lot, long amountCents, int paddle) {
-        return new SaleWord("bid", lot, paddle, amountCents, "", List.of());
+        return bid(BidKind.BID, lot, amountCents, paddle);
+    }
+
+    /** Creates a bid of any kind. */
+    public static SaleWord bid(BidKind kind, String lot, long amountCents, int paddle) {
+        return new SaleWord(kind.type(), lot, paddle, amountCents, "", List.of());
+    }
+
+    /**
+     * Sets, raises or lowers the amount up to which the sale bids for a bidder. A live sale rejects it.
+     *
+     * @param lot the lot's number; empty in an auction of one item
+     * @param paddle the paddle for which a clerk enters the maximum, or 0 for one's own
+     */
+    public static SaleWord maximum(String lot, long maximumCents, int paddle) {
+        return bid(BidKind.MAXIMUM, lot, maximumCents, paddle);
+    }
+
+    /**
+     * Buys a lot at once. A live sale rejects it.
+     *
+     * @param lot the lot's number; empty in an auction of one item
+     * @param priceCents the buy-now price that the buyer saw; the command is rejected if the price is another
+     * @param paddle the paddle for which a clerk buys, or 0 to buy for oneself
+     */
+    public static SaleWord buyNow(String lot, long priceCents, int paddle) {
+        return bid(BidKind.BUY_NOW, lot, priceCents, paddle);
+    }
+
+    /** Returns the kind of this bid, or null if the command is not a bid. */
+    public BidKind bidKind() {
+        return BidKind.ofType(type);
     }
 
     /** Returns this bid with a short note, which is kept in its log entry. Null or an empty string means no note. */
@@ -183,12 +214,12 @@ public record SaleWord(
 
     /** Returns true for every command except a bid for oneself. */
     public boolean isClerks() {
-        return !type.equals("bid") || paddle != 0;
+        return bidKind() == null || paddle != 0;
     }
 
     /** Returns the command as the body of a log entry. */
     public byte[] toBytes() {
-        if (type.equals("bid")) { // The fields are written in the form that the fast parser accepts.
+        if (bidKind() != null) { // The fields are written in the form that the fast parser accepts.
             FlatJsonWriter bid =
                     new FlatJsonWriter().field("type", type).field("lot", lot).field("amountCents", amountCents);
             bid = paddle == 0 ? bid : bid.field("paddle", paddle);

@@ -26,7 +26,7 @@ public record Standing(long priceCents, Uid leader, String leaderName, long mini
     }
 
     Standing withEnd(long otherEndsAtMs) {
-        return new Standing(priceCents, leader, leaderName, minimumCents, bids, otherEndsAtMs);
+        return otherEndsAtMs == endsAtMs ? this : new Standing(priceCents, leader, leaderName, minimumCents, bids, otherEndsAtMs);
     }
 
     Standing withLeaderName(String name) {

@@ -34,10 +34,10 @@ public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outc
         };
     }
 
-    /** True for the entries that take a number and say nothing to a bidder. */
+    /** True for the entries that take a number and say nothing to a bidder. A maximum that places no bid concerns only its sender, who gets the answer. */
     boolean hidden() {
         return !outcome.isBid() && switch (type()) {
-            case "", "config", "empty", "unreadable" -> true;
+            case "", "config", "empty", "maximum", "unreadable" -> true;
             default -> false;
         };
     }

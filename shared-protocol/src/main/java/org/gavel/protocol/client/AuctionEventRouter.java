@@ -21,7 +21,8 @@ record AuctionEventRouter(
         if (!isNew) {
             return;
         }
-        Outcome state = SecretReserves.inSnapshot(Outcome.of(json), bidder);
+        Outcome complete = Outcome.of(json);
+        Outcome state = SecretAmounts.inSnapshot(complete, bidder);
         long timeMs = Math.max(0, state.number("timeMs"));
         audience.tell(new AuctionEvent(auctionId, index, timeMs, state, false, "snapshot"));
         String phase = state.text("state", "");
@@ -29,7 +30,7 @@ record AuctionEventRouter(
             part.auctionIsOver();
             audience.tell(new AuctionEvent(auctionId, index, timeMs, Outcome.closedBy(state), false, "closed"));
         } else {
-            quotes.onOutcome(state);
+            quotes.onSnapshot(complete);
         }
     }
 
@@ -48,7 +49,7 @@ record AuctionEventRouter(
             }
         }
         if (!part.isOver()) {
-            quotes.onOutcome(outcome);
+            quotes.onEntry(entry, outcome);
         }
         return sale.apply(entry, answer, !outcome.isBid() && outcome.type().equals("open"));
     }
@@ -60,7 +61,7 @@ record AuctionEventRouter(
             sale.restore(Math.max(0, result.number("seq")), record);
         }
         if (audience.closing() == null) {
-            Outcome shown = SecretReserves.inResult(result, bidder);
+            Outcome shown = SecretAmounts.inResult(result, bidder);
             audience.tell(new AuctionEvent(auctionId, Math.max(0, result.number("seq")), 0, shown, false, "closed"));
         }
     }

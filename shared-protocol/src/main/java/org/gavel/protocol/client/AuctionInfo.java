@@ -18,9 +18,10 @@ import java.util.List;
  * @param copies     of an auction that stands still, as too few of its copies are in reach; else null
  * @param winner     uid of who bought it (16 hex digits); null until it is sold
  * @param way        of a sale of many lots live, timed or silent: price and bids are those of all lots together; null: one item
+ * @param buyNowCents the buy-now price of a single item while it is offered, or null
  */
 public record AuctionInfo(String auctionId, long group, String itemId, String title, String state, String active, List<String> followers, long priceCents,
-                          String leader, long bids, long endsInMs, String notice, Copies copies, String winner, String way) {
+                          String leader, long bids, long endsInMs, String notice, Copies copies, String winner, String way, Long buyNowCents) {
     /**
      * Which copies of an auction are in reach. Until most of them are, nobody can bid, and its clock stands.
      *
@@ -29,6 +30,12 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
      * @param missing names of the nodes that are out of reach
      */
     public record Copies(int here, int total, List<String> missing) { }
+
+    /** Creates an auction without a buy-now price. */
+    public AuctionInfo(String auctionId, long group, String itemId, String title, String state, String active, List<String> followers, long priceCents,
+                       String leader, long bids, long endsInMs, String notice, Copies copies, String winner, String way) {
+        this(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way, null);
+    }
 
     /** Of one item. */
     public AuctionInfo(String auctionId, long group, String itemId, String title, String state, String active, List<String> followers, long priceCents,
@@ -51,6 +58,12 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
     /** The same of a sale of many lots. */
     public AuctionInfo withWay(String itsWay) {
         return new AuctionInfo(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, itsWay);
+    }
+
+    /** Returns the same auction with the buy-now price that is offered, or without one for 0. */
+    public AuctionInfo withBuyNow(long cents) {
+        return new AuctionInfo(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way,
+            cents == 0 ? null : cents);
     }
 
     public boolean isSale() {

@@ -140,8 +140,8 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
 
     /** Whatever is said to a sale of many lots; a bidder joins first. */
     CompletableFuture<BidResult> say(SaleWord word) {
-        boolean joinsFirst = word.type().equals("bid") && word.paddle() == 0;
-        return submit(Command.bid(word.toBytes(), 0), joinsFirst); // its amount would be judged by the price of the whole
+        boolean joinsFirst = !word.isClerks();
+        return submit(Command.of(word), joinsFirst);
     }
 
     /** @param note null for none */

@@ -10,6 +10,14 @@ public record BidResult(long seq, Outcome outcome) {
         return "accepted".equals(outcome.result());
     }
 
+    /**
+     * Returns true if the bid was accepted and its bidder is now the high bidder, or has bought the lot or item. It is
+     * false for an accepted bid that somebody else's maximum has outbid at once.
+     */
+    public boolean winning() {
+        return accepted() && !outcome.leader().isEmpty() && outcome.leader().equals(outcome.by());
+    }
+
     /** Price after this bid, in cents. */
     public long priceCents() {
         return outcome.priceCents();

@@ -1,6 +1,8 @@
 package org.gavel.protocol.client;
 
 import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.SaleWord;
 
 /**
  * One command of a session on its way: its bytes, and the future that its one answer completes.
@@ -17,7 +19,9 @@ final class Command<T> {
     byte[] body;
     final boolean join;
     final boolean leave;
-    /** Of a bid, else 0. */
+    /** Of a bid on a single item, else null. */
+    final BidKind kind;
+    /** Of a bid on a single item, else 0. */
     final long amountCents;
     /** Its number in the session. */
     long sequence;
@@ -28,27 +32,34 @@ final class Command<T> {
     /** It left for an active at least once: if no answer comes, nobody here knows whether it took effect. */
     boolean everSent;
 
-    private Command(byte[] body, boolean join, boolean leave, long amountCents, Result<T> result) {
+    private Command(byte[] body, boolean join, boolean leave, BidKind kind, long amountCents, Result<T> result) {
         this.body = body;
         this.join = join;
         this.leave = leave;
+        this.kind = kind;
         this.amountCents = amountCents;
         this.result = result;
     }
 
     static Command<BidResult> bid(byte[] body, long amountCents) {
-        return new Command<>(body, false, false, amountCents, BidResult::new);
+        return new Command<>(body, false, false, amountCents == 0 ? null : BidKind.BID, amountCents, BidResult::new);
+    }
+
+    /** Creates a command to a sale, or a maximum or buy-now for a single item. The fate of a lot's bid does not follow from the sale's total. */
+    static Command<BidResult> of(SaleWord word) {
+        boolean forItem = word.lot().isEmpty() && !word.isClerks();
+        return new Command<>(word.toBytes(), false, false, forItem ? word.bidKind() : null, forItem ? word.amountCents() : 0, BidResult::new);
     }
 
     static Command<JoinResult> join(String auctionId) {
-        return new Command<>(null, true, false, 0, (seq, outcome) -> {
+        return new Command<>(null, true, false, null, 0, (seq, outcome) -> {
             refuseUnlessDone(seq, outcome);
             return new JoinResult(auctionId, seq, seq == 0);
         });
     }
 
     static Command<LeaveResult> leave(String auctionId) {
-        return new Command<>(Commands.LEAVE, false, true, 0, (seq, outcome) -> {
+        return new Command<>(Commands.LEAVE, false, true, null, 0, (seq, outcome) -> {
             refuseUnlessDone(seq, outcome);
             return new LeaveResult(auctionId, seq);
         });

@@ -12,6 +12,7 @@ import org.gavel.protocol.wire.MalformedException;
  *
  * @param description the new description; an empty one removes it
  * @param removeReserve true if the item is to have no reserve price
+ * @param removeBuyNow true if the item is to have no buy-now price
  */
 public record ItemEdit(
         String title,
@@ -19,18 +20,34 @@ public record ItemEdit(
         Long startPriceCents,
         Long incrementCents,
         Long reserveCents,
-        boolean removeReserve) {
+        boolean removeReserve,
+        Long buyNowCents,
+        boolean removeBuyNow) {
+    /** Creates an edit that leaves the buy-now price as it is. */
+    public ItemEdit(
+            String title,
+            String description,
+            Long startPriceCents,
+            Long incrementCents,
+            Long reserveCents,
+            boolean removeReserve) {
+        this(title, description, startPriceCents, incrementCents, reserveCents, removeReserve, null, false);
+    }
+
     /** Returns the changed item, which has not been validated. */
     public Item applyTo(Item item) {
         String newDescription = description == null ? item.description() : description.isEmpty() ? null : description;
         Long newReserve = reserveCents == null ? item.reserveCents() : reserveCents;
+        Long newBuyNow = buyNowCents == null ? item.buyNowCents() : buyNowCents;
         return new Item(
                 item.id(),
                 title == null ? item.title() : title,
                 newDescription,
                 startPriceCents == null ? item.startPriceCents() : startPriceCents,
                 incrementCents == null ? item.incrementCents() : incrementCents,
-                removeReserve ? null : newReserve);
+                removeReserve ? null : newReserve,
+                null,
+                removeBuyNow ? null : newBuyNow);
     }
 
     /** Returns why no item may have these values, or nothing if they are valid. */
@@ -41,8 +58,8 @@ public record ItemEdit(
     /** Returns the form that requests and log entries carry. */
     public JsonObject toJson() {
         JsonObject json = Json.object("title", title, "description", description, "startPriceCents", startPriceCents);
-        return Json.add(
-                json, "incrementCents", incrementCents, "reserveCents", reserveCents, "removeReserve", removeReserve);
+        Json.add(json, "incrementCents", incrementCents, "reserveCents", reserveCents, "removeReserve", removeReserve);
+        return Json.add(json, "buyNowCents", buyNowCents, "removeBuyNow", removeBuyNow ? true : null);
     }
 
     /** Reads the result of {@link #toJson}, and rejects values that no item may have. */
@@ -53,7 +70,9 @@ public record ItemEdit(
                 in.numberOr("startPriceCents", null),
                 in.numberOr("incrementCents", null),
                 in.numberOr("reserveCents", null),
-                in.flagOr("removeReserve", false));
+                in.flagOr("removeReserve", false),
+                in.numberOr("buyNowCents", null),
+                in.flagOr("removeBuyNow", false));
         Optional<String> complaint = edit.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());

@@ -7,11 +7,17 @@ import org.gavel.protocol.auction.Item;
  *
  * @param description  null if the catalogue has none
  * @param reserveCents null if there is no reserve price
+ * @param buyNowCents  null if there is no buy-now price
  */
-public record ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
+public record ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, Long buyNowCents) {
+    /** Describes an item without a buy-now price. */
+    public ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
+        this(id, title, description, startPriceCents, incrementCents, reserveCents, null);
+    }
+
     /** Describes an item of the catalogue. */
     public static ItemInfo of(Item item) {
         return new ItemInfo(item.id(), item.title(), item.description(), item.startPriceCents(), item.incrementCents(),
-                item.reserveCents());
+                item.reserveCents(), item.buyNowCents());
     }
 }

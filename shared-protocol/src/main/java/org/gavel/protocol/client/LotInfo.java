@@ -3,6 +3,9 @@ package org.gavel.protocol.client;
 import java.util.Map;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * One lot of a sale, as it is shown to users. Amounts are in cents.
@@ -21,6 +24,8 @@ import org.gavel.protocol.auction.LotState;
  * @param photo the name of a picture, or null
  * @param runnerUp the best bid of anybody other than the high bidder, or null; it is kept when the lot has ended
  * @param soldAtMs the time of the hammer by the sale's clock, which tells two sales of one lot apart; 0 unless sold
+ * @param buyNowCents the buy-now price while it is offered, which includes the time before the lot opens; or null
+ * @param maximumCents the maximum of the client that asked, while that client is winning the open lot; or null
  */
 public record LotInfo(
         String lot,
@@ -39,7 +44,9 @@ public record LotInfo(
         String seller,
         String photo,
         Bid runnerUp,
-        long soldAtMs) {
+        long soldAtMs,
+        Long buyNowCents,
+        Long maximumCents) {
     /**
      * A bid and who made it.
      *
@@ -51,6 +58,47 @@ public record LotInfo(
         public String who() {
             return LotInfo.who(name, paddle);
         }
+    }
+
+    /** Creates a lot without a buy-now price or a maximum. */
+    public LotInfo(
+            String lot,
+            String title,
+            String description,
+            String state,
+            Boolean reserveMet,
+            long priceCents,
+            long minimumCents,
+            long bids,
+            String leader,
+            String leaderName,
+            int paddle,
+            int calls,
+            long endsAtMs,
+            String seller,
+            String photo,
+            Bid runnerUp,
+            long soldAtMs) {
+        this(
+                lot,
+                title,
+                description,
+                state,
+                reserveMet,
+                priceCents,
+                minimumCents,
+                bids,
+                leader,
+                leaderName,
+                paddle,
+                calls,
+                endsAtMs,
+                seller,
+                photo,
+                runnerUp,
+                soldAtMs,
+                null,
+                null);
     }
 
     /** Creates a lot without a runner-up or the time of a hammer. */
@@ -90,7 +138,8 @@ public record LotInfo(
                 0);
     }
 
-    static LotInfo of(LotState state, int paddle, Bid runnerUp, boolean clocked) {
+    static LotInfo of(LotState state, int paddle, Bid runnerUp, SaleTerms terms, Uid reader) {
+        boolean clocked = terms.way() != SaleWay.LIVE;
         boolean led = state.standing().bids() > 0;
         boolean open = state.phase() == LotPhase.OPEN;
         return new LotInfo(
@@ -114,7 +163,9 @@ public record LotInfo(
                 orNull(state.lot().seller()),
                 orNull(state.lot().photo()),
                 runnerUp,
-                state.phase() == LotPhase.SOLD ? state.standing().endsAtMs() : 0);
+                state.phase() == LotPhase.SOLD ? state.standing().endsAtMs() : 0,
+                orNull(state.buyNowOffer(terms)),
+                orNull(state.maximumOf(reader)));
     }
 
     /** Returns this lot with names for a high bidder and a runner-up who have none. */
@@ -144,7 +195,13 @@ public record LotInfo(
                 seller,
                 photo,
                 second,
-                soldAtMs);
+                soldAtMs,
+                buyNowCents,
+                maximumCents);
+    }
+
+    private static Long orNull(long cents) {
+        return cents == 0 ? null : cents;
     }
 
     private static String orNull(String text) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -19,9 +20,9 @@ final class LotInfoCache {
     /**
      * Returns the lots as they are shown to users.
      *
-     * @param clocked true if the lots end by the clock
+     * @param reader the client whose own maxima are shown, which is the same in every call
      */
-    List<LotInfo> of(List<LotState> lots, Map<Uid, Participant> bidders, boolean clocked) {
+    List<LotInfo> of(List<LotState> lots, Map<Uid, Participant> bidders, SaleTerms terms, Uid reader) {
         List<LotInfo> now = new ArrayList<>(lots.size());
         for (int i = 0; i < lots.size(); i++) {
             LotState lot = lots.get(i);
@@ -30,7 +31,8 @@ final class LotInfoCache {
                     && states.get(i) == lot
                     && Objects.equals(infos.get(i).runnerUp(), runnerUp);
             Participant leader = bidders.get(lot.standing().leader());
-            now.add(same ? infos.get(i) : LotInfo.of(lot, leader == null ? 0 : leader.paddle(), runnerUp, clocked));
+            int paddle = leader == null ? 0 : leader.paddle();
+            now.add(same ? infos.get(i) : LotInfo.of(lot, paddle, runnerUp, terms, reader));
         }
         states = lots;
         infos = List.copyOf(now);

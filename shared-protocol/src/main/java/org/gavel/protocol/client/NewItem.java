@@ -14,11 +14,24 @@ import org.gavel.protocol.wire.MalformedException;
  * @param id the ID that the item must get, or null to derive an unused one from the title
  * @param description null if there is none
  * @param reserveCents null if there is no reserve price
+ * @param buyNowCents null if there is no buy-now price
  */
 public record NewItem(
-        String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
+        String id,
+        String title,
+        String description,
+        long startPriceCents,
+        long incrementCents,
+        Long reserveCents,
+        Long buyNowCents) {
     /** Leaves room for a suffix that makes the ID unique. */
     private static final int DERIVED_ID_CHARS_MAX = Item.ID_CHARS_MAX - 8;
+
+    /** Creates an item without a buy-now price. */
+    public NewItem(
+            String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
+        this(id, title, description, startPriceCents, incrementCents, reserveCents, null);
+    }
 
     /** Returns why the item cannot be auctioned, or nothing if it can. */
     public Optional<String> complaint() {
@@ -43,12 +56,13 @@ public record NewItem(
                 item.startPriceCents(),
                 item.incrementCents(),
                 item.reserveCents(),
-                item.sale());
+                item.sale(),
+                item.buyNowCents());
     }
 
     /** Returns the item with this ID. */
     public Item withId(String itemId) {
-        return new Item(itemId, title, description, startPriceCents, incrementCents, reserveCents);
+        return new Item(itemId, title, description, startPriceCents, incrementCents, reserveCents, null, buyNowCents);
     }
 
     private String derivedId() {
@@ -78,7 +92,8 @@ public record NewItem(
                 in.textOr("description", Integer.MAX_VALUE, null),
                 in.number("startPriceCents"),
                 in.number("incrementCents"),
-                in.numberOr("reserveCents", null));
+                in.numberOr("reserveCents", null),
+                in.numberOr("buyNowCents", null));
         if (item.complaint().isPresent()) {
             throw new MalformedException(item.complaint().get());
         }

@@ -2,7 +2,10 @@ package org.gavel.protocol.client;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import org.gavel.protocol.auction.BidDetails;
 import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.Standing;
@@ -48,13 +51,14 @@ public final class Outcome {
         return of(snapshot.why().addTo(Json.object("type", snapshot.text("state", "closed"), "result", "accepted", "sold", snapshot.sold(), "winner", snapshot.sold() ? snapshot.leader() : "",
             "winnerName", snapshot.sold() ? snapshot.leaderName() : "", "priceCents", snapshot.priceCents(), "leader", snapshot.leader(), "leaderName", snapshot.leaderName(),
             "bids", snapshot.bids(), "leaderSession", snapshot.text("leaderSession", ""), "leaderSequence", Math.max(0, snapshot.number("leaderSequence")),
+            BidDetails.BUY_NOW_FIELD, snapshot.isBuyNow() ? true : null, BidDetails.TIED_FIELD, snapshot.isTied() ? true : null,
             Reason.TEXT_FIELD, snapshot.reason())).toString());
     }
 
     /** What the bid that leads this lot must have been answered. */
     static Outcome leading(LotState lot) {
         Standing standing = lot.standing();
-        return ofFields("type", "bid", "result", "accepted", "lot", lot.lot().number(), "amountCents", standing.priceCents(), "priceCents", standing.priceCents(),
+        return ofFields("type", "bid", "result", "accepted", "lot", lot.lot().number(), "by", standing.leader().toString(), "amountCents", standing.priceCents(), "priceCents", standing.priceCents(),
             "leader", standing.leader().toString(), "leaderName", standing.leaderName(), "bids", standing.bids());
     }
 
@@ -80,7 +84,7 @@ public final class Outcome {
         return bytes.length > prefix.length && Arrays.equals(bytes, 0, prefix.length, prefix, 0, prefix.length);
     }
 
-    /** open, join, leave, bid, closed, cancelled, config or empty; "unreadable" if these bytes are no flat JSON object. */
+    /** open, join, leave, bid, maximum, closed, cancelled, config or empty; "unreadable" if these bytes are no flat JSON object. */
     public String type() {
         return text("type", "");
     }
@@ -117,6 +121,34 @@ public final class Outcome {
 
     public String leaderName() {
         return text("leaderName", "");
+    }
+
+    /** Returns true for a buy-now, and for the close of a single item that was bought in that way. */
+    public boolean isBuyNow() {
+        return "true".equals(fields().text(BidDetails.BUY_NOW_FIELD, "false"));
+    }
+
+    /** Returns true for the close of a single item on which a later bid equalled the winning one. */
+    boolean isTied() {
+        return "true".equals(fields().text(BidDetails.TIED_FIELD, "false"));
+    }
+
+    /**
+     * Returns the lines that this entry adds to the price history, oldest first. An accepted bid adds one, or two if a
+     * maximum has answered it, and the last one is winning. Anything else adds none.
+     */
+    public List<PlacedBid> placedBids() {
+        if (!isBid() || !result().equals("accepted")) {
+            return List.of();
+        }
+        if (fields().text(BidDetails.OUTBID_FIELD, null) == null) { // The usual case needs no general parser.
+            return List.of(new PlacedBid(leader(), leaderName(), (int) Math.max(0, number("paddle")), priceCents(), false));
+        }
+        try {
+            return org.gavel.protocol.auction.Outcome.fromJson(bytes).placedBids();
+        } catch (MalformedException e) {
+            return List.of();
+        }
     }
 
     /** Of an end: whether the highest bid was this command; other programs may bid under the same uid. */

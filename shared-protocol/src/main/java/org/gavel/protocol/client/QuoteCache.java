@@ -1,9 +1,15 @@
 package org.gavel.protocol.client;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
  * Keeps the latest outcome of one auction in order to answer requests for a quote. The outcome is parsed only on
@@ -13,16 +19,56 @@ final class QuoteCache {
     private final Uid bidder;
     private final List<CompletableFuture<Quote>> pending = new ArrayList<>();
     private Outcome newest;
+    /** The price rules of the item, or null while they are unknown and in a sale of many lots. */
+    private PriceRules rules;
+    /** The last maximum that this bidder has set, from any program. It may have been outbid since. */
+    private long maximumCents;
 
     QuoteCache(Uid bidder) {
         this.bidder = bidder;
     }
 
-    /**
-     * Records an outcome or a snapshot of a running auction. Entries that concern only the group have no price and are
-     * skipped.
-     */
-    void onOutcome(Outcome outcome) {
+    /** Records the snapshot of a running auction, with its secrets. */
+    void onSnapshot(Outcome snapshot) {
+        if (snapshot.text("item", null) != null && snapshot.text("sale", null) == null) {
+            try {
+                AuctionSnapshot item = AuctionSnapshot.fromBytes(snapshot.json().getBytes(StandardCharsets.UTF_8));
+                rules = PriceRules.of(item.terms().item());
+                maximumCents =
+                        bidder.equals(item.standing().leader()) ? item.highBid().maximumCents() : 0;
+            } catch (MalformedException e) {
+                rules = null; // The node runs another version. The price is still quoted.
+            }
+        }
+        onOutcome(snapshot);
+    }
+
+    /** Records a committed entry of a running auction. */
+    void onEntry(LogEntry entry, Outcome outcome) {
+        boolean opens = !outcome.isBid() && outcome.type().equals("open");
+        boolean setsMaximum = entry.client().equals(bidder)
+                && AuctionCommand.isMaximum(entry.bytes(), LogEntry.HEADER_BYTES);
+        if ((opens || setsMaximum) && outcome.result().equals("accepted")) {
+            read(entry.body());
+        }
+        onOutcome(outcome);
+    }
+
+    private void read(byte[] body) {
+        try {
+            AuctionCommand command = AuctionCommand.parse(body);
+            if (command.terms() == null) {
+                maximumCents = command.amountCents();
+            } else if (command.terms().item().sale() == null) {
+                rules = PriceRules.of(command.terms().item());
+            }
+        } catch (MalformedException e) {
+            rules = null; // The node runs another version. The price is still quoted.
+        }
+    }
+
+    /** Entries that concern only the group have no price and are skipped. */
+    private void onOutcome(Outcome outcome) {
         if (outcome.isBid() || outcome.priceCents() != Outcome.ABSENT) {
             newest = outcome;
             answer(pending.isEmpty() ? null : quote());
@@ -53,8 +99,17 @@ final class QuoteCache {
     }
 
     private Quote quote() {
+        long priceCents = newest.priceCents();
+        boolean leads = newest.leader().equals(bidder.toString());
+        long buyNowCents = rules == null ? 0 : rules.buyNowOffer(newest.bids(), priceCents);
+        // A maximum below the price was outbid, or its owner has since bid more.
+        boolean hasMaximum = rules != null && leads && maximumCents >= priceCents;
         return new Quote(
-                newest.priceCents(), newest.minimumCents(), newest.leader().equals(bidder.toString()));
+                priceCents,
+                newest.minimumCents(),
+                leads,
+                hasMaximum ? maximumCents : null,
+                buyNowCents == 0 ? null : buyNowCents);
     }
 
     private void answer(Quote quote) {

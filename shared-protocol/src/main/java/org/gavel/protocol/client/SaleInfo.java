@@ -82,7 +82,7 @@ public record SaleInfo(
         SaleTerms terms = auction.terms().item().sale();
         Map<Uid, Participant> bidders = new HashMap<>();
         auction.participants().forEach(one -> bidders.put(one.uid(), one));
-        List<LotInfo> lots = known.of(sale.lots(), bidders, terms.way() != SaleWay.LIVE);
+        List<LotInfo> lots = known.of(sale.lots(), bidders, terms, you);
         String front = sale.lots().stream()
                 .filter(lot -> lot.lot().isKey(sale.front()))
                 .map(lot -> lot.lot().number())
@@ -150,6 +150,18 @@ public record SaleInfo(
     /** Returns true if this client is winning the lot or has bought it. */
     public boolean isYours(LotInfo lot) {
         return you.equals(lot.leader());
+    }
+
+    /** Returns how the lot stands for this client, or {@link Quote#UNKNOWN} if the lot is null or not open. */
+    public Quote quote(LotInfo lot) {
+        return lot == null || !lot.isOpen()
+                ? Quote.UNKNOWN
+                : new Quote(lot.priceCents(), lot.minimumCents(), isYours(lot), lot.maximumCents(), lot.buyNowCents());
+    }
+
+    /** Returns true unless this is a live sale, which has neither maximum bids nor buy now. */
+    public boolean takesMaximums() {
+        return !way.equals(SaleWay.LIVE.word());
     }
 
     /** Returns the current lot, or null. A silent sale has no current lot. */

@@ -2,6 +2,7 @@ package org.gavel.protocol.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.Uid;
@@ -43,7 +44,7 @@ final class SessionCommands {
         this.auctionId = auctionId;
         session = context.host().random();
         this.attachment = attachment;
-        unansweredBids = new UnansweredBids(auctionId, session);
+        unansweredBids = new UnansweredBids(auctionId, context.settings().bidder(), session);
         timers = new Timers<>(context.host(), timer -> onSweep());
         resends = new ResendPace(context.host(), session, this::resendFrom);
     }
@@ -115,7 +116,7 @@ final class SessionCommands {
     }
 
     void answer(Command<?> command, long index, Outcome outcome) {
-        unansweredBids.answered(command.sequence, command.amountCents, outcome);
+        unansweredBids.answered(command.sequence, command.kind == BidKind.BID ? command.amountCents : 0, outcome);
         command.answer(index, outcome);
     }
 
@@ -161,7 +162,7 @@ final class SessionCommands {
         for (Command<?> command : window.clear()) {
             Outcome inferred = !command.everSent || failure != null
                     ? null
-                    : unansweredBids.judge(command.sequence, command.amountCents, closing);
+                    : unansweredBids.judge(command.sequence, command.kind, command.amountCents, closing);
             if (command.everSent && inferred == null) {
                 inferred = ofSale.apply(new CommandId(context.settings().bidder(), session, command.sequence));
             }

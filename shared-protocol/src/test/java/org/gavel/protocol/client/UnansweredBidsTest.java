@@ -1,6 +1,7 @@
 package org.gavel.protocol.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.BidKind.BID;
 
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
@@ -9,52 +10,53 @@ class UnansweredBidsTest {
     private static final long SESSION = 0x77;
     private static final long OTHER = 0x88;
 
-    private final UnansweredBids bids = new UnansweredBids("lamp-1", SESSION);
+    private static final Uid BIDDER = new Uid(0xb);
+    private final UnansweredBids bids = new UnansweredBids("lamp-1", BIDDER, SESSION);
 
     @Test
     void shouldKnowTheWinningBid() {
-        Outcome told = bids.judge(1, 500, closed(SESSION, 1, 500));
+        Outcome told = bids.judge(1, BID, 500, closed(SESSION, 1, 500));
         assertThat(told.result()).isEqualTo("accepted");
         assertThat(told.priceCents()).isEqualTo(500);
     }
 
     @Test
     void shouldKnowWhatWasNotTaken() {
-        assertThat(bids.judge(1, 501, closed(SESSION, 2, 500)).isRejected()).isTrue();
-        assertThat(bids.judge(2, 500, closed(OTHER, 2, 500)).isRejected()).isTrue();
+        assertThat(bids.judge(1, BID, 501, closed(SESSION, 2, 500)).isRejected()).isTrue();
+        assertThat(bids.judge(2, BID, 500, closed(OTHER, 2, 500)).isRejected()).isTrue();
     }
 
     @Test
     void shouldNotGuessWhetherAnOutbidOneLedForAWhile() {
-        assertThat(bids.judge(1, 499, closed(OTHER, 1, 500))).isNull();
+        assertThat(bids.judge(1, BID, 499, closed(OTHER, 1, 500))).isNull();
     }
 
     @Test
     void shouldCountOnlyOneOfEqualBids() {
         AuctionEvent closed = closed(SESSION, 2, 500);
-        assertThat(bids.judge(1, 500, closed).isRejected()).as("it came before the opening").isTrue();
-        assertThat(bids.judge(2, 500, closed).isRejected()).isFalse();
-        assertThat(bids.judge(3, 500, closed).isRejected()).isTrue();
+        assertThat(bids.judge(1, BID, 500, closed).isRejected()).as("it came before the opening").isTrue();
+        assertThat(bids.judge(2, BID, 500, closed).isRejected()).isFalse();
+        assertThat(bids.judge(3, BID, 500, closed).isRejected()).isTrue();
     }
 
     @Test
     void shouldRejectWhatOffersNoMoreThanAnAcceptedBidBeforeIt() {
         bids.answered(1, 500, Outcome.of("{\"type\":\"bid\",\"result\":\"accepted\"}"));
         bids.answered(2, 700, Outcome.of("{\"type\":\"bid\",\"result\":\"rejected\"}"));
-        assertThat(bids.judge(3, 500, closed(OTHER, 1, 700)).isRejected()).isTrue();
-        assertThat(bids.judge(4, 600, closed(OTHER, 1, 700))).isNull();
+        assertThat(bids.judge(3, BID, 500, closed(OTHER, 1, 700)).isRejected()).isTrue();
+        assertThat(bids.judge(4, BID, 600, closed(OTHER, 1, 700))).isNull();
     }
 
     /** Those who cancelled it may not have known the last bids. */
     @Test
     void shouldNotGoByACancelledAuction() {
-        assertThat(bids.judge(1, 500, end("cancelled", SESSION, 1, 500))).isNull();
-        assertThat(bids.judge(2, 500, null)).isNull();
+        assertThat(bids.judge(1, BID, 500, end("cancelled", SESSION, 1, 500))).isNull();
+        assertThat(bids.judge(2, BID, 500, null)).isNull();
     }
 
     @Test
     void shouldLeaveOtherCommandsAlone() {
-        assertThat(bids.judge(1, 0, closed(SESSION, 1, 500))).isNull();
+        assertThat(bids.judge(1, null, 0, closed(SESSION, 1, 500))).isNull();
     }
 
     private static AuctionEvent closed(long session, long sequence, long priceCents) {
