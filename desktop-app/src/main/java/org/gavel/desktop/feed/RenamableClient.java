@@ -3,6 +3,7 @@ package org.gavel.desktop.feed;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
@@ -26,9 +27,13 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.web.SignIn;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
 
 /**
  * The client of a bidder who may change their name. Watched auctions stay watched, and requests in flight still get
@@ -165,6 +170,46 @@ final class RenamableClient implements AuctionHouse {
     @Override
     public CompletableFuture<Ledger> checkout(String guest, PaymentMethod method) {
         return commandClient.checkout(guest, method);
+    }
+
+    @Override
+    public CompletableFuture<WebDirectory> webDirectory() {
+        return queryClient.webDirectory();
+    }
+
+    @Override
+    public CompletableFuture<WebDirectory> currentWebDirectory() {
+        return queryClient.currentWebDirectory();
+    }
+
+    @Override
+    public CompletableFuture<WebGuest> checkIn(String name, String token) {
+        return queryClient.checkIn(name, token);
+    }
+
+    @Override
+    public CompletableFuture<Void> announceWebAddress(Uid node, String url) {
+        return queryClient.announceWebAddress(node, url);
+    }
+
+    @Override
+    public CompletableFuture<List<SignIn>> addTokens(List<Integer> paddles) {
+        return commandClient.addTokens(paddles);
+    }
+
+    @Override
+    public CompletableFuture<Void> block(int paddle, boolean blocked) {
+        return commandClient.block(paddle, blocked);
+    }
+
+    @Override
+    public CompletableFuture<Void> signOut(int paddle) {
+        return commandClient.signOut(paddle);
+    }
+
+    @Override
+    public CompletableFuture<Void> setPictures(String saleOrItemId, Map<String, String> idsByLot) {
+        return commandClient.setPictures(saleOrItemId, idsByLot);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.gavel.node.client;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gavel.protocol.auction.Item;
@@ -24,10 +25,14 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.web.SignIn;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
 
 /**
  * The auction house as a program with threads sees it: every method may be called from any thread, any number may be under way, futures
@@ -163,6 +168,46 @@ public interface AuctionHouse extends AutoCloseable {
      */
     default CompletableFuture<Erasure> eraseNames() {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support erasing names"));
+    }
+
+    /** Returns the guests, web addresses and picture IDs as any node knows them. It is cheap while nothing changes. */
+    default CompletableFuture<WebDirectory> webDirectory() {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Returns the manager's web directory, which has the latest changes, such as a check-in at another web node. */
+    default CompletableFuture<WebDirectory> currentWebDirectory() {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Gives a new guest the next paddle, or returns the guest who already has this token. */
+    default CompletableFuture<WebGuest> checkIn(String name, String token) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Publishes the address at which a node serves phones, until that node restarts or leaves the ring. */
+    default CompletableFuture<Void> announceWebAddress(Uid node, String url) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Adds a sign-in token for each paddle that stands for one bill. Earlier tokens stay valid. It needs a clerk. */
+    default CompletableFuture<List<SignIn>> addTokens(List<Integer> paddles) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Bars the holder of a paddle from bidding by phone, or lifts the bar. It needs a clerk. */
+    default CompletableFuture<Void> block(int paddle, boolean blocked) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Revokes all tokens of a paddle, on phones and on printed cards. It needs a clerk. */
+    default CompletableFuture<Void> signOut(int paddle) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Sets the picture IDs of these lots; an empty ID removes a picture. It needs a clerk or the seller. */
+    default CompletableFuture<Void> setPictures(String saleOrItemId, Map<String, String> idsByLot) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
     }
 
     private CompletableFuture<Ledger> recordPrepared(Function<Ledger, Change> prepare, String reason) {

@@ -2,6 +2,7 @@ package org.gavel.node.client;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -9,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.gavel.node.client.web.NewTokens;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionClient;
@@ -31,8 +33,12 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.SignIn;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
 
 /**
  * Makes an {@link AuctionClient} that is confined to one thread callable from any thread. The owning thread does the
@@ -171,6 +177,46 @@ public class ConfinedClient implements AuctionHouse {
     @Override
     public CompletableFuture<Erasure> eraseNames() {
         return call(AuctionClient::eraseNames);
+    }
+
+    @Override
+    public CompletableFuture<WebDirectory> webDirectory() {
+        return call(c -> c.web().directory());
+    }
+
+    @Override
+    public CompletableFuture<WebDirectory> currentWebDirectory() {
+        return call(c -> c.web().currentDirectory());
+    }
+
+    @Override
+    public CompletableFuture<WebGuest> checkIn(String name, String token) {
+        return call(c -> c.web().checkIn(name, token));
+    }
+
+    @Override
+    public CompletableFuture<Void> announceWebAddress(Uid node, String url) {
+        return call(c -> c.web().announce(node, url));
+    }
+
+    @Override
+    public CompletableFuture<List<SignIn>> addTokens(List<Integer> paddles) {
+        return call(c -> c.web().addTokens(paddles, new NewTokens()));
+    }
+
+    @Override
+    public CompletableFuture<Void> block(int paddle, boolean blocked) {
+        return call(c -> c.web().block(paddle, blocked));
+    }
+
+    @Override
+    public CompletableFuture<Void> signOut(int paddle) {
+        return call(c -> c.web().signOut(paddle));
+    }
+
+    @Override
+    public CompletableFuture<Void> setPictures(String saleOrItemId, Map<String, String> idsByLot) {
+        return call(c -> c.web().setPictures(saleOrItemId, idsByLot));
     }
 
     @Override

@@ -54,6 +54,8 @@ public final class AuctionClient {
     private final LedgerReader ledgerReader;
     private final LedgerWriter ledgerWriter;
     private final ErasureCalls erasures;
+    private final WebDirectoryReader webDirectory;
+    private final WebCalls web;
     private final Map<String, AuctionSession> sessions = new LinkedHashMap<>();
     private final Map<Long, AuctionSession> sessionsByGroup = new LinkedHashMap<>();
     private boolean closed;
@@ -68,10 +70,12 @@ public final class AuctionClient {
         faults = new FaultCalls(host, links, settings);
         items = new ItemCalls(calls);
         name = new NameClaim(host, calls, settings.name());
-        ledgerReader = new LedgerReader(host, calls, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
+        webDirectory = new WebDirectoryReader(calls, host.joinCode());
+        ledgerReader = new LedgerReader(host, calls, webDirectory, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
                 this::forgetEndedSessions);
         erasures = new ErasureCalls(host, links, settings, calls);
         ledgerWriter = new LedgerWriter(calls, ledgerReader, settings.name());
+        web = new WebCalls(calls, name, webDirectory, ledgerReader, ledgerWriter);
     }
 
     public ClientSettings settings() {
@@ -95,6 +99,11 @@ public final class AuctionClient {
     /** Returns the calls that search and change the catalogue. */
     public ItemCalls items() {
         return items;
+    }
+
+    /** Returns the calls for guests who bid from phones, the web nodes' addresses and the pictures' IDs. */
+    public WebCalls web() {
+        return web;
     }
 
     /** The ring in order, every node's role, every auction. */
@@ -252,6 +261,7 @@ public final class AuctionClient {
     /** Ends all sessions without a word to the auctions; whatever is under way fails. */
     public void close() {
         closed = true;
+        webDirectory.close();
         calls.close();
         faults.close();
         erasures.close();

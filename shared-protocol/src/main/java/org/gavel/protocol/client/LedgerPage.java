@@ -12,6 +12,7 @@ import java.util.List;
  * @param auctions all auctions and sales that the ring remembers; empty on every page but the last
  * @param withoutLots the IDs of the sales that are over and whose lots the ring does not have
  * @param forgotten the number of auctions that the ring has dropped from its directory
+ * @param hasWebGuests whether the web directory has guests, whom the ledger lists too
  */
 public record LedgerPage(
         int after,
@@ -20,7 +21,20 @@ public record LedgerPage(
         boolean more,
         List<AuctionInfo> auctions,
         List<String> withoutLots,
-        long forgotten) {
+        long forgotten,
+        boolean hasWebGuests) {
+    /** Creates a page of a ring without web guests. */
+    public LedgerPage(
+            int after,
+            List<JsonObject> entries,
+            Position next,
+            boolean more,
+            List<AuctionInfo> auctions,
+            List<String> withoutLots,
+            long forgotten) {
+        this(after, entries, next, more, auctions, withoutLots, forgotten, false);
+    }
+
     /**
      * The argument of a {@code ledger} request, which describes the entries that the client already has.
      *

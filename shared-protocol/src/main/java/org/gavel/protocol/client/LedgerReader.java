@@ -11,10 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.ledger.CheckedIn;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -46,6 +48,7 @@ final class LedgerReader {
 
     private final Host host;
     private final ServerCalls calls;
+    private final WebDirectoryReader directory;
     private final Function<String, CompletableFuture<SaleInfo>> sales;
     private final Predicate<String> isReconnecting;
     /** Makes the client forget the finished sales, whose names are out of date. */
@@ -59,12 +62,14 @@ final class LedgerReader {
     LedgerReader(
             Host host,
             ServerCalls calls,
+            WebDirectoryReader directory,
             Function<String, CompletableFuture<SaleInfo>> sales,
             Predicate<String> isReconnecting,
             Runnable onErased) {
         this.onErased = onErased;
         this.host = host;
         this.calls = calls;
+        this.directory = directory;
         this.sales = sales;
         this.isReconnecting = isReconnecting;
     }
@@ -125,16 +130,30 @@ final class LedgerReader {
         List<CompletableFuture<Part>> parts = auctions.stream()
                 .map(auction -> part(auction, page.withoutLots().contains(auction.auctionId())))
                 .toList();
+        CompletableFuture<WebDirectory> web =
+                page.hasWebGuests() ? directory.readCurrent() : CompletableFuture.completedFuture(WebDirectory.EMPTY);
         return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
-                .thenApply(nothing ->
-                        ledger(parts.stream().map(CompletableFuture::join).toList(), page.forgotten(), entries));
+                .thenCombine(
+                        web.thenApply(LedgerReader::checkedIn),
+                        (nothing, guests) -> ledger(
+                                parts.stream().map(CompletableFuture::join).toList(),
+                                page.forgotten(),
+                                entries,
+                                guests));
     }
 
-    private Ledger ledger(List<Part> parts, long forgotten, List<LedgerEntry> entries) {
+    private static List<CheckedIn> checkedIn(WebDirectory web) {
+        return web.guests().stream()
+                .map(guest -> new CheckedIn(guest.uid(), guest.paddle(), guest.name(), guest.blocked()))
+                .toList();
+    }
+
+    private Ledger ledger(List<Part> parts, long forgotten, List<LedgerEntry> entries, List<CheckedIn> guests) {
         List<SaleResult> results =
                 parts.stream().map(Part::result).filter(Objects::nonNull).toList();
-        Ledger current =
-                results.equals(last.sales()) && entries.equals(last.entries()) ? last : Ledger.of(results, entries);
+        boolean isUnchanged =
+                results.equals(last.sales()) && entries.equals(last.entries()) && guests.equals(last.checkedIn());
+        Ledger current = isUnchanged ? last : Ledger.of(results, entries, guests);
         List<String> gaps = new ArrayList<>(parts.stream()
                 .filter(part -> part.result() == null
                         || !current.isExcluded(part.result().saleId()))

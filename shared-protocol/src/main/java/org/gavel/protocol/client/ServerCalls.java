@@ -27,7 +27,7 @@ final class ServerCalls {
     /** So long whoever asks waits for the ring that was asked last, before another one's answer counts. */
     static final long OWN_RING_MS = 2_000;
     /** Requests that may safely go to a second ring. */
-    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle");
+    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web");
 
     private final Host host;
     private final Links links;
@@ -84,7 +84,7 @@ final class ServerCalls {
     }
 
     /**
-     * @param kind     list, status, start, forget, release, name, move-name, ledger, record, desk, paddle or erase-names
+     * @param kind     the request's name, such as list, status or start
      * @param argument JSON
      * @return the answer's JSON
      */

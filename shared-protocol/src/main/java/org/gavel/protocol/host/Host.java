@@ -91,6 +91,11 @@ public interface Host {
         return false;
     }
 
+    /** Returns the code that guests need on their phones, or an empty string in an open cluster. */
+    default String joinCode() {
+        return "";
+    }
+
     /** Whose word the cluster obeys. */
     default Operators operators() {
         return Operators.NONE;

@@ -21,6 +21,11 @@ public record Bidder(String saleId, Uid id, int paddle, String name) {
         return new Bidder(saleId, new Uid(IN_THE_ROOM | paddle), paddle, name);
     }
 
+    /** Returns the paddle that this ID stands for, or 0 if it is a client's ID. */
+    public static int roomPaddle(Uid id) {
+        return Participant.isInTheRoom(id) ? (int) (id.value() ^ IN_THE_ROOM) : 0;
+    }
+
     public boolean isClient() {
         return !Participant.isInTheRoom(id);
     }

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.protocol.identity.Uid;
 
 /** Computes the guests, the result rows and the bills of a set of sales. */
 final class Billing {
@@ -22,9 +25,9 @@ final class Billing {
 
     private record Lines(List<ResultRow> purchases, List<Bill.Extra> extras, List<Bill.Paid> payments) {}
 
-    Billing(List<SaleResult> sales, Effects effects) {
+    Billing(List<SaleResult> sales, Effects effects, List<CheckedIn> checkedIn) {
         this.effects = effects;
-        guests = findGuests(sales);
+        guests = findGuests(sales, checkedIn);
         effects.collections.forEach(one -> one.lots().forEach(lot -> collectors
                 .computeIfAbsent(lot, any -> new ArrayList<>())
                 .add(one.guest())));
@@ -49,7 +52,7 @@ final class Billing {
                 .toList();
     }
 
-    private Guests findGuests(List<SaleResult> sales) {
+    private Guests findGuests(List<SaleResult> sales, List<CheckedIn> checkedIn) {
         List<Bidder> present = new ArrayList<>();
         List<Bidder> mentioned = new ArrayList<>(effects.mentioned);
         for (SaleResult sale : sales) {
@@ -65,6 +68,14 @@ final class Billing {
                 }
             }
             present.addAll(sale.bidders());
+        }
+        Set<Uid> known =
+                Stream.concat(present.stream(), mentioned.stream()).map(Bidder::id).collect(Collectors.toSet());
+        for (CheckedIn guest : checkedIn) {
+            // Cards are printed in advance, so a card alone does not show that a paddle of the room was handed out.
+            if (guest.bidder().isClient() || guest.blocked() && !known.contains(guest.id())) {
+                present.add(guest.bidder());
+            }
         }
         return new Guests(present, mentioned, effects.names);
     }

@@ -4,31 +4,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
 
 /**
- * Says who owes what at one event. It is immutable, and computed from the results of the sales and the entries alone.
- * Its look-ups throw a {@link LedgerException} whose message can be shown to the user.
+ * Says who owes what at one event. It is immutable, and computed from the results of the sales, the entries and
+ * the guests who checked in. Its look-ups throw a {@link LedgerException} whose message can be shown to the user.
  */
 public final class Ledger {
     public static final Ledger EMPTY = of(List.of(), List.of());
 
     private final List<SaleResult> sales;
     private final List<LedgerEntry> entries;
+    private final List<CheckedIn> checkedIn;
+    private final Set<Uid> blocked;
     private final List<String> gaps;
     private final Effects effects;
     private final Billing billing;
 
-    private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<String> gaps) {
+    private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn, List<String> gaps) {
+        this.checkedIn = List.copyOf(checkedIn);
+        blocked = checkedIn.stream().filter(CheckedIn::blocked).map(CheckedIn::id).collect(Collectors.toSet());
         this.gaps = List.copyOf(gaps);
         this.sales = List.copyOf(sales);
         this.entries = List.copyOf(entries);
         effects = new Effects(this.entries);
         billing = new Billing(
-                sales.stream().filter(one -> !isExcluded(one.saleId())).toList(), effects);
+                sales.stream().filter(one -> !isExcluded(one.saleId())).toList(), effects, checkedIn);
     }
 
     /**
@@ -38,12 +44,17 @@ public final class Ledger {
      * @param entries all entries, in the order of their numbers
      */
     public static Ledger of(List<SaleResult> sales, List<LedgerEntry> entries) {
-        return new Ledger(sales, entries, List.of());
+        return of(sales, entries, List.of());
+    }
+
+    /** Computes the ledger of an event at which guests bid from phones. */
+    public static Ledger of(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn) {
+        return new Ledger(sales, entries, checkedIn, List.of());
     }
 
     /** Returns this ledger with sentences about sales whose purchases could not be read. */
     public Ledger withGaps(List<String> sentences) {
-        return sentences.equals(gaps) ? this : new Ledger(sales, entries, sentences);
+        return sentences.equals(gaps) ? this : new Ledger(sales, entries, checkedIn, sentences);
     }
 
     /** Returns a sentence for each sale whose purchases are missing from the bills. */
@@ -68,6 +79,7 @@ public final class Ledger {
                                 : one)
                         .toList(),
                 entries,
+                checkedIn,
                 gaps);
     }
 
@@ -94,6 +106,16 @@ public final class Ledger {
         return entries;
     }
 
+    /** Returns the guests whom the ring knows because of a phone. */
+    public List<CheckedIn> checkedIn() {
+        return checkedIn;
+    }
+
+    /** Returns true if a clerk has barred this guest from bidding by phone. */
+    public boolean isBlocked(Guest guest) {
+        return guest.bidders().stream().anyMatch(one -> blocked.contains(one.id()));
+    }
+
     public boolean isReversed(int number) {
         return entries.stream().anyMatch(one -> one.change() instanceof Change.Reversal it && it.number() == number);
     }
@@ -112,7 +134,7 @@ public final class Ledger {
     public List<ResultRow> rows(String saleId) {
         SaleResult sale = sale(saleId);
         return isExcluded(sale.saleId())
-                ? new Billing(List.of(sale), effects).rows
+                ? new Billing(List.of(sale), effects, checkedIn).rows
                 : rows().stream()
                         .filter(one -> one.saleId().equals(sale.saleId()))
                         .toList();
@@ -189,6 +211,18 @@ public final class Ledger {
         return Optional.ofNullable(billing.guests.of(bidder));
     }
 
+    /**
+     * Returns the guest who bids under this ID. If several guests hold a paddle of the room, its ID stands for the one
+     * on the guest list, or else for nobody.
+     */
+    public Optional<Guest> guestWithId(Uid id) {
+        int paddle = Bidder.roomPaddle(id);
+        List<Guest> holders = guests(paddle).stream()
+                .filter(guest -> guest.bidders().stream().anyMatch(one -> one.id().equals(id)))
+                .toList();
+        return holders.size() == 1 ? Optional.of(holders.get(0)) : guest(new Bidder(Bidder.GUEST_LIST, id, paddle, ""));
+    }
+
     private static List<Guest> named(List<Guest> guests, String name) {
         return guests.stream()
                 .filter(one -> name == null
@@ -222,6 +256,11 @@ public final class Ledger {
     public List<Bill> bills(Guest guest) {
         Guest current = billing.guests.of(guest.reference());
         return bills().stream().filter(one -> one.guest().equals(current)).toList();
+    }
+
+    /** Returns the bills of the guest that {@link #guestWithId} finds, or none. */
+    public List<Bill> billsOf(Uid id) {
+        return guestWithId(id).map(this::bills).orElse(List.of());
     }
 
     /** Returns the bills on which something is left to pay. */
@@ -310,11 +349,12 @@ public final class Ledger {
         return other instanceof Ledger that
                 && sales.equals(that.sales)
                 && entries.equals(that.entries)
+                && checkedIn.equals(that.checkedIn)
                 && gaps.equals(that.gaps);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(sales, entries, gaps);
+        return Objects.hash(sales, entries, checkedIn, gaps);
     }
 }

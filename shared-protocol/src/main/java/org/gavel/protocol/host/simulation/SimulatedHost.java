@@ -15,6 +15,7 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.Door;
+import org.gavel.protocol.seal.JoinCode;
 import org.gavel.protocol.seal.Operators;
 
 /** One simulated process: one start of it. A restart is another object, see {@link SimulatedNetwork#restart}. */
@@ -249,6 +250,11 @@ public final class SimulatedHost implements Host, Executor {
     @Override
     public boolean isSealed() {
         return admission.isSealed();
+    }
+
+    @Override
+    public String joinCode() {
+        return JoinCode.of(admission.key());
     }
 
     @Override

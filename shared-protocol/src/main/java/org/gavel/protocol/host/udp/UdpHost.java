@@ -16,6 +16,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.seal.JoinCode;
 import org.gavel.protocol.seal.Operators;
 
 /**
@@ -261,6 +262,11 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
     @Override
     public boolean isSealed() {
         return settings.admission().isSealed();
+    }
+
+    @Override
+    public String joinCode() {
+        return JoinCode.of(settings.admission().key());
     }
 
     @Override

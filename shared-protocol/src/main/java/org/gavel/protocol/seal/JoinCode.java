@@ -1,0 +1,66 @@
+package org.gavel.protocol.seal;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Locale;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * The code that guests of a secured cluster need on their phones. It is 50 bits of an HMAC under the cluster key, so
+ * all members compute the same code, and the key cannot be computed from it.
+ */
+public final class JoinCode {
+    private static final String ALGORITHM = "HmacSHA256";
+    /** Crockford's base 32, which has no letters that look like digits. */
+    private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+    private static final int LENGTH = 10;
+    private static final int BITS_PER_DIGIT = 5;
+
+    private JoinCode() {}
+
+    /** Returns the cluster's code, or an empty string if the key is null because the cluster is open. */
+    public static String of(ClusterKey key) {
+        if (key == null) {
+            return "";
+        }
+        long bits = ByteBuffer.wrap(mac(key)).getLong();
+        StringBuilder code = new StringBuilder();
+        while (code.length() < LENGTH) {
+            code.append(DIGITS.charAt((int) (bits & DIGITS.length() - 1)));
+            bits >>>= BITS_PER_DIGIT;
+        }
+        return code.toString();
+    }
+
+    private static byte[] mac(ClusterKey key) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(key.root().getEncoded(), ALGORITHM));
+            return mac.doFinal("gavel join code 1".getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime lacks " + ALGORITHM, e);
+        }
+    }
+
+    /**
+     * Compares what a guest gave with the code, in constant time. Letter case, spaces and hyphens are ignored, and O, I
+     * and L count as the digits that they resemble.
+     *
+     * @param code the cluster's code; an empty one accepts anything
+     * @param typed what the guest gave, or null
+     */
+    public static boolean accepts(String code, String typed) {
+        if (code.isEmpty() || typed == null) {
+            return code.isEmpty();
+        }
+        String digits = typed.toUpperCase(Locale.ROOT)
+                .replaceAll("[\\h\\s-]", "")
+                .replace('O', '0')
+                .replaceAll("[IL]", "1");
+        return MessageDigest.isEqual(code.getBytes(StandardCharsets.UTF_8), digits.getBytes(StandardCharsets.UTF_8));
+    }
+}
