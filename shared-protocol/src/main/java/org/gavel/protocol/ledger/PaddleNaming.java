@@ -25,8 +25,8 @@ public record PaddleNaming(List<Change> changes, List<String> notes) {
         Guest own = named.get();
         List<Change> changes = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        if (!own.name().equals(name)
-                && ledger.entries().stream().anyMatch(entry -> entry.change() instanceof Change.Naming)) {
+        boolean mayBeOverridden = ledger.entries().stream().anyMatch(entry -> entry.change() instanceof Change.Naming);
+        if (mayBeOverridden && !own.name().equals(name) || hasOtherNameOnPhone(ledger, own, name)) {
             changes.add(ledger.changes().rename(own, name));
         }
         List<Guest> others = ledger.guests(paddle).stream()
@@ -41,6 +41,13 @@ public record PaddleNaming(List<Change> changes, List<String> notes) {
                     + RenameCommands.joining(ledger, paddle, name));
         }
         return new PaddleNaming(List.copyOf(changes), List.copyOf(notes));
+    }
+
+    /** The web directory learns a name only from an entry. */
+    private static boolean hasOtherNameOnPhone(Ledger ledger, Guest guest, String name) {
+        return ledger.checkedIn().stream()
+                .anyMatch(one -> !one.name().equals(name)
+                        && ledger.guestWithId(one.id()).equals(Optional.of(guest)));
     }
 
     /** A guest with a client chose the name, so a clerk cannot have misspelt it. */

@@ -45,7 +45,8 @@ final class LedgerPages {
                         .filter(DirectoryEntry::lacksLots)
                         .map(DirectoryEntry::auctionId)
                         .toList(),
-                state.auctionsForgotten()));
+                state.auctionsForgotten(),
+                state.web().hasGuests()));
     }
 
     /**

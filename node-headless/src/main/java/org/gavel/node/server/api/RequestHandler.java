@@ -20,6 +20,7 @@ public final class RequestHandler {
     private final RingHealth health;
     private final ClusterReporter reporter;
     private final LedgerPages ledgerPages;
+    private final WebPages webPages;
     private final ListRequests lists;
     private final ItemRequests items;
     private final DiskEraser eraser;
@@ -32,15 +33,15 @@ public final class RequestHandler {
         this.health = health;
         this.reporter = reporter;
         ledgerPages = new LedgerPages(current, reporter);
+        webPages = new WebPages(current);
         lists = new ListRequests(context, current, reporter);
         items = new ItemRequests(context, current);
     }
 
     public void onRequest(NodeRef client, Message.Request request) {
         RequestKind kind = RequestKind.of(request);
-        boolean hasQuorum =
-                current.isManager() && current.view() != null && !current.ring().isPaused();
-        if (!health.answersForRing() && !hasQuorum && kind != RequestKind.ERASED) {
+        boolean hasQuorum = hasQuorum();
+        if (!answersForRing() && !kind.isForEveryNode()) {
             return;
         }
         if (kind == RequestKind.PADDLE && current.desk().ledger().giveAllottedPaddle(client, request)) {
@@ -57,6 +58,14 @@ public final class RequestHandler {
         } catch (IllegalArgumentException e) {
             reply(client, request, ReplyCode.REFUSED, e.getMessage());
         }
+    }
+
+    private boolean hasQuorum() {
+        return current.isManager() && current.view() != null && !current.ring().isPaused();
+    }
+
+    private boolean answersForRing() {
+        return health.answersForRing() || hasQuorum();
     }
 
     /** The table from request kind to handler. A handler refuses by throwing {@link IllegalArgumentException}. */
@@ -79,6 +88,12 @@ public final class RequestHandler {
             case DESK -> current.desk().ledger().onDesk(client, request);
             case PADDLE -> current.desk().ledger().onPaddle(client, request);
             case ERASE_NAMES -> current.desk().ledger().onErase(client, request);
+            case CHECK_IN -> current.desk().web().onCheckIn(client, request);
+            case ADD_TOKENS, BLOCK, SIGN_OUT, PICTURES -> current.desk().web().onChange(client, request);
+            case WEB_ADDRESS -> current.desk().web().onAnnounce(client, request);
+            case WEB ->
+                webPages.answer(request, answersForRing())
+                        .ifPresent(page -> reply(client, request, ReplyCode.OK, page));
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }

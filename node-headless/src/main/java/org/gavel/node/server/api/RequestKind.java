@@ -21,6 +21,14 @@ enum RequestKind {
     ITEM_EDIT("item-edit"),
     ITEM_REMOVE("item-remove"),
     ITEM_IMPORT("item-import"),
+    CHECK_IN("check-in"),
+    ADD_TOKENS("add-tokens"),
+    BLOCK("block"),
+    SIGN_OUT("sign-out"),
+    PICTURES("pictures"),
+    WEB_ADDRESS("web-address"),
+    /** Asks for the changes of the web directory. Every node answers it if the client allows that. */
+    WEB("web"),
     /** Asks a node which erasure it has completed on its own disk. Every node answers it. */
     ERASED("erased"),
     /** Stands for every kind that this version does not know. */
@@ -39,8 +47,13 @@ enum RequestKind {
                 .orElse(UNKNOWN);
     }
 
+    /** Returns true if nodes other than the manager and the read-only responder answer the request too. */
+    boolean isForEveryNode() {
+        return this == WEB || this == ERASED;
+    }
+
     /** Returns true if the request changes nothing, so that a node can answer it without a quorum. */
     boolean isQuery() {
-        return this == LIST || this == STATUS || this == LEDGER || this == ERASED;
+        return this == LIST || this == STATUS || this == LEDGER || this == WEB || this == ERASED;
     }
 }

@@ -39,6 +39,7 @@ public final class AuctionDesk {
     private final Rebalancer rebalancer;
     private final NameService names;
     private final LedgerService ledger;
+    private final WebService web;
     private final BuiltInCatalogue builtIn;
     private final Map<String, Message.ActiveReport> reports = new LinkedHashMap<>();
     /** By auction: when this INM last knew that a living active sells, or began and could not know it, in ms of the host's clock. */
@@ -59,6 +60,7 @@ public final class AuctionDesk {
         names = new NameService(context, ring, answers);
         builtIn = new BuiltInCatalogue(ring::state, command -> ring.group().propose(command.toBytes(), 0) >= 0);
         ledger = new LedgerService(context, ring, answers);
+        web = new WebService(context, ring, answers);
         external = new ExternalCatalogue(context, ring);
         starts = new StartAuctionService(context, ring, idle, answers, names, external.claims(), reports::get);
         replacements = new ReplacementDesk(context, ring, idle, reports::get);
@@ -107,6 +109,10 @@ public final class AuctionDesk {
 
     public LedgerService ledger() {
         return ledger;
+    }
+
+    public WebService web() {
+        return web;
     }
 
     public boolean isBusy() {
@@ -313,6 +319,7 @@ public final class AuctionDesk {
         }
         builtIn.onApplied(command);
         ledger.onApplied(command, outcome);
+        web.onApplied(command, outcome);
         state().auction(outcome.auctionId()).ifPresent(starts::onBegunOrOver);
         external.onApplied();
     }

@@ -11,17 +11,12 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingOutcome;
 import org.gavel.protocol.identity.NodeRef;
-import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
-/**
- * Handles the requests that change the event's ledger, its clerks and its paddles. Operators and the event's clerks may
- * always write. Anybody else may write only in a cluster without operators, and only while the desk is open.
- */
+/** Handles the requests that change the event's ledger, its clerks and its paddles. */
 public final class LedgerService {
     /** Reads a request's argument into the command that carries it out. */
     private interface CommandReader {
@@ -31,11 +26,13 @@ public final class LedgerService {
     private final NodeContext context;
     private final RingGroup ring;
     private final Answers answers;
+    private final ClerkAccess access;
 
     LedgerService(NodeContext context, RingGroup ring, Answers answers) {
         this.context = context;
         this.ring = ring;
         this.answers = answers;
+        access = new ClerkAccess(context, ring);
     }
 
     /** Appends an entry to the ledger. */
@@ -43,7 +40,7 @@ public final class LedgerService {
         decide(client, request, (argument, requestId) -> {
             RingCommand.Enter entry = RingCommand.Enter.read(
                     argument, requestId, request.client(), context.host().wallClockMs());
-            return ring.state().people().isOwnedByOther(entry.byName(), keyOf(client))
+            return ring.state().people().isOwnedByOther(entry.byName(), access.keyOf(client))
                     ? new RingCommand.Refuse(requestId, "your name belongs to someone on another machine")
                     : entry;
         });
@@ -130,35 +127,10 @@ public final class LedgerService {
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        Optional<String> refusal = refusal(request.client(), keyOf(client));
+        Optional<String> refusal = access.refusal(client, request.client(), "change the bills");
         answers.decide(
                 client,
                 request.requestId(),
                 refusal.isPresent() ? new RingCommand.Refuse(requestId, refusal.get()) : command);
-    }
-
-    private Optional<String> refusal(Uid author, String key) {
-        Operators operators = context.host().operators();
-        CheckoutDesk desk = ring.state().checkoutDesk();
-        if (ring.state().people().isOwnedByOther(author, key)) {
-            return Optional.of("this bidder ID belongs to someone on another machine");
-        }
-        if (desk.isClerk(author)) {
-            return Optional.empty();
-        }
-        if (operators.exist()) {
-            return operators.mayOperate(key)
-                    ? Optional.empty()
-                    : Optional.of("only this cluster's operator (" + operators.names()
-                            + ") and the clerks may change the bills; ask one of them to admit you as a clerk");
-        }
-        return desk.isClosed()
-                ? Optional.of("the desk is closed, so only the clerks may change the bills; "
-                        + "ask one of them to admit you as a clerk")
-                : Optional.empty();
-    }
-
-    private String keyOf(NodeRef client) {
-        return context.links().keyOf(client.peer());
     }
 }

@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.wire.Json;
 
-/** Allots one paddle to each bidder who uses a client. The bidder keeps it in all sales of the event. */
+/** Allots one paddle to each bidder with a client or a phone. The bidder keeps it in all sales of the event. */
 public final class EventPaddles {
     /** Lower numbers are handed out in the room. */
     static final int FIRST = 501;
@@ -22,6 +23,13 @@ public final class EventPaddles {
     public OptionalInt of(Uid bidder) {
         Integer paddle = paddles.get(bidder);
         return paddle == null ? OptionalInt.empty() : OptionalInt.of(paddle);
+    }
+
+    /** Returns the ID that stands for a paddle of the room, or that of the bidder to whom the paddle was allotted. */
+    Optional<Uid> holder(int paddle) {
+        return paddle < FIRST
+                ? Optional.of(Bidder.inTheRoom("", paddle, "").id())
+                : paddles.keySet().stream().skip(paddle - FIRST).findFirst();
     }
 
     /** Gives the bidder the next paddle unless the bidder has one, or returns the reason why that is impossible. */

@@ -7,8 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.EntryRules;
+import org.gavel.protocol.ledger.GivenNames;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -50,6 +52,11 @@ public final class LedgerEntries {
             bytes += JsonFields.bytes(entry).length;
         }
         return page;
+    }
+
+    /** Returns the names that the entries give to clients and to the paddles on the guest list. */
+    Map<Uid, String> givenNames() {
+        return GivenNames.of(entries);
     }
 
     /** Appends an entry, or returns the reason why it cannot follow the earlier ones. */

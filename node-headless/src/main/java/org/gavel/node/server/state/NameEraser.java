@@ -50,6 +50,9 @@ final class NameEraser {
         if (snapshot.has("external")) {
             eraser.visit(snapshot.get("external"));
         }
+        if (snapshot.has("web")) {
+            eraser.visit(snapshot.getAsJsonObject("web").get("guests"));
+        }
         for (JsonElement command : snapshot.getAsJsonArray("operators")) {
             if (text(command.getAsJsonObject(), "said").startsWith(MOVE_NAME)) {
                 command.getAsJsonObject().addProperty("said", MOVE_NAME + " " + ERASED);

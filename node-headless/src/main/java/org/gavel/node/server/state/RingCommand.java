@@ -271,6 +271,14 @@ public sealed interface RingCommand {
         }
     }
 
+    /** Changes the guests, the web addresses or the pictures. */
+    record Web(String requestId, WebChange change) implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "requestId", requestId, "change", change.toJson());
+        }
+    }
+
     /** This ring, which has sold nothing, gives itself up for another foundation of the same cluster. Concerns the nodes, not the state. */
     record Dissolve(String reason) implements RingCommand {
         @Override
@@ -306,6 +314,7 @@ public sealed interface RingCommand {
             case "desk" -> Desk.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
             case "paddle" -> new Paddle(in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("bidder"));
             case "erase" -> Erase.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
+            case "web" -> new Web(in.text("requestId", REQUEST_ID_CHARS_MAX), WebChange.fromJson(in.object("change", "the change")));
             case "dissolve" -> new Dissolve(in.textOr("reason", TEXT_CHARS_MAX, ""));
             default -> throw new MalformedException("unknown ring command");
         };

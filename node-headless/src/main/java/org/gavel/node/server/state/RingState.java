@@ -13,10 +13,12 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.LogEntry;
@@ -42,6 +44,7 @@ public final class RingState implements StateMachine {
     private CheckoutDesk checkoutDesk = new CheckoutDesk();
     private EventPaddles paddles = new EventPaddles();
     private ExternalItems external = new ExternalItems();
+    private WebState web = new WebState(Map.of());
     private RingView view = RingView.NONE;
     private boolean founded;
     private boolean dissolved;
@@ -73,6 +76,7 @@ public final class RingState implements StateMachine {
             JsonElement payload = JsonFields.parse(body, "the configuration").raw("payload");
             boolean text = payload != null && payload.isJsonPrimitive() && payload.getAsJsonPrimitive().isString();
             view = text ? readPayload(payload.getAsString()) : RingView.fromJson(JsonFields.of(payload, "the view"));
+            web.onView(view);
             return RingOutcome.accepted("config");
         } catch (MalformedException e) {
             return new RingOutcome("config", false, "", 0, "", false, e.getMessage());
@@ -114,6 +118,7 @@ public final class RingState implements StateMachine {
             case "desk" -> once(((RingCommand.Desk) command).requestId(), command, () -> outcome(command, checkoutDesk.apply((RingCommand.Desk) command)));
             case "paddle" -> outcome(command, paddles.allot(((RingCommand.Paddle) command).bidder()));
             case "erase" -> once(((RingCommand.Erase) command).requestId(), command, () -> erase((RingCommand.Erase) command));
+            case "web" -> changeWeb((RingCommand.Web) command);
             case "dissolve" -> dissolve();
             default -> throw new IllegalStateException("a parsed command has no handler");
         };
@@ -183,7 +188,17 @@ public final class RingState implements StateMachine {
     }
 
     private RingOutcome enter(RingCommand.Enter command) {
-        return outcome(command, dissolved ? Optional.of(MERGING) : ledger.append(command));
+        Optional<String> refusal = dissolved ? Optional.of(MERGING) : ledger.append(command);
+        if (command.change() instanceof Change.Naming || command.change() instanceof Change.Reversal) {
+            web.onNamesGiven(ledger.givenNames());
+        }
+        return outcome(command, refusal);
+    }
+
+    /** Check-ins keep no answer, because a few hundred of them would displace the answers that other clients still wait for. */
+    private RingOutcome changeWeb(RingCommand.Web command) {
+        Supplier<RingOutcome> rule = () -> outcome(command, dissolved ? Optional.of(MERGING) : web.apply(command.change(), paddles, view));
+        return command.change().isIdempotent() ? rule.get() : once(command.requestId(), command, rule);
     }
 
     private RingOutcome erase(RingCommand.Erase command) {
@@ -191,6 +206,7 @@ public final class RingState implements StateMachine {
         if (refusal.isEmpty()) {
             try {
                 restore(JsonFields.bytes(NameEraser.erase(toJson())));
+                web.onNamesErased();
                 erasure = command.erasure();
             } catch (MalformedException e) {
                 return RingOutcome.rejected(command.type(), "no name was erased, because " + e.getMessage());
@@ -285,9 +301,9 @@ public final class RingState implements StateMachine {
         return dissolved;
     }
 
-    /** True once any auction was started, any ledger entry was made or any item was changed in this foundation: it never dissolves into another. */
+    /** True once any auction was started, or the ledger, an item, a guest or a picture was changed, in this foundation: it never dissolves into another. */
     public boolean sold() {
-        return auctionsStarted > 0 || ledger.size() > 0 || items.isChanged();
+        return auctionsStarted > 0 || ledger.size() > 0 || items.isChanged() || web.hasLastingData();
     }
 
     /** Returns the ID of the latest erasure of names, or an empty string if there was none. */
@@ -309,6 +325,20 @@ public final class RingState implements StateMachine {
 
     public EventPaddles paddles() {
         return paddles;
+    }
+
+    public WebState web() {
+        return web;
+    }
+
+    /** Returns the changes of the web directory that a client at this position lacks. */
+    public DirectoryPage webPage(DirectoryPage.Position known) {
+        return web.page(known, view.id());
+    }
+
+    /** Returns the key of the user who added an item, or an empty string if the item has no owner. */
+    public String ownerOfItem(String itemId) {
+        return items.ownerOf(itemId);
     }
 
     /** Returns how many finished auctions the directory has dropped to stay within its limit. */
@@ -422,7 +452,7 @@ public final class RingState implements StateMachine {
         return Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved, "auctionsStarted", auctionsStarted, "items", items.toJson(),
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
-            "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson());
+            "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson(), "web", web.toJson());
     }
 
     @Override
@@ -439,6 +469,7 @@ public final class RingState implements StateMachine {
         CheckoutDesk restoredDesk = CheckoutDesk.fromJson(in.objects("desks", CheckoutDesk.MAX_CLERKS));
         EventPaddles restoredPaddles = EventPaddles.of(in.uids("paddles", EventPaddles.LAST));
         ExternalItems restoredExternal = ExternalItems.fromSnapshot(in);
+        WebState restoredWeb = WebState.fromJson(in.object("web", "the web directory"), restoredLedger.givenNames());
         boolean restoredFounded = in.flagOr("founded", false);
         boolean restoredDissolved = in.flagOr("dissolved", false);
         String restoredErasure = in.textOr("erasure", RingCommand.REQUEST_ID_CHARS_MAX, "");
@@ -457,5 +488,6 @@ public final class RingState implements StateMachine {
         ledger = restoredLedger;
         checkoutDesk = restoredDesk;
         paddles = restoredPaddles;
+        web = restoredWeb;
     }
 }

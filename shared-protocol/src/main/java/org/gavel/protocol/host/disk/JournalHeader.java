@@ -20,7 +20,7 @@ record JournalHeader(int format, long store, int checksum) {
      * sales, format 3 names that are bound to keys, format 4 operator commands, format 5 reason codes and the closing
      * of lots by a clerk, and format 6 the ledger, event-wide paddles and the clerk's corrections.
      */
-    static final int FORMAT = 6;
+    static final int FORMAT = 7;
 
     private static final long MAGIC = 0x676176656C6C6F67L;
 

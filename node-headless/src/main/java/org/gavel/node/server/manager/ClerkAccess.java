@@ -1,0 +1,52 @@
+package org.gavel.node.server.manager;
+
+import java.util.Optional;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.CheckoutDesk;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Operators;
+
+/**
+ * Decides who may do a clerk's work for the whole event. Operators and the event's clerks always may. Anybody else may
+ * only in a cluster without operators, and only while the desk is open.
+ */
+final class ClerkAccess {
+    private final NodeContext context;
+    private final RingGroup ring;
+
+    ClerkAccess(NodeContext context, RingGroup ring) {
+        this.context = context;
+        this.ring = ring;
+    }
+
+    /**
+     * Returns why the client may not act as a clerk under the ID {@code author}, or nothing if it may.
+     *
+     * @param work what the client asks to do, such as "change the bills"
+     */
+    Optional<String> refusal(NodeRef client, Uid author, String work) {
+        Operators operators = context.host().operators();
+        CheckoutDesk desk = ring.state().checkoutDesk();
+        String key = keyOf(client);
+        if (ring.state().people().isOwnedByOther(author, key)) {
+            return Optional.of("this bidder ID belongs to someone on another machine");
+        }
+        if (desk.isClerk(author)) {
+            return Optional.empty();
+        }
+        String clerks = "the clerks may " + work + "; ask one of them to admit you as a clerk";
+        if (operators.exist()) {
+            return operators.mayOperate(key)
+                    ? Optional.empty()
+                    : Optional.of("only this cluster's operator (" + operators.names() + ") and " + clerks);
+        }
+        return desk.isClosed() ? Optional.of("the desk is closed, so only " + clerks) : Optional.empty();
+    }
+
+    /** Returns the key by which a peer is known, or an empty string in an open cluster. */
+    String keyOf(NodeRef peer) {
+        return context.links().keyOf(peer.peer());
+    }
+}

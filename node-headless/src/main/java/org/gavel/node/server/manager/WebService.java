@@ -1,0 +1,172 @@
+package org.gavel.node.server.manager;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingOutcome;
+import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.WebChange;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ring.Member;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
+
+/**
+ * Handles the requests that change the web directory. Any client may check a guest in, only a node's own key may
+ * announce its address, a seller may set pictures, and everything else needs a clerk. A handler refuses a malformed
+ * request by throwing an {@link IllegalArgumentException}.
+ */
+public final class WebService {
+    private final NodeContext context;
+    private final RingGroup ring;
+    private final Answers answers;
+    private final ClerkAccess access;
+
+    WebService(NodeContext context, RingGroup ring, Answers answers) {
+        this.context = context;
+        this.ring = ring;
+        this.answers = answers;
+        access = new ClerkAccess(context, ring);
+    }
+
+    /** Checks a guest in, or answers at once with the guest who has the token. */
+    public void onCheckIn(NodeRef client, Message.Request request) {
+        String tokenHash = read(request, WebChange::tokenHash);
+        ring.state()
+                .web()
+                .guestOfToken(tokenHash)
+                .ifPresentOrElse(
+                        guest -> answers.give(
+                                client,
+                                request.requestId(),
+                                ReplyCode.OK,
+                                guest.toJson().toString()),
+                        () -> checkIn(client, request, tokenHash));
+    }
+
+    private void checkIn(NodeRef client, Message.Request request, String tokenHash) {
+        String name = Names.parse(read(request, in -> in.text("name", Integer.MAX_VALUE)));
+        if (Names.key(name).matches("(paddle ?)?[0-9]+")) {
+            throw new IllegalArgumentException("this name would be mistaken for a paddle; give your own name");
+        }
+        if (isFounded(client, request, "guests can check in")) {
+            propose(client, request, new WebChange.CheckIn(new Uid(context.randomId()), name, tokenHash));
+        }
+    }
+
+    /** Publishes a member's address for the incarnation that is in the view. */
+    public void onAnnounce(NodeRef client, Message.Request request) {
+        WebAddress address = read(request, WebAddress::fromJson);
+        NodeRef node = ring.view().member(address.node()).map(Member::node).orElse(null);
+        if (node == null) {
+            answers.give(client, request.requestId(), ReplyCode.FORMING, "the web node has not joined the ring yet");
+            return;
+        }
+        String nodeKey = context.isSelf(node) ? context.host().operators().ownKey() : access.keyOf(node);
+        if (!nodeKey.equals(access.keyOf(client))) {
+            throw new IllegalArgumentException("only a client with the key of " + node + " may announce its address");
+        }
+        propose(client, request, new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), address.url())));
+    }
+
+    /** Adds or revokes tokens, blocks or unblocks a guest, or sets pictures. */
+    public void onChange(NodeRef client, Message.Request request) {
+        if (answers.giveDecided(client, request.requestId())
+                || !isFounded(client, request, "guests and pictures can be changed")) {
+            return;
+        }
+        WebChange change = read(request, in -> WebChange.read(request.kind(), in));
+        Optional<String> refusal = change instanceof WebChange.Pictures set
+                ? pictureRefusal(client, request.client(), set.pictures())
+                : access.refusal(client, request.client(), "block guests and give out sign-in codes");
+        if (refusal.isPresent()) {
+            answers.decide(
+                    client,
+                    request.requestId(),
+                    new RingCommand.Refuse(Answers.name(request.requestId()), refusal.get()));
+        } else {
+            propose(client, request, change);
+        }
+    }
+
+    private Optional<String> pictureRefusal(NodeRef client, Uid author, List<LotPicture> pictures) {
+        List<String> subjects =
+                pictures.stream().map(LotPicture::subject).distinct().toList();
+        for (String subject : subjects) {
+            if (!exists(subject)) {
+                return Optional.of(
+                        "there is no sale or item '" + Item.shown(subject) + "'; 'list' shows the IDs of both");
+            }
+        }
+        return subjects.stream().allMatch(subject -> isSeller(client, author, subject))
+                ? Optional.empty()
+                : access.refusal(client, author, "set the pictures of another seller");
+    }
+
+    /** The ring knows the items of a database only while they are on sale, so it accepts any ID for those. */
+    private boolean exists(String subject) {
+        RingState state = ring.state();
+        return state.auction(subject).isPresent()
+                || state.item(subject).isPresent()
+                || state.external().isUsed() && Item.isId(subject);
+    }
+
+    private boolean isSeller(NodeRef client, Uid author, String subject) {
+        RingState state = ring.state();
+        String key = access.keyOf(client);
+        Optional<DirectoryEntry> auction =
+                state.auction(subject).or(() -> state.item(subject).flatMap(item -> state.auction(item.auctionId())));
+        boolean sells = auction.isPresent()
+                && auction.get().assignment().seller().equals(author)
+                && !state.people().isOwnedByOther(author, key);
+        return sells || !key.isEmpty() && key.equals(state.ownerOfItem(subject));
+    }
+
+    /** Answers the client that waits for this command, if it changes the web directory. */
+    void onApplied(RingCommand command, RingOutcome outcome) {
+        if (!(command instanceof RingCommand.Web web)) {
+            return;
+        }
+        if (!outcome.accepted()) {
+            answers.onDecided(web.requestId(), ReplyCode.REFUSED, outcome.reason());
+        } else if (web.change() instanceof WebChange.CheckIn checkIn) {
+            ring.state()
+                    .web()
+                    .guestOfToken(checkIn.tokenHash())
+                    .ifPresent(guest -> answers.onDecided(
+                            web.requestId(), ReplyCode.OK, guest.toJson().toString()));
+        } else {
+            answers.onDecided(web.requestId(), ReplyCode.OK, "{}");
+        }
+    }
+
+    /** Returns false, and tells the client so, while the ring may still be replaced by another. */
+    private boolean isFounded(NodeRef client, Message.Request request, String whatWaits) {
+        if (!ring.state().founded()) {
+            answers.give(client, request.requestId(), ReplyCode.FORMING, Founding.explain(whatWaits, context, ring));
+        }
+        return ring.state().founded();
+    }
+
+    private void propose(NodeRef client, Message.Request request, WebChange change) {
+        answers.decide(client, request.requestId(), new RingCommand.Web(Answers.name(request.requestId()), change));
+    }
+
+    private static <T> T read(Message.Request request, JsonFields.Reader<T> reader) {
+        try {
+            return reader.read(JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request"));
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+}

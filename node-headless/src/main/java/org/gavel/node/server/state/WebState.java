@@ -1,0 +1,158 @@
+package org.gavel.node.server.state;
+
+import com.google.gson.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.web.DirectoryPage;
+import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.web.WebGuest;
+import org.gavel.protocol.web.WebLimits;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/**
+ * The web directory as part of the ring's state. Every change of a guest, a picture or the addresses raises its
+ * version, so that a client can ask for what has changed since it last read.
+ */
+public final class WebState {
+    private final GuestRegister guests;
+    private final PictureRegister pictures = new PictureRegister(this::nextVersion);
+    /** The addresses in the order in which their nodes first announced one. */
+    private final Map<PeerId, WebAddress> addresses = new LinkedHashMap<>();
+
+    private long version;
+
+    /** Creates an empty directory, given the names in the ledger. */
+    WebState(Map<Uid, String> givenNames) {
+        guests = new GuestRegister(this::nextVersion, givenNames);
+    }
+
+    private long nextVersion() {
+        return ++version;
+    }
+
+    public boolean hasGuests() {
+        return !guests.isEmpty();
+    }
+
+    /** Returns true if something would be lost with this ring. Web nodes announce their addresses to any ring. */
+    boolean hasLastingData() {
+        return hasGuests() || !pictures.isEmpty();
+    }
+
+    public Optional<WebGuest> guest(Uid uid) {
+        return guests.guest(uid);
+    }
+
+    public Optional<WebGuest> guestOfToken(String tokenHash) {
+        return guests.guestOfToken(tokenHash);
+    }
+
+    /** Applies a change, or returns the reason why it has no effect. */
+    Optional<String> apply(WebChange change, EventPaddles paddles, RingView view) {
+        if (change instanceof WebChange.CheckIn checkIn) {
+            return guests.checkIn(checkIn, paddles);
+        } else if (change instanceof WebChange.AddTokens add) {
+            return guests.addTokens(add.tokens(), paddles);
+        } else if (change instanceof WebChange.Block block) {
+            return guests.block(block.paddle(), block.blocked(), paddles);
+        } else if (change instanceof WebChange.SignOut signOut) {
+            return guests.signOut(signOut.paddle(), paddles);
+        } else if (change instanceof WebChange.Pictures set) {
+            return pictures.set(set.pictures());
+        }
+        return announce(((WebChange.Announce) change).address(), view);
+    }
+
+    private Optional<String> announce(WebAddress address, RingView view) {
+        if (!view.contains(peer(address))) {
+            return Optional.of("the node is not a member of the ring; announce its address once it has joined");
+        }
+        if (!address.equals(addresses.put(peer(address), address))) {
+            nextVersion();
+        }
+        return Optional.empty();
+    }
+
+    private static PeerId peer(WebAddress address) {
+        return new PeerId(address.node(), address.incarnation());
+    }
+
+    /** Drops the addresses of the nodes that have left the ring or were restarted. */
+    void onView(RingView view) {
+        if (addresses.keySet().removeIf(node -> !view.contains(node))) {
+            nextVersion();
+        }
+    }
+
+    void onNamesGiven(Map<Uid, String> names) {
+        guests.onNamesGiven(names);
+    }
+
+    void onNamesErased() {
+        guests.onNamesErased();
+    }
+
+    /** Returns the oldest changes that a client at this position lacks, given this node's view. */
+    public DirectoryPage page(DirectoryPage.Position known, ViewId view) {
+        DirectoryPage.Position latest = new DirectoryPage.Position(view.foundation(), view.epoch(), version);
+        if (!latest.supersedes(known)) {
+            return DirectoryPage.unchanged(known);
+        }
+        long after = latest.isSameEpoch(known) ? known.version() : 0;
+        List<Versioned<WebGuest>> changedGuests = guests.changedAfter(after).toList();
+        List<Versioned<LotPicture>> changedPictures =
+                pictures.changedAfter(after).toList();
+        long end = Stream.concat(changedGuests.stream(), changedPictures.stream())
+                .mapToLong(Versioned::version)
+                .sorted()
+                .skip(WebLimits.PAGE_ENTRIES_MAX)
+                .map(firstOfNextPage -> firstOfNextPage - 1)
+                .findFirst()
+                .orElse(version);
+        return new DirectoryPage(
+                new DirectoryPage.Position(view.foundation(), view.epoch(), end),
+                end < version,
+                upTo(changedGuests, end),
+                upTo(changedPictures, end),
+                List.copyOf(addresses.values()));
+    }
+
+    private static <T> List<T> upTo(List<Versioned<T>> entries, long end) {
+        return entries.stream()
+                .filter(entry -> entry.version() <= end)
+                .map(Versioned::value)
+                .toList();
+    }
+
+    /** Returns the directory for a snapshot, or null if it has never changed. */
+    JsonObject toJson() {
+        return version == 0
+                ? null
+                : Json.object(
+                        "version", version,
+                        "guests", guests.toJson(),
+                        "pictures", pictures.toJson(),
+                        "addresses", Json.array(addresses.values(), WebAddress::toJson));
+    }
+
+    static WebState fromJson(JsonFields in, Map<Uid, String> givenNames) throws MalformedException {
+        WebState restored = new WebState(givenNames);
+        restored.version = in.numberOr("version", 0L);
+        restored.guests.restore(in.objects("guests", EventPaddles.LAST));
+        restored.pictures.restore(in.objects("pictures", WebLimits.PICTURES_MAX));
+        for (WebAddress address : in.list("addresses", RingView.MEMBERS_MAX, WebAddress::fromJson)) {
+            restored.addresses.put(peer(address), address);
+        }
+        return restored;
+    }
+}

@@ -1,0 +1,22 @@
+package org.gavel.protocol.ledger;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.gavel.protocol.identity.Uid;
+
+/** Finds the names that clerks have given for the whole event, which needs the entries but not the sales. */
+public final class GivenNames {
+    private GivenNames() {}
+
+    /** Returns the latest name for each client's ID, and for the ID of each paddle on the guest list. */
+    public static Map<Uid, String> of(List<LedgerEntry> entries) {
+        Map<Uid, String> names = new HashMap<>();
+        for (Change.NewName given : new Effects(entries).names) {
+            if (given.bidder().isClient() || given.bidder().saleId().equals(Bidder.GUEST_LIST)) {
+                names.put(given.bidder().id(), given.name());
+            }
+        }
+        return names;
+    }
+}
