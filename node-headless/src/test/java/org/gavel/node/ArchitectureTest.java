@@ -28,7 +28,7 @@ class ArchitectureTest {
     private static final String PROTOCOL = "org.gavel.protocol.";
     /** Lower ones know nothing of those behind them. */
     private static final List<String> ROOMS = List.of("text", "identity", "wire", "seal", "host", "link", "multicast", "discovery", "heartbeat", "ring",
-            "election", "auction", "client", "monitor", "explain");
+            "election", "auction", "ledger", "web", "client", "monitor", "explain");
     private static final String TRACE_EVENT = PROTOCOL + "monitor.TraceEvent";
 
     private static final JavaClasses CLASSES = new ClassFileImporter()

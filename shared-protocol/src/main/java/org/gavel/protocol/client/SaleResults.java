@@ -34,13 +34,22 @@ public final class SaleResults {
         boolean over = isOver(auction);
         Lot lot;
         if (auction.winner() != null) {
-            Bid winner = new Bid(bidder(id, auction.winner(), 0, auction.leader()), auction.priceCents());
+            Bid winner = new Bid(winner(auction), auction.priceCents());
             lot = Lot.sold(auction.itemId(), auction.title(), "", winner, null, 0);
         } else {
             String reason = over ? orEmpty(auction.notice()) : "";
             lot = Lot.notSold(auction.itemId(), auction.title(), "", over ? State.UNSOLD : State.OPEN, reason);
         }
         return new SaleResult(id, auction.title(), "", 0, true, over, List.of(), List.of(lot));
+    }
+
+    /** A paddle of the room can win from a phone. The auction knows no paddles, so the ID has to tell which one. */
+    private static Bidder winner(AuctionInfo auction) {
+        Uid uid = Uid.parseHex(auction.winner());
+        int paddle = Bidder.roomPaddle(uid);
+        String name = orEmpty(auction.leader());
+        boolean isPlaceholder = paddle != 0 && (name.equals("paddle " + paddle) || name.equals(uid.shortForm()));
+        return new Bidder(auction.auctionId(), uid, paddle, isPlaceholder ? "" : name);
     }
 
     static boolean isOver(AuctionInfo auction) {
