@@ -57,15 +57,17 @@ public final class PictureClient {
         return isFound(open("HEAD", server, id, "/" + PictureSize.SMALL.word()));
     }
 
-    /** Uploads a picture, and returns false if the server does not know yet that the ring names it. */
-    boolean upload(String server, Picture picture) throws IOException {
+    /** Uploads a picture that the ring names. */
+    void upload(String server, Picture picture) throws IOException {
         HttpURLConnection connection = open("PUT", server, picture.id(), "");
         connection.setRequestProperty("Content-Type", "application/octet-stream");
         connection.setDoOutput(true);
         try (OutputStream out = connection.getOutputStream()) {
             out.write(picture.bytes());
         }
-        return isFound(connection);
+        if (!isFound(connection)) {
+            throw new IOException("it knows no lot with this picture");
+        }
     }
 
     private static Optional<byte[]> get(String server, String id, PictureSize size) throws IOException {

@@ -96,7 +96,7 @@ public final class PictureFolder {
 
     /** Returns the number at the start of a file's name, without leading zeros. */
     static Optional<String> numberIn(Path file) {
-        return number(stem(key(nameOf(file))));
+        return number(stemOf(file));
     }
 
     /** Returns a lot's number in the form of {@link #numberIn}. */
@@ -104,9 +104,9 @@ public final class PictureFolder {
         return key(lot).replaceFirst("^0+(?=\\d)", "");
     }
 
-    /** Returns whether two files differ only in their extension, as an original and its export do. */
-    static boolean haveSameStem(Path one, Path other) {
-        return stem(key(nameOf(one))).equals(stem(key(nameOf(other))));
+    /** Returns a file's name without its extension, which an original shares with its export. */
+    static String stemOf(Path file) {
+        return stem(key(nameOf(file)));
     }
 
     /** Lists the best match first, so that 12.jpg takes precedence over "12 from behind.jpg". */

@@ -1,0 +1,55 @@
+package org.gavel.node.catalogue.pictures;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Says which file goes to which lots, and what does not fit.
+ *
+ * @param lotsByFile the files in the order of their first lot
+ * @param problems a line for each unused file, and for each file that the list names in vain
+ */
+record PictureMatches(Map<Path, List<String>> lotsByFile, List<String> problems) {
+    static PictureMatches of(PictureFolder folder, PictureTarget target) {
+        Map<Path, List<String>> lotsByFile = new LinkedHashMap<>();
+        Map<String, Path> fileByNumber = new HashMap<>();
+        List<String> problems = new ArrayList<>();
+        for (PictureTarget.Lot lot : target.lots()) {
+            Optional<Path> file = folder.file(lot.number(), lot.photo());
+            if (file.isPresent()) {
+                lotsByFile.computeIfAbsent(file.get(), first -> new ArrayList<>()).add(lot.number());
+                fileByNumber.put(PictureFolder.plainNumber(lot.number()), file.get());
+            } else if (target.isItem()) {
+                problems.add("the folder has no picture named " + lot.photo() + "; give the file instead of its folder");
+            } else if (lot.photo() != null) {
+                problems.add("lot " + lot.number() + ": the list names '" + lot.photo()
+                        + "', which is not in the folder; add that file, or one named " + lot.number() + ".jpg");
+            }
+        }
+        // An original beside its export needs no remark, and neither do the pictures of other items.
+        Set<String> usedStems = new HashSet<>();
+        lotsByFile.keySet().forEach(file -> usedStems.add(PictureFolder.stemOf(file)));
+        for (Path file : target.isItem() ? List.<Path>of() : folder.files()) {
+            if (!usedStems.contains(PictureFolder.stemOf(file))) {
+                problems.add(PictureFolder.nameOf(file) + ": " + whyUnused(file, fileByNumber));
+            }
+        }
+        return new PictureMatches(lotsByFile, problems);
+    }
+
+    private static String whyUnused(Path file, Map<String, Path> fileByNumber) {
+        return PictureFolder.numberIn(file)
+                .filter(fileByNumber::containsKey)
+                .map(number -> "not used, because a lot has one picture and lot " + number + " has "
+                        + PictureFolder.nameOf(fileByNumber.get(number)))
+                .orElse("no lot matches this name; rename it to the lot's number, as in 12.jpg, or put its name into"
+                        + " the list's photo column");
+    }
+}

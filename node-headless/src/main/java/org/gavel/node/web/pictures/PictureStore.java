@@ -1,0 +1,161 @@
+package org.gavel.node.web.pictures;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.gavel.node.catalogue.pictures.Picture;
+import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.text.AtomicFile;
+
+/**
+ * Keeps pictures as files, one for each size. The folder is created with the first picture, and files with other names
+ * are left alone. Any thread may call it, and reading never waits for a write.
+ */
+final class PictureStore {
+    /** The name differs from "pictures", which the organiser may use in the same folder. */
+    static final String FOLDER = "web-pictures";
+
+    private static final Pattern STORED = Pattern.compile("([0-9a-f]+)\\.(?:small|large)\\.jpg");
+    private static final String UNFINISHED_GLOB = ".gavel-*.new";
+    private static final String TEMPORARY_PREFIX = "gavel-pictures-";
+    private static final Pattern TEMPORARY = Pattern.compile(TEMPORARY_PREFIX + "(\\d{1,18})-.*");
+
+    private final Path temporaryParent;
+    private volatile Path folder;
+    private boolean closed;
+
+    private PictureStore(Path folder, Path temporaryParent) {
+        this.folder = folder;
+        this.temporaryParent = temporaryParent;
+    }
+
+    /** Returns a store that outlasts the process. */
+    static PictureStore inDataFolder(Path dataFolder) {
+        return new PictureStore(dataFolder.resolve(FOLDER), null);
+    }
+
+    /** Returns a store in a new folder under this one, which is removed when the store is closed. */
+    static PictureStore temporary(Path parent) {
+        return new PictureStore(null, parent);
+    }
+
+    boolean has(String id) {
+        return folder != null
+                && Files.isRegularFile(file(id, PictureSize.SMALL))
+                && Files.isRegularFile(file(id, PictureSize.LARGE));
+    }
+
+    /** Returns the file of a picture that the store {@link #has}. */
+    Path file(String id, PictureSize size) {
+        return folder.resolve(id + "." + size.word() + ".jpg");
+    }
+
+    /** Returns the IDs of which any file is stored. */
+    Set<String> ids() throws IOException {
+        Set<String> ids = new HashSet<>();
+        for (Path file : list(folder, "*.jpg")) {
+            Matcher name = STORED.matcher(file.getFileName().toString());
+            if (name.matches() && Picture.isId(name.group(1))) {
+                ids.add(name.group(1));
+            }
+        }
+        return ids;
+    }
+
+    synchronized void put(Picture picture) throws IOException {
+        if (closed) {
+            throw new IOException("the node is shutting down");
+        }
+        if (has(picture.id())) {
+            return;
+        }
+        if (temporaryParent == null) {
+            Files.createDirectories(folder);
+        } else if (folder == null || !Files.isDirectory(folder)) {
+            folder = Files.createTempDirectory(
+                    temporaryParent, TEMPORARY_PREFIX + ProcessHandle.current().pid() + "-");
+        }
+        for (PictureSize size : PictureSize.values()) {
+            AtomicFile.writeDocument(file(picture.id(), size), picture.jpeg(size));
+        }
+    }
+
+    synchronized void remove(String id) throws IOException {
+        for (PictureSize size : PictureSize.values()) {
+            Files.deleteIfExists(file(id, size));
+        }
+    }
+
+    /** Removes what a crash or a bad disk left behind: damaged pictures, unfinished files and temporary stores. */
+    void repair() throws IOException {
+        removeUnfinished();
+        for (String id : ids()) {
+            removeIfDamaged(id);
+        }
+        for (Path other : list(temporaryParent, TEMPORARY_PREFIX + "*")) {
+            if (isAbandoned(other)) {
+                new PictureStore(other, temporaryParent).close();
+            }
+        }
+    }
+
+    private synchronized void removeUnfinished() throws IOException {
+        for (Path file : list(folder, UNFINISHED_GLOB)) {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private synchronized void removeIfDamaged(String id) throws IOException {
+        if (!has(id) || !Picture.of(read(id, PictureSize.SMALL), read(id, PictureSize.LARGE)).id().equals(id)) {
+            remove(id);
+        }
+    }
+
+    private byte[] read(String id, PictureSize size) throws IOException {
+        try (var in = Files.newInputStream(file(id, size))) {
+            return in.readNBytes(Picture.BYTES_MAX);
+        }
+    }
+
+    /** Returns whether this is the temporary store of a process that was killed. Other users' are not writable. */
+    private static boolean isAbandoned(Path other) {
+        Matcher name = TEMPORARY.matcher(other.getFileName().toString());
+        return name.matches()
+                && Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)
+                && Files.isWritable(other)
+                && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty();
+    }
+
+    /** Refuses further pictures, and removes a temporary store. */
+    synchronized void close() throws IOException {
+        closed = true;
+        if (temporaryParent != null && folder != null) {
+            removeUnfinished();
+            for (String id : ids()) {
+                remove(id);
+            }
+            Files.deleteIfExists(folder);
+        }
+    }
+
+    private static List<Path> list(Path folder, String glob) throws IOException {
+        List<Path> files = new ArrayList<>();
+        if (folder != null && Files.isDirectory(folder)) {
+            try (DirectoryStream<Path> all = Files.newDirectoryStream(folder, glob)) {
+                all.forEach(files::add);
+            } catch (DirectoryIteratorException e) {
+                throw e.getCause();
+            }
+        }
+        return files;
+    }
+}

@@ -1,0 +1,71 @@
+package org.gavel.node.catalogue.pictures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.gavel.node.text.SystemText;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PictureFolderTest {
+    @TempDir
+    Path path;
+
+    private PictureFolder folder(String... names) throws IOException {
+        for (String name : names) {
+            Files.createFile(SystemText.path(path + "/" + name));
+        }
+        return PictureFolder.read(path);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "12,,12 from behind.jpg|12.JPG|120.jpg|12a.jpg,12.JPG",
+        "12A,,12.jpg|12a.jpeg,12a.jpeg",
+        "7,,lot_007.png,lot_007.png",
+        "007,,7.png,7.png",
+        "7,,Lot 7 back.jpg|Lot 7.jpg,Lot 7.jpg",
+        "B-4,,b-4.jpg,b-4.jpg",
+        "9,C:\\pictures\\Harbour.png,9.jpg|harbour.png,harbour.png",
+        "9,harbour,harbour.png,harbour.png",
+        "9,lost.png,9.jpg,9.jpg",
+        "9,IMG_1.HEIC,IMG_1.HEIC|IMG_1.jpeg,IMG_1.jpeg",
+        "9,,9.heic|9.jpg,9.jpg",
+        "9,,9.heic,9.heic",
+        "9,,._9.jpg|9.txt|19.jpg|IMG_9.jpg,"
+    })
+    void shouldFindALotsFile(String lot, String photo, String names, String expected) throws IOException {
+        assertThat(folder(names.split("\\|")).file(lot, photo).map(PictureFolder::nameOf).orElse(null))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void shouldMatchAccentsHoweverTheyAreStored() throws IOException {
+        assertThat(folder("Gema\u0308lde.jpg").file("3", "Gem\u00E4lde.jpg")).isPresent();
+    }
+
+    @Test
+    void shouldExplainWhatDoesNotFit() throws IOException {
+        PictureFolder folder = folder("1.jpg", "1.heic", "1 back.jpg", "IMG_7.jpg", "box.png", "notes.txt");
+        List<PictureTarget.Lot> lots = List.of(
+                new PictureTarget.Lot("1", null),
+                new PictureTarget.Lot("2", "box.png"),
+                new PictureTarget.Lot("3", "box.png"),
+                new PictureTarget.Lot("4", "vase.jpg"),
+                new PictureTarget.Lot("5", null));
+
+        PictureMatches matches = PictureMatches.of(folder, new PictureTarget("evening-1", lots, false));
+
+        assertThat(matches.lotsByFile().values()).containsExactly(List.of("1"), List.of("2", "3"));
+        assertThat(matches.problems())
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("lot 4: the list names 'vase.jpg', which is not in"),
+                        line -> assertThat(line).startsWith("1 back.jpg: not used").endsWith("lot 1 has 1.jpg"),
+                        line -> assertThat(line).startsWith("IMG_7.jpg: no lot matches this name; rename it"));
+    }
+}
