@@ -73,7 +73,7 @@ public class ConfinedClient implements AuctionHouse {
     }
 
     /** Returns the client, which may be used only on its own thread. */
-    final AuctionClient client() {
+    public final AuctionClient client() {
         return client;
     }
 
@@ -249,7 +249,8 @@ public class ConfinedClient implements AuctionHouse {
         onClientThread(AuctionClient::close);
     }
 
-    private <T> CompletableFuture<T> call(Function<AuctionClient, CompletableFuture<T>> work) {
+    /** Starts some work on the client's thread, and returns its result or the cause of its failure. */
+    public final <T> CompletableFuture<T> call(Function<AuctionClient, CompletableFuture<T>> work) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         boolean accepted = submit(() -> {
             inFlight.add(answer);

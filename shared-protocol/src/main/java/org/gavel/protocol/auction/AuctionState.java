@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
@@ -18,6 +19,7 @@ public final class AuctionState {
     private static final long TIME_MS_MAX = Long.MAX_VALUE / 4;
 
     private final Bidders bidders = new Bidders();
+    private final RelayedBids relayed = new RelayedBids(this, bidders);
     private AuctionTerms terms;
     private AuctionPhase phase = AuctionPhase.PENDING;
     private Standing standing = Standing.NONE;
@@ -42,8 +44,20 @@ public final class AuctionState {
 
     /** Applies the command that extends from {@code start} to the end of the array, such as the body of a log entry. */
     public Outcome apply(long entryTimeMs, CommandId id, byte[] bytes, int start) {
+        return apply(0, entryTimeMs, id, bytes, start);
+    }
+
+    /** Applies the command of a log entry. Only this form knows the index, which a repeat of a relayed bid is told as its seq. */
+    public Outcome apply(LogEntry entry) {
+        return apply(entry.index(), entry.timeMs(), new CommandId(entry.client(), entry.session(), entry.sequence()), entry.bytes(), LogEntry.HEADER_BYTES);
+    }
+
+    Outcome apply(long index, long entryTimeMs, CommandId id, byte[] bytes, int start) {
         Uid client = id.client();
         timeMs = Math.max(timeMs, Math.min(entryTimeMs, TIME_MS_MAX));
+        if (RelayedBid.isRelayed(bytes, start)) {
+            return relayed.apply(index, id, bytes, start);
+        }
         AuctionCommand command;
         try {
             command = AuctionCommand.parse(bytes, start);
@@ -120,7 +134,7 @@ public final class AuctionState {
     }
 
     /** Applies a bid, a maximum or a buy-now. */
-    private Outcome bid(CommandId id, AuctionCommand command) {
+    Outcome bid(CommandId id, AuctionCommand command) {
         Uid client = id.client();
         BidKind kind = BidKind.ofType(command.type());
         long amountCents = command.amountCents();
@@ -210,7 +224,7 @@ public final class AuctionState {
         return outcome("closed", Result.ACCEPTED, Uid.NOBODY, 0, reason);
     }
 
-    private Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why) {
+    Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why) {
         return outcome(type, result, by, amountCents, why, type.equals("closed") ? highBid.details() : BidDetails.NONE);
     }
 
@@ -248,6 +262,16 @@ public final class AuctionState {
     /** Returns true if the single item was bought at its buy-now price. The auction then waits only for its close. */
     boolean isBought() {
         return highBid.bought();
+    }
+
+    /** Returns a lot of a sale of many lots. */
+    public Optional<LotState> lot(String number) {
+        return Optional.ofNullable(sale == null ? null : sale.lot(number));
+    }
+
+    /** Returns the answer that is remembered under the guest and the key of this bid. */
+    public Optional<FirstAnswer> answerTo(RelayedBid bid) {
+        return relayed.answerTo(bid);
     }
 
     /** Null while pending. */
@@ -296,7 +320,8 @@ public final class AuctionState {
     }
 
     public AuctionSnapshot snapshot() {
-        return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants(), sale == null ? null : sale.snapshot(), highBid);
+        return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants(), sale == null ? null : sale.snapshot(), highBid,
+                relayed.snapshot());
     }
 
     /** Puts a snapshot's state in place of the present one. */
@@ -310,6 +335,7 @@ public final class AuctionState {
         sold = snapshot.sold();
         reason = snapshot.reason();
         bidders.replaceAll(snapshot.participants());
+        relayed.restore(snapshot.guests());
         sale = terms == null || terms.item().sale() == null ? null : new Sale(terms, bidders);
         if (snapshot.sale() != null) {
             sale.restore(snapshot.sale());

@@ -79,6 +79,12 @@ public enum ReasonCode {
             "paddle-bid-needs-clerk", "only a clerk can bid for a paddle; leave the paddle out to bid for yourself"),
     INVALID_PADDLE("invalid-paddle", "a paddle has a number from 1 to {0}"),
 
+    // Bids that a web node relays for a guest
+    BID_REPEATED("bid-repeated", "this bid has already been answered"),
+    KEY_REUSED("key-reused", "this key has already been used for another bid; use a new key for each bid"),
+    GUEST_BLOCKED("guest-blocked", "a clerk has blocked bids from your phone; please go to the desk"),
+    UNKNOWN_GUEST("unknown-guest", "the auctioneer does not know this guest yet; try again in a moment"),
+
     // Commands of a clerk
     CLERKS_ONLY("clerks-only", "only a clerk can use '{0}'; enter 'clerk' to become one, which everyone will see"),
     UNKNOWN_SALE_COMMAND("unknown-sale-command", "unknown command; 'help' lists the commands of a sale"),

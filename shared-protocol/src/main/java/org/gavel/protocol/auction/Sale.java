@@ -44,6 +44,11 @@ final class Sale {
         return lot == null ? 0 : lot.maximumOf(bidder);
     }
 
+    /** Returns the lot with this number, or null. */
+    LotState lot(String number) {
+        return lots.lot(number);
+    }
+
     /** Applies a command at the given auction time. */
     CommandResult apply(CommandId id, SaleWord word, long timeMs) {
         if (word.bidKind() != null) {

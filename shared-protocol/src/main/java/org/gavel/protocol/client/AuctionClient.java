@@ -82,6 +82,11 @@ public final class AuctionClient {
         return context.settings();
     }
 
+    /** Returns the clock and the timers of the client's thread, for code that runs there. */
+    public Host host() {
+        return context.host();
+    }
+
     /** Sets who is warned when two clusters answer under this client's cluster name: once, until only one is left. */
     public void onWarning(Consumer<String> listener) {
         calls.warning().listen(listener);
@@ -139,11 +144,15 @@ public final class AuctionClient {
 
     /** Whoever starts an auction goes on to take part in that one, not in one of the same name that went with its nodes. */
     private StartResult started(StartResult result) {
-        AuctionSession namesake = sessions.get(result.auctionId());
-        if (namesake != null && !namesake.isEnded()) {
-            namesake.attachment().onStarted(result.group());
-        }
+        giveUpNamesake(result.auctionId(), result.group());
         return result;
+    }
+
+    private void giveUpNamesake(String auctionId, long group) {
+        AuctionSession namesake = sessions.get(auctionId);
+        if (namesake != null && !namesake.isEnded()) {
+            namesake.attachment().onStarted(group);
+        }
     }
 
     /**
@@ -195,6 +204,23 @@ public final class AuctionClient {
         Supplier<CompletableFuture<BidResult>> call = () -> withSession(saleId, session -> session.say(word));
         CompletableFuture<BidResult> answer = name.afterClaim(() -> word.type().equals("clerk") ? asClerk(call) : call.get());
         return LedgerWriter.concernsCheckout(word) ? answer.thenCompose(result -> ledgerWriter.applyToCheckout(saleId, word, result)) : answer;
+    }
+
+    /** Returns the running auctions and those that ended last. One running node is enough. */
+    public CompletableFuture<RecentAuctions> recentAuctions() {
+        return calls.call("auctions", "{}").thenApply(body -> read(body, RecentAuctions.class));
+    }
+
+    /**
+     * Follows an auction on behalf of guests, and returns the means to bid for them. A client has one relay for each auction, so this ends any earlier one.
+     *
+     * @param group the auction's {@link AuctionInfo#group}, which tells it from an earlier auction of the same name
+     * @throws RefusedException if the client is closed or follows too many auctions
+     */
+    public AuctionRelay relay(String auctionId, long group, RelayListener listener) {
+        giveUpNamesake(auctionId, group);
+        forgetEndedSessions();
+        return session(auctionId).relay(listener);
     }
 
     /** Returns who owes what, for all sales and single auctions. One running node is enough. */
@@ -269,18 +295,28 @@ public final class AuctionClient {
     }
 
     private <T> CompletableFuture<T> withSession(String auctionId, Function<AuctionSession, CompletableFuture<T>> call) {
+        AuctionSession session;
+        try {
+            session = session(auctionId);
+        } catch (RefusedException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return call.apply(session);
+    }
+
+    private AuctionSession session(String auctionId) {
         if (closed) {
-            return CompletableFuture.failedFuture(new RefusedException("this client is closed"));
+            throw new RefusedException("this client is closed");
         }
         AuctionSession session = sessions.get(auctionId);
         if (session == null || session.isReplaceable()) {
             if (session == null && sessions.size() >= SESSIONS_MAX && !forgetEndedSessions()) {
-                return CompletableFuture.failedFuture(new RefusedException("this client already follows " + SESSIONS_MAX + " auctions"));
+                throw new RefusedException("this client already follows " + SESSIONS_MAX + " auctions");
             }
             session = new AuctionSession(context, calls, auctionId, this::onGroup);
             sessions.put(auctionId, session);
         }
-        return call.apply(session);
+        return session;
     }
 
     /** Over a copy: what a session tells may open another one. */

@@ -37,7 +37,7 @@ public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outc
     /** True for the entries that take a number and say nothing to a bidder. A maximum that places no bid concerns only its sender, who gets the answer. */
     boolean hidden() {
         return !outcome.isBid() && switch (type()) {
-            case "", "config", "empty", "maximum", "unreadable" -> true;
+            case "", "config", "empty", "maximum", "relay", "unreadable" -> true;
             default -> false;
         };
     }

@@ -35,6 +35,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
     private final AuctionEventRouter news;
     private final JoinCommands joins;
 
+    private SessionObserver observer = SessionObserver.NONE;
     private boolean reconnecting;
     /** Null until one was. */
     private NodeRef followedLast;
@@ -77,7 +78,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
 
     @Override
     public long attachFrom() {
-        return audience.isUntold() || sale.isLost() ? 0 : stream.nextIndex();
+        return audience.isUntold() || sale.isLost() || observer.needsSnapshot() ? 0 : stream.nextIndex();
     }
 
     // ---------------------------------------------------------------- calls
@@ -160,6 +161,15 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
         return commands.submit(command);
     }
 
+    /** Creates the session's relay, which takes the place of any earlier one. */
+    AuctionRelay relay(RelayListener listener) {
+        observer.onEnd();
+        AuctionRelay relay = new AuctionRelay(context.host(), auctionId, listener, body -> submit(Command.bid(body, 0), false));
+        observer = relay.observer();
+        rejoin();
+        return relay;
+    }
+
     CompletableFuture<LeaveResult> leave() {
         if (isEnded() || part.isOver()) {
             return CompletableFuture.completedFuture(new LeaveResult(auctionId, 0));
@@ -189,6 +199,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
 
     @Override
     public void onLooking(String why) {
+        observer.onConnected(false);
         if (!reconnecting && stream.nextIndex() > 0) {
             reconnecting = true;
             silence.begin();
@@ -209,6 +220,9 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
     @Override
     public void onBeat() {
         pump();
+        if (observer.needsSnapshot()) {
+            rejoin();
+        }
     }
 
     void onAttached(PeerId from, long group, Message.Attached attached) {
@@ -234,6 +248,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
         attachment.becomeAttached(attached.active(), group);
         commands.resendUnanswered();
         goOn(attached.nextIndex(), snapshot ? attached.snapshot() : null);
+        observer.onConnected(true);
         boolean successor = followedLast != null && !followedLast.sameStart(attached.active()); // one that spoke up before the silence of the former was noticed
         followedLast = attached.active();
         if (reconnecting || successor) {
@@ -255,6 +270,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
         }
         if (snapshot != null) {
             news.onSnapshot(nextIndex - 1, snapshot, anew);
+            observer.onSnapshot(nextIndex - 1, snapshot);
         }
         joins.onAttached(snapshot);
     }
@@ -266,6 +282,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
         switch (detached.code()) {
             case "finished" -> { // the group is gone; the INM, or a former member, answers with the stored result
                 news.onResult(Outcome.of(detached.body()));
+                observer.onResult(Outcome.of(detached.body()));
                 end(null);
             }
             case "refused" -> end(new RefusedException(detached.body()));
@@ -326,6 +343,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
             attachment.trace("malformed", "this client's replica of " + auctionId + " differs from the nodes'; reloading it from a snapshot");
             attachment.attachAgain();
         }
+        observer.onEntry(entry, answer);
         if (answered != null) {
             endIfDone(); // first: whoever hears that it has left may join again at once
             answer(answered, entry.index(), outcome);
@@ -358,12 +376,14 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
 
     private void onNotice(Message.Notice notice) {
         attachment.onPaused(notice.code().equals("paused"));
+        observer.onConnected(!notice.code().equals("paused"));
         audience.notice(notice.code(), notice.sentence());
     }
 
     private void onHeartbeat(Message.Heartbeat heartbeat) {
         if (attachment.isAttached()) {
             sale.onAuctionTime(heartbeat.timeMs());
+            observer.onAuctionTime(heartbeat.timeMs());
             if (stream.hasLostTail(heartbeat.commitIndex())) {
                 attachment.attachAgain();
             }
@@ -391,6 +411,7 @@ final class AuctionSession implements Attachment.Owner, OrderedReceiver.Sink {
         quotes.end(failure);
         sale.end(failure);
         audience.end(failure);
+        observer.onEnd();
     }
 
     private Outcome afterTheEnd() {

@@ -5,6 +5,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import java.util.stream.Stream;
+import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.HighBid;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.identity.Uid;
@@ -19,7 +21,8 @@ final class SecretAmounts {
 
     /** Returns the snapshot as this reader may see it. */
     static Outcome inSnapshot(Outcome snapshot, Uid reader) {
-        boolean hasSecrets = snapshot.text("sale", null) != null || snapshot.text(HighBid.MAXIMUM_FIELD, null) != null;
+        boolean hasSecrets = Stream.of("sale", HighBid.MAXIMUM_FIELD, AuctionSnapshot.GUESTS_FIELD)
+                .anyMatch(field -> snapshot.text(field, null) != null);
         return hasSecrets ? Outcome.of(filter(snapshot.json(), reader)) : snapshot;
     }
 
@@ -36,6 +39,7 @@ final class SecretAmounts {
         try {
             JsonObject snapshot = JsonParser.parseString(json).getAsJsonObject();
             remove(snapshot, HighBid.MAXIMUM_FIELD);
+            snapshot.remove(AuctionSnapshot.GUESTS_FIELD); // The hash of a request would give away its maximum.
             JsonElement sale = snapshot.get("sale");
             if (sale != null && !isClerk(snapshot, reader)) {
                 remove(member(sale, "lots").getAsJsonArray(), "reserveCents");

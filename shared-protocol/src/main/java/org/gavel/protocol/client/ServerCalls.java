@@ -27,7 +27,7 @@ final class ServerCalls {
     /** So long whoever asks waits for the ring that was asked last, before another one's answer counts. */
     static final long OWN_RING_MS = 2_000;
     /** Requests that may safely go to a second ring. */
-    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web");
+    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions");
 
     private final Host host;
     private final Links links;

@@ -145,14 +145,15 @@ final class ClusterReporter {
         for (DirectoryEntry listed : current.ring().state().auctions()) {
             DirectoryEntry auction = replicas.withReportedResult(listed);
             if (includeFinished || !auction.stage().isOver()) {
-                SaleTerms sale = auction.assignment().item().sale();
-                infos.add(
-                        sale == null
-                                ? info(auction)
-                                : info(auction).withWay(sale.way().word()));
+                infos.add(auction(auction));
             }
         }
         return infos;
+    }
+
+    AuctionInfo auction(DirectoryEntry auction) {
+        SaleTerms sale = auction.assignment().item().sale();
+        return sale == null ? info(auction) : info(auction).withWay(sale.way().word());
     }
 
     private AuctionInfo info(DirectoryEntry auction) {

@@ -7,6 +7,7 @@ import org.gavel.protocol.wire.Message;
 enum RequestKind {
     LIST("list"),
     STATUS("status"),
+    AUCTIONS("auctions"),
     START("start"),
     FORGET("forget"),
     RELEASE("release"),
@@ -54,6 +55,6 @@ enum RequestKind {
 
     /** Returns true if the request changes nothing, so that a node can answer it without a quorum. */
     boolean isQuery() {
-        return this == LIST || this == STATUS || this == LEDGER || this == WEB || this == ERASED;
+        return this == LIST || this == STATUS || this == AUCTIONS || this == LEDGER || this == WEB || this == ERASED;
     }
 }

@@ -6,13 +6,17 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
  * Checks commands in a secured cluster. Each client must use its own ID and name, and only operators and the clerks
- * whom they admitted may send a clerk's commands. Any other command is refused and never enters the log.
+ * whom they admitted may send a clerk's commands. Any other command is refused and never enters the log. In
+ * any cluster, it also keeps the bids of blocked guests out.
  */
 final class AccessControl {
     private final NodeContext context;
@@ -36,6 +40,9 @@ final class AccessControl {
         if (ring.people().isOwnedByOther(submit.client(), key)) {
             return Optional.of("this bidder ID belongs to someone on another machine");
         }
+        if (RelayedBid.isRelayed(submit.bytes(), 0)) {
+            return Optional.empty();
+        }
         boolean joins = machine.state().participant(submit.client()).isEmpty();
         boolean mayOperate =
                 context.host().operators().mayOperate(key) || machine.state().isClerk(submit.client());
@@ -53,6 +60,31 @@ final class AccessControl {
             return Optional.empty();
         } catch (MalformedException e) {
             return Optional.empty(); // The state machine rejects the command and explains what is wrong with it.
+        }
+    }
+
+    /**
+     * Returns the command to append. A relayed bid is replaced by its refusal if the guest is blocked or, in a secured
+     * cluster, is not in this node's copy of the ring's state. The web node submits the latter again, because the copy
+     * may lag behind a check-in.
+     */
+    Message.Submit screened(Message.Submit submit) {
+        RingState ring = RelayedBid.isRelayed(submit.bytes(), 0) ? ringState.get() : null;
+        if (ring == null) {
+            return submit;
+        }
+        try {
+            RelayedBid bid = RelayedBid.parse(submit.bytes());
+            Optional<WebGuest> guest = ring.web().guest(bid.guest());
+            if (guest.filter(WebGuest::blocked).isPresent()) {
+                return submit.withBytes(bid.refusal(ReasonCode.GUEST_BLOCKED));
+            }
+            boolean known = guest.filter(one -> one.paddle() == bid.paddle()).isPresent();
+            return known || !context.host().isSealed()
+                    ? submit
+                    : submit.withBytes(bid.refusal(ReasonCode.UNKNOWN_GUEST));
+        } catch (MalformedException e) {
+            return submit; // The state machine rejects it.
         }
     }
 }

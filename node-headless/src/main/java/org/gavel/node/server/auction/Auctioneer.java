@@ -299,7 +299,7 @@ public final class Auctioneer {
             detach(client, DetachReason.REFUSED, refusal.get());
             return;
         }
-        SubmitResult result = log.submit(submit, clock.nowMs());
+        SubmitResult result = log.submit(access.screened(submit), clock.nowMs());
         trace.onSubmitted(client, submit, result);
         switch (result.kind()) {
             case APPENDED, QUEUED, DUPLICATE_PENDING -> {}

@@ -3,7 +3,6 @@ package org.gavel.node.server.state;
 import org.gavel.node.server.replication.StateMachine;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.AuctionState;
-import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -16,7 +15,7 @@ public final class AuctionMachine implements StateMachine {
     @Override
     public byte[] apply(LogEntry entry) {
         Outcome outcome = entry.kind() == LogEntry.Kind.COMMAND
-                ? state.apply(entry.timeMs(), new CommandId(entry.client(), entry.session(), entry.sequence()), entry.bytes(), LogEntry.HEADER_BYTES)
+                ? state.apply(entry)
                 : Outcome.config();
         return outcome.toJson(outcomeBuffer);
     }

@@ -40,7 +40,7 @@ public record LotView(String lot, Text text, Status status, long stateSeq, long 
             long buyNowCents,
             long confirmAboveCents) {}
 
-    /** An accepted bid, with its time by the sale's clock. */
+    /** An accepted bid, with its time by the sale's clock, or 0 if it was placed before this node listened. */
     public record Bid(String name, int paddle, long amountCents, long timeMs) {}
 
     /** Returns the seq of the latest change of any field. */

@@ -50,8 +50,8 @@ public interface WebModel {
     CompletableFuture<GuestView> checkIn(String name, String token);
 
     /**
-     * Places a bid for a guest, exactly once for each key. The future stays incomplete for as long as the auction has
-     * no auctioneer, so the caller sets its own time limit. When it completes, the views already show the bid.
+     * Places a bid for a guest, exactly once for each key. While the auction has no auctioneer, the future waits for
+     * the client's time limit, and at most 1,024 bids wait. When it completes, the views already show the bid.
      *
      * @param key the guest's idempotency key
      */

@@ -1,0 +1,237 @@
+package org.gavel.node.web.view;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.RecentAuctions;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
+
+/**
+ * Polls the directory, the list of auctions and the ledger, and publishes all changes at the end of each pass of the
+ * event loop. It runs on the client's thread; only the getters of published state may be called from others.
+ */
+final class ClusterFollower {
+    /** The pause between two requests for the directory, and for the list of auctions. */
+    static final long POLL_MS = 500;
+    /** The pause between two readings of the ledger, which all guests share. */
+    static final long LEDGER_POLL_MS = 1_000;
+    /** The cluster counts as lost after so long without an answer, which is longer than a change of manager takes. */
+    static final long SILENCE_MS = 4_000;
+
+    /** The longest that a starting node waits for its first sales, since one of them may have no auctioneer. */
+    static final long LOADING_MS = 2_000;
+
+    /** A request for a sale that has no view yet. */
+    private record Search(String saleId, CompletableFuture<Optional<FollowedSale>> found) {}
+
+    private final AuctionClient client;
+    private final Host host;
+    private final List<WebModel.Listener> listeners;
+    private final FollowedSales sales;
+    private final Set<FollowedSale> changedSales = new LinkedHashSet<>();
+    private final Set<Uid> changedAccounts = new LinkedHashSet<>();
+    private final List<Search> searches = new ArrayList<>();
+    private boolean publishing;
+    private boolean started;
+    private boolean listed;
+    /** Whether the sales of the first list have their views, so that an empty list of sales means what it says. */
+    private boolean loaded;
+    /** The timer that ends {@link #SILENCE_MS} after the last answer, or null if the cluster is not heard. */
+    private Host.Cancellable silence;
+    /** The directory that {@link #event} shows. */
+    private WebDirectory announced;
+    /** The request for the list of auctions that searches share, or null. */
+    private CompletableFuture<RecentAuctions> listing;
+
+    private Ledger ledger;
+    private WebDirectory billedDirectory;
+    private volatile WebDirectory directory = WebDirectory.EMPTY;
+    private volatile EventView event = EventView.UNKNOWN;
+    private volatile GuestBills bills = GuestBills.UNKNOWN;
+
+    ClusterFollower(AuctionClient client, List<WebModel.Listener> listeners) {
+        this.client = client;
+        this.listeners = listeners;
+        host = client.host();
+        sales = new FollowedSales(client, sale -> {
+            changedSales.add(sale);
+            publishSoon();
+        });
+    }
+
+    /** Sales and bills are read once the directory is there, because it has their pictures and paddles. */
+    void start() {
+        new Poll<>(host, POLL_MS, client.web()::directory, latest -> {
+                    onDirectory(latest);
+                    if (!started) {
+                        started = true;
+                        host.schedule(LOADING_MS, () -> {
+                            loaded = true;
+                            publishSoon();
+                        });
+                        new Poll<>(host, POLL_MS, client::recentAuctions, this::onAuctions).start();
+                        new Poll<>(host, LEDGER_POLL_MS, client::ledger, this::onLedger).start();
+                    }
+                })
+                .start();
+    }
+
+    WebDirectory directory() {
+        return directory;
+    }
+
+    EventView event() {
+        return event;
+    }
+
+    GuestBills bills() {
+        return bills;
+    }
+
+    List<FollowedSale> sales() {
+        return sales.shown();
+    }
+
+    /** Reads the directory from the manager, which knows every check-in that has been answered. */
+    CompletableFuture<WebDirectory> refreshDirectory() {
+        return client.web().currentDirectory().thenApply(latest -> {
+            onDirectory(latest);
+            return directory;
+        });
+    }
+
+    /** Returns a sale once it has a view, or nothing if the cluster does not list it or cannot provide it. */
+    CompletableFuture<Optional<FollowedSale>> find(String saleId) {
+        Optional<FollowedSale> known = sales.get(saleId).filter(sale -> sale.view() != null);
+        if (known.isPresent()) {
+            return CompletableFuture.completedFuture(known);
+        }
+        if (listing == null || listing.isDone()) {
+            CompletableFuture<WebDirectory> read =
+                    directory == WebDirectory.EMPTY ? refreshDirectory() : CompletableFuture.completedFuture(directory);
+            listing = read.thenCompose(latest -> client.recentAuctions()).thenApply(recent -> {
+                onAuctions(recent);
+                return recent;
+            });
+        }
+        return listing.thenCompose(recent -> {
+            Search search = new Search(saleId, new CompletableFuture<>());
+            searches.add(search);
+            publishSoon();
+            return search.found();
+        });
+    }
+
+    /** Runs a task in this pass of the event loop, after all changes so far have been published. */
+    void afterPublishing(Runnable task) {
+        host.atEndOfPass(() -> {
+            publish();
+            task.run();
+        });
+    }
+
+    private void onDirectory(WebDirectory latest) {
+        if (silence != null) {
+            silence.cancel();
+        }
+        silence = host.schedule(SILENCE_MS, () -> {
+            silence = null;
+            publishSoon();
+        });
+        WebDirectory before = directory;
+        if (latest != before) {
+            directory = latest;
+            sales.setDirectory(latest);
+            latest.guests().stream()
+                    .filter(guest -> !before.guest(guest.uid()).equals(Optional.of(guest)))
+                    .forEach(guest -> changedAccounts.add(guest.uid()));
+        }
+        publishSoon();
+    }
+
+    private void onAuctions(RecentAuctions recent) {
+        sales.update(recent, host.nowMs());
+        listed = true;
+        publishSoon();
+    }
+
+    private void onLedger(Ledger latest) {
+        if (latest.equals(ledger) && billedDirectory == directory) {
+            return;
+        }
+        ledger = latest;
+        billedDirectory = directory;
+        GuestBills before = bills;
+        bills = GuestBills.of(latest, directory);
+        changedAccounts.addAll(
+                bills.known() == before.known()
+                        ? bills.changedSince(before)
+                        : directory.guests().stream().map(WebGuest::uid).toList());
+        publishSoon();
+    }
+
+    private void publishSoon() {
+        if (!publishing) {
+            publishing = true;
+            host.atEndOfPass(this::publish);
+        }
+    }
+
+    private void publish() {
+        if (!publishing) {
+            return;
+        }
+        publishing = false;
+        publishSales();
+        publishEvent();
+        List<Uid> accounts = List.copyOf(changedAccounts);
+        changedAccounts.clear();
+        for (Uid uid : accounts) {
+            directory.guest(uid).ifPresent(guest -> listeners.forEach(listener -> listener.onAccount(guest.paddle())));
+        }
+        List<Search> ended = searches.stream()
+                .filter(search -> sales.get(search.saleId()).filter(FollowedSale::isLoading).isEmpty())
+                .toList();
+        searches.removeAll(ended);
+        ended.forEach(search -> search.found().complete(sales.get(search.saleId()).filter(sale -> sale.view() != null)));
+    }
+
+    private void publishEvent() {
+        loaded |= listed && !sales.isLoading();
+        boolean connected = silence != null;
+        if (announced == directory && event.connected() == connected && event.instance().isEmpty() != loaded) {
+            return;
+        }
+        announced = directory;
+        EventView before = event;
+        event = new EventView(loaded ? directory.instance() : "", connected, directory.urls(), directory.pictureIds());
+        if (!event.equals(before)) {
+            listeners.forEach(WebModel.Listener::onEvent);
+        }
+    }
+
+    private void publishSales() {
+        List<Runnable> reports = new ArrayList<>();
+        for (FollowedSale sale : changedSales) {
+            SaleView before = sale.view();
+            if (sales.get(sale.listed().auctionId()).orElse(null) == sale && sale.publish(host.nowMs())) {
+                changedAccounts.addAll(sale.ownLots().publish());
+                reports.add(() -> listeners.forEach(listener -> listener.onSale(before, sale.view())));
+            }
+        }
+        changedSales.clear();
+        sales.publish().ifPresent(lost -> {
+            lost.forEach(sale -> changedAccounts.addAll(sale.ownLots().bidders()));
+            listeners.forEach(WebModel.Listener::onSales);
+        });
+        reports.forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,196 @@
+package org.gavel.node.web.view;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.PlacedBid;
+import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.RelayAnswer;
+import org.gavel.protocol.client.RelayListener;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
+
+/**
+ * Keeps the view of one sale or single auction up to date. Only {@link #view} and {@link #ownLots} may be used from
+ * another thread than the client's.
+ */
+final class FollowedSale implements RelayListener {
+    /** A smaller correction of the clock is not worth a new view. */
+    private static final long CLOCK_TOLERANCE_MS = 100;
+
+    private final AuctionClient client;
+    private final AuctionInfo listed;
+    private final Consumer<FollowedSale> onChange;
+    private final LotTable table = new LotTable();
+    private final OwnLots ownLots;
+    private AuctionRelay relay;
+    /** Whether the present relay has reported the lots, and so knows the sale. */
+    private boolean known;
+
+    private WebDirectory directory = WebDirectory.EMPTY;
+    private volatile SaleView view;
+
+    /** Creates a sale that is not followed yet; {@code onChange} asks for a call of {@link #publish}. */
+    FollowedSale(AuctionClient client, AuctionInfo listed, Consumer<FollowedSale> onChange) {
+        this.client = client;
+        this.listed = listed;
+        this.onChange = onChange;
+        ownLots = new OwnLots(listed.auctionId());
+    }
+
+    /** Starts to follow the sale, unless a relay is following it or has seen it end. */
+    void follow() {
+        if (relay == null || relay.isEnded() && !relay.isOver()) {
+            known = false;
+            relay = client.relay(listed.auctionId(), listed.group(), this);
+        }
+    }
+
+    AuctionInfo listed() {
+        return listed;
+    }
+
+    /** Returns the latest published view, or null if there is none yet. */
+    SaleView view() {
+        return view;
+    }
+
+    OwnLots ownLots() {
+        return ownLots;
+    }
+
+    /** Returns true if there is no view yet and one may still come. */
+    boolean isLoading() {
+        return view == null && !relay.isEnded();
+    }
+
+    CompletableFuture<RelayAnswer> bid(RelayedBid bid) {
+        return relay.bid(bid);
+    }
+
+    void setDirectory(WebDirectory latest) {
+        directory = latest;
+        table.setPictures(
+                latest.pictures(listed.isSale() ? listed.auctionId() : listed.itemId()), view == null ? 0 : view.seq());
+        onChange.accept(this);
+    }
+
+    @Override
+    public void onLots(List<LotInfo> lots, boolean restored) {
+        if (listed.isSale() && relay.saleTerms().isEmpty()) {
+            return; // The cluster has the result of this sale, but not its lots.
+        }
+        known = true;
+        table.replace(lots.stream().map(this::complete).toList(), relay.seq(), restored);
+        relay.lotsOfGuests().forEach((guest, numbers) -> numbers.forEach(lot -> ownLots.add(guest, lot)));
+        lots.forEach(this::noteHighBidder);
+    }
+
+    @Override
+    public void onLot(LotInfo lot) {
+        table.update(complete(lot), relay.seq());
+        noteHighBidder(lot);
+    }
+
+    @Override
+    public void onBid(String lot, Uid bidder, List<PlacedBid> placed) {
+        ownLots.add(bidder, lot);
+        for (PlacedBid bid : placed) {
+            // The outcomes of a single auction name no paddles.
+            int paddle = relay.participant(Uid.parseHex(bid.bidder()))
+                    .map(Participant::paddle)
+                    .orElse(bid.paddle());
+            table.addBid(lot, new LotView.Bid(bid.name(), paddle, bid.amountCents(), relay.timeMs()));
+        }
+    }
+
+    @Override
+    public void onProgress() {
+        onChange.accept(this);
+    }
+
+    private void noteHighBidder(LotInfo lot) {
+        Uid bidder = lot.leader() == null ? null : Uid.parseHex(lot.leader());
+        ownLots.setHighBidder(lot.lot(), bidder, lot.isOpen() && bidder != null ? relay.maximumOf(bidder, lot.lot()) : 0);
+    }
+
+    /** Adds what the stored result of a single auction lacks: the title, and the paddle of a guest. */
+    private LotInfo complete(LotInfo lot) {
+        if (listed.isSale() || !lot.title().isEmpty()) {
+            return lot;
+        }
+        int paddle = lot.leader() == null
+                ? 0
+                : directory.guest(Uid.parseHex(lot.leader())).map(WebGuest::paddle).orElse(0);
+        return new LotInfo(
+                lot.lot(),
+                listed.title(),
+                null,
+                lot.state(),
+                lot.reserveMet(),
+                lot.priceCents(),
+                0,
+                lot.bids(),
+                lot.leader(),
+                lot.leaderName(),
+                paddle,
+                0,
+                0,
+                null,
+                null,
+                null,
+                lot.soldAtMs());
+    }
+
+    /** Replaces the view if anything has changed, and returns true if it did. */
+    boolean publish(long nowMs) {
+        SaleView before = view;
+        if (!known) {
+            return false;
+        }
+        SaleView.Clock clock = clock(before, nowMs);
+        boolean connected = relay.isConnected() || relay.isOver();
+        if (before != null
+                && before.seq() == relay.seq()
+                && before.lots() == table.lots()
+                && before.clock() == clock
+                && before.connected() == connected
+                && before.state().equals(relay.state())) {
+            return false;
+        }
+        Optional<SaleTerms> terms = relay.saleTerms();
+        String currency = terms.map(SaleTerms::currency).orElse("");
+        view = new SaleView(
+                listed.auctionId(),
+                listed.title(),
+                terms.map(sale -> sale.way().word()).orElse("single"),
+                relay.state(),
+                relay.seq(),
+                clock,
+                connected,
+                terms.map(SaleTerms::premiumPermille).orElse(0),
+                currency,
+                Amount.decimals(currency),
+                terms.map(sale -> sale.way() != SaleWay.LIVE).orElse(true),
+                table.listSeq(),
+                table.lots());
+        return true;
+    }
+
+    private SaleView.Clock clock(SaleView before, long nowMs) {
+        boolean holds = before != null
+                && before.clockRunning() == relay.isClockRunning()
+                && Math.abs(before.clock().at(nowMs) - relay.timeMs()) <= CLOCK_TOLERANCE_MS;
+        return holds ? before.clock() : new SaleView.Clock(relay.timeMs(), relay.isClockRunning(), nowMs);
+    }
+}

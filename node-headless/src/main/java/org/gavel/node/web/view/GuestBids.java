@@ -1,0 +1,75 @@
+package org.gavel.node.web.view;
+
+import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.RelayAnswer;
+
+/** Translates a guest's offer into a relayed bid, and the auction's answer into one for the guest. */
+final class GuestBids {
+    private GuestBids() {}
+
+    /** Places a bid in a sale that has a view. It throws a {@link GuestRefusal}, or fails with one. */
+    static CompletableFuture<BidAnswer> place(FollowedSale sale, GuestView guest, String lot, Offer offer, String key) {
+        if (guest.blocked()) {
+            throw new GuestRefusal(GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());
+        }
+        LotView known = sale.view()
+                .lots()
+                .find(lot)
+                .orElseThrow(() -> new GuestRefusal(GuestRefusal.Kind.UNKNOWN_LOT, "this sale has no such lot"));
+        RelayedBid bid = new RelayedBid(
+                guest.uid(),
+                shortened(guest.name()),
+                guest.paddle(),
+                RelayedBid.hashOf(key),
+                kind(offer),
+                known.lot(),
+                offer.cents());
+        return sale.bid(bid).thenApply(answer -> answer(sale.ownLots(), bid, answer));
+    }
+
+    private static BidKind kind(Offer offer) {
+        return switch (offer.kind()) {
+            case AMOUNT -> BidKind.BID;
+            case MAXIMUM -> BidKind.MAXIMUM;
+            case BUY_NOW -> BidKind.BUY_NOW;
+        };
+    }
+
+    /** The guest list allows longer names than an auction does. */
+    private static String shortened(String name) {
+        int end = Participant.NAME_CHARS_MAX;
+        return name.length() <= end
+                ? name
+                : name.substring(0, Character.isLowSurrogate(name.charAt(end)) ? end - 1 : end);
+    }
+
+    private static BidAnswer answer(OwnLots own, RelayedBid bid, RelayAnswer answer) {
+        if (answer.hasReason(ReasonCode.GUEST_BLOCKED)) {
+            throw new GuestRefusal(GuestRefusal.Kind.BLOCKED, answer.reason());
+        }
+        if (answer.hasReason(ReasonCode.KEY_REUSED)) {
+            throw new GuestRefusal(GuestRefusal.Kind.KEY_REUSED, answer.reason());
+        }
+        if (answer.hasReason(ReasonCode.AUCTION_OVER)) {
+            throw new GuestRefusal(GuestRefusal.Kind.SALE_OVER, answer.reason());
+        }
+        if (answer.hasReason(ReasonCode.UNKNOWN_GUEST)) {
+            throw new NoAnswerException(answer.reason());
+        }
+        return new BidAnswer(
+                answer.accepted() ? "accepted" : "rejected",
+                answer.seq(),
+                answer.priceCents(),
+                answer.minimumCents(),
+                answer.reason(),
+                answer.reasonCode(),
+                own.isWinning(bid.guest(), bid.lot()),
+                own.maximumCents(bid.guest(), bid.lot()),
+                answer.repeated());
+    }
+}

@@ -1,0 +1,83 @@
+package org.gavel.node.web.view;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
+
+/**
+ * The bills of all guests, from one reading of the ledger.
+ *
+ * @param known false if the ledger has not been read, or purchases may be missing from it
+ */
+record GuestBills(Map<Uid, List<Account.OwnBill>> byGuest, boolean known) {
+    static final GuestBills UNKNOWN = new GuestBills(Map.of(), false);
+
+    static GuestBills of(Ledger ledger, WebDirectory directory) {
+        Set<String> singles = ledger.sales().stream()
+                .filter(SaleResult::single)
+                .map(SaleResult::saleId)
+                .collect(Collectors.toSet());
+        Map<Guest, List<Account.OwnBill>> byPayer = new HashMap<>();
+        for (Bill bill : ledger.bills()) {
+            byPayer.computeIfAbsent(bill.guest(), payer -> new ArrayList<>()).add(ownBill(bill, singles, directory));
+        }
+        Map<Uid, List<Account.OwnBill>> byGuest = new HashMap<>();
+        for (WebGuest guest : directory.guests()) {
+            ledger.guestWithId(guest.uid())
+                    .map(byPayer::get)
+                    .ifPresent(bills -> byGuest.put(guest.uid(), List.copyOf(bills)));
+        }
+        return new GuestBills(byGuest, ledger.gaps().isEmpty());
+    }
+
+    private static Account.OwnBill ownBill(Bill bill, Set<String> singles, WebDirectory directory) {
+        return new Account.OwnBill(
+                bill.currency(),
+                Amount.decimals(bill.currency()),
+                bill.purchases().stream()
+                        .map(row -> purchase(row, singles.contains(row.saleId()), directory))
+                        .toList(),
+                bill.extras().stream()
+                        .map(extra -> new Account.Extra(extra.title(), extra.cents()))
+                        .toList(),
+                bill.priceCents(),
+                bill.premiumCents(),
+                bill.extraCents(),
+                bill.totalCents(),
+                bill.paidCents(),
+                bill.balanceCents());
+    }
+
+    /** In the ledger, the lot of a single auction has the ID of its item. */
+    private static Account.Purchase purchase(ResultRow row, boolean single, WebDirectory directory) {
+        String lot = single ? AuctionRelay.ONLY_LOT : row.lot();
+        String picture = directory.pictures(single ? row.lot() : row.saleId()).get(lot);
+        return new Account.Purchase(row.saleId(), lot, row.title(), row.priceCents(), row.premiumCents(), picture);
+    }
+
+    List<Account.OwnBill> of(Uid guest) {
+        return byGuest.getOrDefault(guest, List.of());
+    }
+
+    /** Returns the guests whose bills differ between the two. */
+    List<Uid> changedSince(GuestBills earlier) {
+        return Stream.concat(byGuest.keySet().stream(), earlier.byGuest.keySet().stream())
+                .distinct()
+                .filter(guest -> !of(guest).equals(earlier.of(guest)))
+                .toList();
+    }
+}

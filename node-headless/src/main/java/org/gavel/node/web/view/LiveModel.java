@@ -1,0 +1,145 @@
+package org.gavel.node.web.view;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.gavel.node.client.ConfinedClient;
+import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
+
+/** The {@link WebModel} of a real cluster. It hands every request to the client's thread. */
+public final class LiveModel implements WebModel {
+    private final ConfinedClient house;
+    private final AuctionClient client;
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final ClusterFollower follower;
+
+    private LiveModel(ConfinedClient house) {
+        this.house = house;
+        client = house.client();
+        follower = new ClusterFollower(client, listeners);
+    }
+
+    /** Starts to follow the client's cluster, for as long as the client's thread runs. */
+    public static LiveModel start(ConfinedClient house) {
+        LiveModel model = new LiveModel(house);
+        house.onClientThread(client -> model.follower.start());
+        return model;
+    }
+
+    /** Returns the latest directory that this node has read. */
+    public WebDirectory directory() {
+        return follower.directory();
+    }
+
+    @Override
+    public void addListener(Listener listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public EventView event() {
+        return follower.event();
+    }
+
+    @Override
+    public List<SaleView> sales() {
+        return follower.sales().stream().map(FollowedSale::view).toList();
+    }
+
+    @Override
+    public Optional<SaleView> sale(String saleId) {
+        return follower.sales().stream()
+                .map(FollowedSale::view)
+                .filter(sale -> sale.saleId().equals(saleId))
+                .findFirst();
+    }
+
+    @Override
+    public CompletableFuture<Optional<SaleView>> findSale(String saleId) {
+        Optional<SaleView> known = sale(saleId);
+        return known.isPresent()
+                ? CompletableFuture.completedFuture(known)
+                : call(() -> follower.find(saleId).thenApply(found -> found.map(FollowedSale::view)));
+    }
+
+    @Override
+    public long timeMs(SaleView sale) {
+        return sale.clock().at(client.host().nowMs());
+    }
+
+    @Override
+    public CompletableFuture<Optional<GuestView>> guest(String token) {
+        Optional<GuestView> known = guest(follower.directory(), token);
+        return known.isPresent()
+                ? CompletableFuture.completedFuture(known)
+                : call(() -> follower.refreshDirectory().thenApply(directory -> guest(directory, token)));
+    }
+
+    private static Optional<GuestView> guest(WebDirectory directory, String token) {
+        return directory.guestOfToken(token).map(LiveModel::view);
+    }
+
+    private static GuestView view(WebGuest guest) {
+        return new GuestView(guest.uid(), guest.paddle(), guest.name(), guest.blocked());
+    }
+
+    @Override
+    public CompletableFuture<GuestView> checkIn(String name, String token) {
+        return call(() -> client.web().checkIn(name, token).handle((guest, failure) -> {
+            if (failure == null) {
+                return view(guest);
+            }
+            throw cause(failure) instanceof RefusedException refusal
+                    ? new GuestRefusal(GuestRefusal.Kind.CHECK_IN_REFUSED, refusal.getMessage())
+                    : new CompletionException(cause(failure));
+        }));
+    }
+
+    @Override
+    public CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, Offer offer, String key) {
+        return call(() -> follower.find(saleId)
+                .thenCompose(sale -> GuestBids.place(
+                        sale.orElseThrow(
+                                () -> new GuestRefusal(GuestRefusal.Kind.UNKNOWN_SALE, "there is no such sale")),
+                        guest,
+                        lot,
+                        offer,
+                        key)));
+    }
+
+    @Override
+    public Account account(GuestView guest) {
+        GuestView latest =
+                follower.directory().guest(guest.uid()).map(LiveModel::view).orElse(guest);
+        GuestBills bills = follower.bills();
+        return new Account(
+                latest.paddle(),
+                latest.name(),
+                latest.blocked(),
+                follower.sales().stream()
+                        .flatMap(sale -> sale.ownLots().of(guest.uid()).stream())
+                        .toList(),
+                bills.of(guest.uid()),
+                bills.known());
+    }
+
+    /** Does some work on the client's thread, and answers when the views show what it has changed. */
+    private <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> work) {
+        return house.call(ignored -> {
+            CompletableFuture<T> done = work.get();
+            CompletableFuture<Void> published = new CompletableFuture<>();
+            done.whenComplete((value, failure) -> follower.afterPublishing(() -> published.complete(null)));
+            return published.thenCompose(nothing -> done);
+        });
+    }
+
+    private static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+}

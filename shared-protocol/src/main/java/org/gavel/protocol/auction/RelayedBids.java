@@ -1,0 +1,145 @@
+package org.gavel.protocol.auction;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import org.gavel.protocol.auction.Outcome.Result;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/**
+ * The part of {@link AuctionState} that applies each {@link RelayedBid} once. A first submission has the outcome of an
+ * ordinary bid by the guest. Any other has an outcome of the type {@link RelayedBid#TYPE} and changes nothing.
+ *
+ * <p>When a table is full, the guest who holds the most of it loses their oldest entry, so that one guest's flood of
+ * bids cannot make the auction forget another's.
+ */
+final class RelayedBids {
+    /** A phone repeats only its latest requests. */
+    static final int KEYS_PER_GUEST_MAX = 32;
+    /** Every client receives the keys in its snapshot. At this number, each guest still keeps at least one. */
+    static final int KEYS_MAX = AuctionState.PARTICIPANTS_MAX;
+    /** The most pairs of guest and lot, which is about a hundred lots for each of 300 guests. */
+    static final int LOTS_MAX = 32_768;
+
+    private static final List<ReasonCode> REFUSALS = List.of(ReasonCode.GUEST_BLOCKED, ReasonCode.UNKNOWN_GUEST);
+    private static final int CODE_CHARS_MAX = 40;
+
+    private final AuctionState auction;
+    private final Bidders bidders;
+    private final Map<Uid, GuestMemory> guests = new LinkedHashMap<>();
+    private int keyCount;
+    private int lotCount;
+
+    RelayedBids(AuctionState auction, Bidders bidders) {
+        this.auction = auction;
+        this.bidders = bidders;
+    }
+
+    /** Applies the command that extends from {@code start} to the end of the array. */
+    Outcome apply(long seq, CommandId id, byte[] bytes, int start) {
+        try {
+            JsonFields json = JsonFields.parse(Arrays.copyOfRange(bytes, start, bytes.length), "the command");
+            return json.has("refused") ? refusal(json) : apply(seq, id, RelayedBid.fromJson(json));
+        } catch (MalformedException e) {
+            return noBid(Result.REJECTED, id.client(), ReasonCode.MALFORMED_COMMAND.with());
+        }
+    }
+
+    private Outcome refusal(JsonFields json) throws MalformedException {
+        ReasonCode why = ReasonCode.find(json.text("refused", CODE_CHARS_MAX))
+                .filter(REFUSALS::contains)
+                .orElse(ReasonCode.MALFORMED_COMMAND);
+        return noBid(Result.REJECTED, json.uid("guest"), why.with());
+    }
+
+    private Outcome apply(long seq, CommandId id, RelayedBid bid) {
+        Uid guest = bid.guest();
+        Optional<FirstAnswer> first = answerTo(bid);
+        if (first.isPresent()) {
+            return first.get().isFor(bid)
+                    ? noBid(Result.VOID, guest, ReasonCode.BID_REPEATED.with())
+                    : noBid(Result.REJECTED, guest, ReasonCode.KEY_REUSED.with());
+        }
+        if (guests.size() >= AuctionState.PARTICIPANTS_MAX && !guests.containsKey(guest)) {
+            return noBid(Result.REJECTED, guest, ReasonCode.TOO_MANY_PARTICIPANTS.with(AuctionState.PARTICIPANTS_MAX));
+        }
+        Outcome outcome = place(new CommandId(guest, id.session(), id.sequence()), bid);
+        remember(guest, FirstAnswer.of(bid, seq, outcome), outcome.lot());
+        return outcome;
+    }
+
+    /** The rules need the bidder's name and paddle, so a new guest is admitted first, and stays only if accepted. */
+    private Outcome place(CommandId id, RelayedBid bid) {
+        if (bidders.of(bid.guest()) != null) {
+            return auction.bid(id, bid.command());
+        }
+        Optional<Reason> rejection = bidders.checkAdmission(bid.guest(), bid.name());
+        if (rejection.isPresent()) {
+            return noBid(Result.REJECTED, bid.guest(), rejection.get());
+        }
+        bidders.put(new Participant(bid.guest(), bid.name(), 0, bid.paddle()));
+        Outcome outcome = auction.bid(id, bid.command());
+        if (!outcome.accepted()) {
+            bidders.remove(bid.guest());
+        }
+        return outcome;
+    }
+
+    private Outcome noBid(Result result, Uid by, Reason why) {
+        return auction.outcome(RelayedBid.TYPE, result, by, 0, why);
+    }
+
+    private void remember(Uid guest, FirstAnswer answer, String lot) {
+        GuestMemory known = guests.getOrDefault(guest, new GuestMemory(guest, List.of(), List.of()));
+        boolean newLot = answer.accepted() && !known.lots().contains(lot);
+        GuestMemory memory =
+                new GuestMemory(guest, plus(known.answers(), answer), newLot ? plus(known.lots(), lot) : known.lots());
+        put(memory.answers().size() > KEYS_PER_GUEST_MAX ? memory.withoutOldestAnswer() : memory);
+        if (keyCount > KEYS_MAX) {
+            put(largest(one -> one.answers().size()).withoutOldestAnswer());
+        }
+        if (lotCount > LOTS_MAX) {
+            put(largest(one -> one.lots().size()).withoutOldestLot());
+        }
+    }
+
+    private static <T> List<T> plus(List<T> list, T last) {
+        List<T> longer = new ArrayList<>(list);
+        longer.add(last);
+        return longer;
+    }
+
+    private GuestMemory largest(ToIntFunction<GuestMemory> size) {
+        return Collections.max(guests.values(), Comparator.comparingInt(size));
+    }
+
+    private void put(GuestMemory memory) {
+        GuestMemory before = guests.put(memory.guest(), memory);
+        keyCount += memory.answers().size() - (before == null ? 0 : before.answers().size());
+        lotCount += memory.lots().size() - (before == null ? 0 : before.lots().size());
+    }
+
+    /** Returns the answer that is remembered under the guest and key of this bid. */
+    Optional<FirstAnswer> answerTo(RelayedBid bid) {
+        return Optional.ofNullable(guests.get(bid.guest())).flatMap(memory -> memory.answerTo(bid.key()));
+    }
+
+    List<GuestMemory> snapshot() {
+        return List.copyOf(guests.values());
+    }
+
+    void restore(List<GuestMemory> snapshot) {
+        guests.clear();
+        keyCount = 0;
+        lotCount = 0;
+        snapshot.forEach(this::put);
+    }
+}

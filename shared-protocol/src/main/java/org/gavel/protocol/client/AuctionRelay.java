@@ -1,0 +1,177 @@
+package org.gavel.protocol.client;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.LogEntry;
+
+/**
+ * Follows one sale or single auction through failovers on behalf of many guests, and bids for them. The client itself
+ * never becomes a participant. A single auction appears as a sale with the one lot {@link #ONLY_LOT}. Like the
+ * {@link AuctionClient} that creates it, a relay is used only on the host's thread.
+ */
+public final class AuctionRelay {
+    /** The number under which the item of a single auction is reported. */
+    public static final String ONLY_LOT = "1";
+
+    private final Host host;
+    private final RelayListener listener;
+    private final RelayReplica replica;
+    private final RelayBids bids;
+    private final SessionObserver observer = new Observer();
+    private boolean connected;
+    private boolean ended;
+    /** The auctioneer's clock when it was last heard, and the host's clock at that moment. */
+    private long heardTimeMs;
+
+    private long heardAtMs;
+
+    AuctionRelay(
+            Host host,
+            String auctionId,
+            RelayListener listener,
+            Function<byte[], CompletableFuture<BidResult>> session) {
+        this.host = host;
+        this.listener = listener;
+        replica = new RelayReplica(listener);
+        bids = new RelayBids(host, auctionId, replica, session);
+    }
+
+    SessionObserver observer() {
+        return observer;
+    }
+
+    /**
+     * Bids for a guest, exactly once for each guest and key among all relays. When the future completes, the listener
+     * has heard of the bid. If it fails, the bid may still take effect, and a repeat tells whether it did.
+     */
+    public CompletableFuture<RelayAnswer> bid(RelayedBid bid) {
+        return bids.bid(bid);
+    }
+
+    /** Returns the latest place in the auction's order that has been applied. */
+    public long seq() {
+        return replica.seq();
+    }
+
+    /** Returns the terms of a sale, or nothing for a single auction. */
+    public Optional<SaleTerms> saleTerms() {
+        return replica.saleTerms();
+    }
+
+    /** Returns prepared, running, paused or finished. */
+    public String state() {
+        return replica.state();
+    }
+
+    /** Returns the present time by the auction's clock. */
+    public long timeMs() {
+        return replica.pausedAtMs() >= 0 ? replica.pausedAtMs() : auctionTimeMs();
+    }
+
+    private long auctionTimeMs() {
+        return heardTimeMs + (connected && !replica.isOver() ? host.nowMs() - heardAtMs : 0);
+    }
+
+    /** Returns true unless the sale is paused or over, or nobody can bid. */
+    public boolean isClockRunning() {
+        return connected && !replica.isOver() && replica.pausedAtMs() < 0;
+    }
+
+    /** Returns true while the relay follows an auctioneer that can commit. */
+    public boolean isConnected() {
+        return connected;
+    }
+
+    /** Returns true if the auction is known to have ended. */
+    public boolean isOver() {
+        return replica.isOver();
+    }
+
+    /** Returns true if the relay hears nothing more. Unless the auction is over, a new relay may succeed. */
+    public boolean isEnded() {
+        return ended;
+    }
+
+    public Optional<Participant> participant(Uid bidder) {
+        return replica.participant(bidder);
+    }
+
+    /** Returns a bidder's standing maximum for a lot, or 0. It must be shown to nobody else. */
+    public long maximumOf(Uid bidder, String lot) {
+        return replica.maximumOf(bidder, lot);
+    }
+
+    /** Returns the lots on which each guest has had a relayed bid accepted. */
+    public Map<Uid, List<String>> lotsOfGuests() {
+        return replica.lotsOfGuests();
+    }
+
+    private void hear(long timeMs) {
+        heardTimeMs = timeMs;
+        heardAtMs = host.nowMs();
+    }
+
+    private void progress() {
+        listener.onProgress();
+        bids.onProgress();
+    }
+
+    private final class Observer implements SessionObserver {
+        @Override
+        public boolean needsSnapshot() {
+            return replica.needsSnapshot();
+        }
+
+        @Override
+        public void onSnapshot(long index, String json) {
+            replica.restore(index, json);
+            hear(Math.max(auctionTimeMs(), replica.timeMs())); // A snapshot has only the time of its last entry.
+            progress();
+        }
+
+        @Override
+        public void onEntry(LogEntry entry, byte[] outcome) {
+            if (entry.kind() == LogEntry.Kind.COMMAND) {
+                hear(entry.timeMs());
+            }
+            replica.apply(entry, outcome);
+            progress();
+        }
+
+        @Override
+        public void onResult(Outcome result) {
+            hear(auctionTimeMs());
+            replica.finish(result);
+            hear(Math.max(heardTimeMs, replica.timeMs()));
+            progress();
+        }
+
+        @Override
+        public void onAuctionTime(long timeMs) {
+            hear(timeMs);
+            progress();
+        }
+
+        @Override
+        public void onConnected(boolean isConnected) {
+            hear(auctionTimeMs());
+            connected = isConnected;
+            progress();
+        }
+
+        @Override
+        public void onEnd() {
+            ended = true;
+            bids.onEnd();
+            onConnected(false);
+        }
+    }
+}
