@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +30,8 @@ final class AuctionBook {
     static final int PARTICIPANTS_MAX = 500;
 
     private final String me;
-    /** By their numbers: the answer to one of the user's bids may come before the events that all clients receive. */
-    private final NavigableMap<Long, BidLine> lines = new TreeMap<>();
+    /** By their numbers: the answer to one of the user's bids may come before the events that all clients receive. A maximum's reply shares the number. */
+    private final NavigableMap<Long, List<BidLine>> lines = new TreeMap<>();
     /** By their numbers too, so that the event of the user's bid corrects the time that was estimated for its answer. */
     private final NavigableMap<Long, PriceStep> steps = new TreeMap<>();
     private final NavigableMap<Long, OwnBid> ownBids = new TreeMap<>();
@@ -87,7 +88,7 @@ final class AuctionBook {
      * @param estimatedTimeMs the auction time, which an answer does not carry
      */
     void answered(BidResult result, long estimatedTimeMs, long nowMs) {
-        if (result.seq() > 0 && !lines.containsKey(result.seq())) {
+        if (result.seq() > 0 && result.outcome().isBid() && !lines.containsKey(result.seq())) {
             AuctionEvent bid = AuctionEvent.of("", result.seq(), estimatedTimeMs, result.outcome(), true);
             lastSeq = Math.max(lastSeq, bid.seq());
             onBid(bid, bid.outcome(), nowMs);
@@ -118,17 +119,18 @@ final class AuctionBook {
     }
 
     private void onBid(AuctionEvent event, Outcome outcome, long nowMs) {
-        boolean accepted = outcome.result().equals("accepted");
-        // A clerk enters the bids of others through this app's session.
-        boolean own = event.own() && outcome.lot().isEmpty() || outcome.by().equals(me);
-        iBid |= own && accepted;
-        String reason = outcome.reason();
-        lines.put(event.seq(), new BidLine(event.seq(), event.timeMs(), nowMs, PlainText.line(outcome.name()), own, outcome.amountCents(), accepted, reason == null ? "" : reason, outcome.lot()));
+        List<BidLine> placed = BidLines.of(event, me, nowMs);
+        lines.put(event.seq(), placed);
+        // A guest who bids from a phone takes part without joining.
+        outcome.placedBids().stream().filter(bid -> !participants.containsKey(bid.bidder())).forEach(bid -> remember(bid.bidder(), bid.shownName()));
         if (lines.size() > LINES_MAX) {
             lines.pollFirstEntry();
         }
-        if (own && accepted) {
-            keep(new OwnBid(event.seq(), event.timeMs(), nowMs, outcome.amountCents(), outcome.lot()));
+        for (BidLine line : placed) {
+            if (line.own() && line.accepted()) {
+                iBid = true;
+                keep(new OwnBid(event.seq(), event.timeMs(), nowMs, line.amountCents(), outcome.lot()));
+            }
         }
     }
 
@@ -144,7 +146,7 @@ final class AuctionBook {
         for (OwnBid bid : earlier) {
             iBid = true;
             keep(bid);
-            lines.putIfAbsent(bid.seq(), new BidLine(bid.seq(), bid.timeMs(), bid.receivedMs(), myName, true, bid.amountCents(), true, "", bid.lot()));
+            lines.putIfAbsent(bid.seq(), List.of(new BidLine(bid.seq(), bid.timeMs(), bid.receivedMs(), myName, true, bid.amountCents(), true, "", bid.lot())));
         }
     }
 
@@ -300,17 +302,20 @@ final class AuctionBook {
 
     /** The newest first. */
     List<BidLine> ladder() {
-        return lines.descendingMap().values().stream().limit(LADDER_MAX).toList();
+        List<BidLine> newest = new ArrayList<>();
+        lines.descendingMap().values().stream().limit(LADDER_MAX).forEach(placed -> newest.addAll(0, placed));
+        Collections.reverse(newest);
+        return newest.subList(0, Math.min(newest.size(), LADDER_MAX));
     }
 
     /** The oldest first. */
     List<BidLine> lines() {
-        return new ArrayList<>(lines.values());
+        return lines.values().stream().flatMap(List::stream).toList();
     }
 
     /** Accepted bids that were not heard here, or had to give way. */
     long missing() {
-        return Math.max(0, bids - lines.values().stream().filter(BidLine::accepted).count());
+        return Math.max(0, bids - lines.values().stream().flatMap(List::stream).filter(BidLine::accepted).count());
     }
 
     List<PriceStep> steps() {

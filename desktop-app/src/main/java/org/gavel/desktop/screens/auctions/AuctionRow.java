@@ -27,8 +27,9 @@ public record AuctionRow(String auctionId, String title, String state, long pric
      * The fixed facts of an auction.
      *
      * @param sale whether it is a sale of many lots
+     * @param buyNowCents the buy-now price, or null once it is withdrawn
      */
-    public record Terms(String description, MoneyFormat money, boolean sale) { }
+    public record Terms(String description, MoneyFormat money, boolean sale, Long buyNowCents) { }
 
     static final String OVER = "finished";
     /** It waits for machines. */
@@ -72,6 +73,11 @@ public record AuctionRow(String auctionId, String title, String state, long pric
     String price() {
         String amount = terms.money().format(priceCents);
         return !terms.sale() || priceCents < 0 ? amount : bids == 0 ? "from " + amount : amount + " total";
+    }
+
+    /** Returns the formatted buy-now price while it is offered, and otherwise an empty string. */
+    String buyNow() {
+        return isOver() || terms.buyNowCents() == null ? "" : terms.money().format(terms.buyNowCents());
     }
 
     /** Returns whether the search text occurs in what the board shows of this auction. */

@@ -18,7 +18,7 @@ final class AuctionViews {
                         row.title(),
                         row.terms().description(),
                         ""),
-                new ItemView.Price(priceCaption(row), row.price(), row.bids()),
+                new ItemView.Price(priceCaption(row), row.price(), row.bids(), row.buyNow()),
                 clock(row),
                 badge(row),
                 status(row));
@@ -93,7 +93,7 @@ final class AuctionViews {
 
     static List<HistoryRow> history(AuctionRow row, AuctionBook book) {
         MoneyFormat money = row.terms().money();
-        return book.ladder().stream()
+        return HistoryRow.withOneHighBid(book.ladder().stream()
                 .map(bid -> new HistoryRow(
                         bid.seq(),
                         bid.timeMs(),
@@ -102,8 +102,9 @@ final class AuctionViews {
                         bid.accepted() && bid.amountCents() == row.priceCents(),
                         bid.accepted()
                                 ? ""
-                                : bid.reason().isEmpty() ? "no reason given" : money.reformat(bid.reason())))
-                .toList();
+                                : bid.reason().isEmpty() ? "no reason given" : money.reformat(bid.reason()),
+                        bid.origin()))
+                .toList());
     }
 
     /** Explains an empty history: bids may exist that the app has not received. */

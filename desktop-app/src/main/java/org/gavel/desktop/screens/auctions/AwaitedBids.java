@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.bidform.BidOrigin;
 
 /**
  * Tracks bids whose answers timed out. The client keeps retrying them, and the auction's ordered events reveal their
@@ -49,7 +50,8 @@ final class AwaitedBids {
     private static Optional<Resolution> resolution(Bid bid, AuctionBook book) {
         String amount = "Your bid of " + bid.money().format(bid.amountCents());
         Optional<BidLine> line = book.lines().stream()
-                .filter(each -> each.own() && each.seq() > bid.afterSeq() && each.amountCents() == bid.amountCents())
+                .filter(each -> each.own() && each.origin() == BidOrigin.DIRECT)
+                .filter(each -> each.seq() > bid.afterSeq() && each.amountCents() == bid.amountCents())
                 .findFirst();
         if (line.isPresent()) {
             BidLine ordered = line.get();

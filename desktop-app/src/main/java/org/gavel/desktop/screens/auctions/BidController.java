@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.auctions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedMode;
@@ -10,8 +11,11 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidStanding;
+import org.gavel.desktop.screens.bidform.Offer;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
 
 /** Follows a bid from the bid form to its answer, however late the answer arrives. */
@@ -22,6 +26,7 @@ final class BidController {
     private final List<BidForm> forms = new ArrayList<>();
     private Desk desk;
     private AuctionsModel auctions;
+    private OwnQuote quote;
     private String chosen = "";
 
     /** @param changed called when the screen must be refreshed */
@@ -34,8 +39,8 @@ final class BidController {
         int index = forms.size();
         BidForm form = new BidForm(
                 model,
-                () -> bid(amount -> send(forms.get(index), amount)),
-                yes -> send(forms.get(index), model.answerQuestion(yes)));
+                () -> bid(offer -> send(forms.get(index), offer)),
+                yes -> answer(forms.get(index), yes));
         form.onOtherName(name -> desk.feeds().switchBidder(name));
         forms.add(form);
         return form;
@@ -45,6 +50,7 @@ final class BidController {
     void begin(Desk window, AuctionsModel fresh) {
         desk = window;
         auctions = fresh;
+        quote = new OwnQuote(id -> desk.house().quote(id), task -> desk.ui().execute(task));
     }
 
     /** Reports the outcome of unanswered bids once it appears in the auctions' events. */
@@ -96,7 +102,8 @@ final class BidController {
                                         && auctions.notice(id).isEmpty()
                         ? ""
                         : delayMessage(row, view),
-                row.terms().money());
+                row.terms().money(),
+                quote.options(row, auctions.book(id).lastSeq(), view.nowMs()));
     }
 
     private String closedWhy(AuctionRow row, ClusterView view) {
@@ -136,11 +143,21 @@ final class BidController {
 
     /** Bids the minimum with the usual safeguards, and leaves the focus where it is. */
     void bidMinimum() {
+        model.useMaximum(false);
         model.fillMinimum();
         bid(this::send);
     }
 
-    private void bid(Consumer<Optional<Long>> sender) {
+    /** A purchase is confirmed before the user has been asked for a name. */
+    private void answer(BidForm form, boolean yes) {
+        if (yes) {
+            desk.feeds().withName(() -> send(form, model.answerQuestion(true)));
+        } else {
+            send(form, model.answerQuestion(false));
+        }
+    }
+
+    private void bid(Consumer<Optional<Offer>> sender) {
         // The minimum may rise while the user enters a name. Only the amount that the user saw is sent.
         String seen = model.text();
         desk.feeds().withName(() -> {
@@ -149,29 +166,31 @@ final class BidController {
         });
     }
 
-    private void send(BidForm form, Optional<Long> amount) {
+    private void send(BidForm form, Optional<Offer> offer) {
         form.focusAfterBid();
-        send(amount);
+        send(offer);
     }
 
-    private void send(Optional<Long> amount) {
-        amount.ifPresent(this::send);
+    private void send(Optional<Offer> offer) {
+        offer.ifPresent(this::send);
         changed.run();
     }
 
-    private void send(long amountCents) {
+    private void send(Offer offer) {
         String id = model.auctionId();
         AwaitedBids.Bid sent = new AwaitedBids.Bid(
-                id, model.group(), model.title(), amountCents, auctions.book(id).lastSeq(), auctions.money(id));
-        desk.house()
-                .bid(id, amountCents, null)
+                id, model.group(), model.title(), offer.cents(), auctions.book(id).lastSeq(), auctions.money(id));
+        request(id, offer)
                 .whenCompleteAsync(
                         (result, failure) -> {
+                            quote.reload();
                             if (failure == null) {
                                 auctions.answered(id, result, desk.view().get().nowMs());
                                 model.answered(result);
                             } else if (Failures.cause(failure) instanceof NoAnswerException) {
-                                awaited.add(sent);
+                                if (offer.kind() == BidKind.BID) {
+                                    awaited.add(sent);
+                                }
                                 model.unanswered();
                             } else {
                                 model.failed(Failures.message(failure));
@@ -184,6 +203,14 @@ final class BidController {
                             changed.run();
                         },
                         desk.ui());
+    }
+
+    private CompletableFuture<BidResult> request(String auctionId, Offer offer) {
+        return switch (offer.kind()) {
+            case BID -> desk.house().bid(auctionId, offer.cents(), null);
+            case MAXIMUM -> desk.house().bidMaximum(auctionId, offer.cents());
+            case BUY_NOW -> desk.house().buyNow(auctionId, offer.cents());
+        };
     }
 
     private void notifyUser(String title, String sentence, boolean trouble) {

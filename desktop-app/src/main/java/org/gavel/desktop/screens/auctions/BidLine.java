@@ -1,5 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
+import org.gavel.desktop.screens.bidform.BidOrigin;
+
 /**
  * One bid of an auction's order.
  *
@@ -13,4 +15,9 @@ package org.gavel.desktop.screens.auctions;
  * @param reason      why not; empty if it did
  * @param lot         in a sale of many lots the number of the one that it was for; else empty
  */
-public record BidLine(long seq, long timeMs, long heardMs, String bidder, boolean own, long amountCents, boolean accepted, String reason, String lot) {}
+public record BidLine(long seq, long timeMs, long heardMs, String bidder, boolean own, long amountCents, boolean accepted, String reason, String lot, BidOrigin origin) {
+    /** Creates a line that the bidder's own command has placed. */
+    public BidLine(long seq, long timeMs, long heardMs, String bidder, boolean own, long amountCents, boolean accepted, String reason, String lot) {
+        this(seq, timeMs, heardMs, bidder, own, amountCents, accepted, reason, lot, BidOrigin.DIRECT);
+    }
+}

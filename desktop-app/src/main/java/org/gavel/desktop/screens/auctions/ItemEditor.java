@@ -23,7 +23,7 @@ import org.gavel.protocol.client.ItemInfo;
 /** The dialog that adds or edits an item. It stays open until the manager has accepted the item. */
 final class ItemEditor {
     static final String ID = "item-editor";
-    private static final double WIDTH_EM = 44;
+    private static final double WIDTH_EM = 48;
 
     private final Desk desk;
     private final ItemEditorModel model;
@@ -49,6 +49,9 @@ final class ItemEditor {
     private TextField reserve;
 
     @FXML
+    private TextField buyNow;
+
+    @FXML
     private Label titleMessage;
 
     @FXML
@@ -62,6 +65,9 @@ final class ItemEditor {
 
     @FXML
     private Label reserveMessage;
+
+    @FXML
+    private Label buyNowMessage;
 
     @FXML
     private Label refusal;
@@ -83,6 +89,7 @@ final class ItemEditor {
         bind(Field.START_PRICE, startPrice, startPriceMessage);
         bind(Field.INCREMENT, increment, incrementMessage);
         bind(Field.RESERVE, reserve, reserveMessage);
+        bind(Field.BUY_NOW, buyNow, buyNowMessage);
         refresh();
     }
 

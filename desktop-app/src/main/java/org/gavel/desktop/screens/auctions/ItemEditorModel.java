@@ -38,7 +38,8 @@ final class ItemEditorModel {
         DESCRIPTION,
         START_PRICE,
         INCREMENT,
-        RESERVE
+        RESERVE,
+        BUY_NOW
     }
 
     private ItemEditorModel(ItemInfo original, MoneyFormat money) {
@@ -57,6 +58,7 @@ final class ItemEditorModel {
         model.type(Field.START_PRICE, model.money.format(item.startPriceCents()));
         model.type(Field.INCREMENT, model.money.format(item.incrementCents()));
         model.type(Field.RESERVE, item.reserveCents() == null ? "" : model.money.format(item.reserveCents()));
+        model.type(Field.BUY_NOW, item.buyNowCents() == null ? "" : model.money.format(item.buyNowCents()));
         return model;
     }
 
@@ -109,11 +111,21 @@ final class ItemEditorModel {
         if (field == Field.INCREMENT && cents == 0) {
             return "The increment must be at least " + money.format(1) + ".";
         }
-        boolean belowStart = field == Field.RESERVE
-                && !text(Field.START_PRICE).isEmpty()
-                && error(Field.START_PRICE).isEmpty()
-                && cents < cents(Field.START_PRICE);
+        if (field == Field.BUY_NOW) {
+            return cents == 0
+                    ? "Enter a price, or leave this empty."
+                    : isBelow(cents, Field.RESERVE)
+                            ? "The buy-now price must be at least the reserve."
+                            : isBelow(cents, Field.START_PRICE)
+                                    ? "The buy-now price must be at least the start price."
+                                    : "";
+        }
+        boolean belowStart = field == Field.RESERVE && isBelow(cents, Field.START_PRICE);
         return belowStart ? "The reserve must be at least the start price." : "";
+    }
+
+    private boolean isBelow(long cents, Field other) {
+        return !text(other).isEmpty() && error(other).isEmpty() && cents < cents(other);
     }
 
     /** Says how a field without an error was understood. */
@@ -124,6 +136,7 @@ final class ItemEditorModel {
             case START_PRICE -> empty ? "The lowest first bid" : "Bids start at " + money.format(cents(field));
             case INCREMENT -> "Minimum raise of " + money.format(incrementCents());
             case RESERVE -> empty ? "No reserve" : "Not sold below " + money.format(cents(field));
+            case BUY_NOW -> empty ? "No buy-now price" : "Sold at once for " + money.format(cents(field));
         };
     }
 
@@ -149,7 +162,8 @@ final class ItemEditorModel {
                 description.isEmpty() ? null : description,
                 cents(Field.START_PRICE),
                 incrementCents(),
-                text(Field.RESERVE).isEmpty() ? null : (Long) cents(Field.RESERVE));
+                optionalCents(Field.RESERVE),
+                optionalCents(Field.BUY_NOW));
         if (original == null) {
             return house.addItem(item);
         }
@@ -159,7 +173,9 @@ final class ItemEditorModel {
                 ifChanged(original.startPriceCents(), item.startPriceCents()),
                 ifChanged(original.incrementCents(), item.incrementCents()),
                 ifChanged(original.reserveCents(), item.reserveCents()),
-                original.reserveCents() != null && item.reserveCents() == null);
+                original.reserveCents() != null && item.reserveCents() == null,
+                ifChanged(original.buyNowCents(), item.buyNowCents()),
+                original.buyNowCents() != null && item.buyNowCents() == null);
         return house.editItem(original.id(), edit).thenApply(done -> ItemInfo.of(item.withId(original.id())));
     }
 
@@ -169,6 +185,10 @@ final class ItemEditorModel {
 
     private long cents(Field field) {
         return money.parse(text(field));
+    }
+
+    private Long optionalCents(Field field) {
+        return text(field).isEmpty() ? null : (Long) cents(field);
     }
 
     private long incrementCents() {

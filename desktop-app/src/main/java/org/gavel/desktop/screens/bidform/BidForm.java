@@ -1,10 +1,14 @@
 package org.gavel.desktop.screens.bidform;
 
+import java.util.List;
 import java.util.function.Consumer;
 import javafx.fxml.FXML;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -18,9 +22,10 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.BidConfirmation;
 
 /**
- * The bid control: minus, the amount, plus and one button. Only the button or Ctrl+Enter sends a bid. A stray Enter
- * does nothing and never confirms a question. Messages and questions appear below the button, so that it never moves
- * and the second half of a double click cannot confirm a bid.
+ * The bid control: minus, the amount, plus and one button, with a switch between a bid and a maximum and, if it is
+ * offered, buy now. Only the button or Ctrl+Enter sends a bid. A stray Enter does nothing and never confirms a
+ * question. Messages and questions appear below the buttons, so that these never move and the second half of a double
+ * click cannot confirm a bid.
  */
 public final class BidForm extends VBox {
     private final OtherBidderForm otherBidder = new OtherBidderForm(name -> this.onOtherName.accept(name));
@@ -28,6 +33,27 @@ public final class BidForm extends VBox {
 
     @FXML
     private Label who;
+
+    @FXML
+    private Label heading;
+
+    @FXML
+    private HBox kinds;
+
+    @FXML
+    private ToggleButton plain;
+
+    @FXML
+    private ToggleButton maximum;
+
+    @FXML
+    private Node extras;
+
+    @FXML
+    private Button buyNow;
+
+    @FXML
+    private Label ownMaximum;
 
     @FXML
     private HBox control;
@@ -73,6 +99,7 @@ public final class BidForm extends VBox {
         Fxml.loadInto(this, "bid-form.fxml");
         setUpAmount(onBid);
         setUpQuestion(onAnswer);
+        setUpOptions();
         addEventFilter(MouseEvent.MOUSE_PRESSED, event -> usedByPointer = true);
         addEventFilter(KeyEvent.KEY_PRESSED, event -> usedByPointer = false);
         bid.setTooltip(new Tooltip(KeyNames.in(
@@ -100,6 +127,30 @@ public final class BidForm extends VBox {
         });
         less.setOnAction(event -> step(-1));
         more.setOnAction(event -> step(1));
+    }
+
+    private void setUpOptions() {
+        ToggleGroup group = new ToggleGroup();
+        for (ToggleButton kind : List.of(plain, maximum)) {
+            kind.setToggleGroup(group);
+            kind.setOnAction(event -> {
+                model.useMaximum(kind == maximum);
+                refresh();
+                focusNextBid();
+            });
+        }
+        // The arrow keys move a toggle group's selection without an action.
+        kinds.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode().isArrowKey()) {
+                event.consume();
+                (model.isMaximum() ? plain : maximum).fire();
+            }
+        });
+        buyNow.addEventFilter(KeyEvent.ANY, BidForm::ignoreEnter);
+        buyNow.setOnAction(event -> {
+            model.buyNow();
+            refresh();
+        });
     }
 
     private void setUpQuestion(Consumer<Boolean> onAnswer) {
@@ -218,15 +269,34 @@ public final class BidForm extends VBox {
         BidConfirmation confirmation = model.question();
         if (confirmation != null) {
             risk.setText(model.standing().money().reformat(confirmation.risk() + " " + confirmation.question()));
-            yes.setText("Yes, bid " + model.shownAmount());
+            yes.setText(model.confirmText());
         }
         showQuestion(confirmation != null);
+        showOptions();
         bid.setText(model.buttonText());
         bid.setAccessibleText(model.buttonText() + " on " + model.title());
         bid.setDisable(!model.canSubmit());
         message.setText(model.message());
         BiddingStyles.set(
                 message, "label", "small", model.isError() ? "bad-text" : model.isGood() ? "good-text" : "subtle");
+    }
+
+    private void showOptions() {
+        boolean choice = model.standing().options().takesMaximums() && control.isVisible();
+        Visibility.show(choice, kinds);
+        Visibility.show(!choice, heading);
+        (model.isMaximum() ? maximum : plain).setSelected(true);
+        amount.setAccessibleText(model.isMaximum() ? "Your maximum" : "Amount of your bid");
+        Offer purchase = model.purchase();
+        if (purchase == null && buyNow.isFocused()) {
+            focusAfterBid();
+        }
+        buyNow.setText(purchase == null ? "" : purchase.action(model.standing().money()) + "…");
+        buyNow.setDisable(!model.canBuyNow());
+        Visibility.show(purchase != null, buyNow);
+        ownMaximum.setText(model.ownMaximum());
+        Visibility.show(!ownMaximum.getText().isEmpty(), ownMaximum);
+        Visibility.show(buyNow.isVisible() || ownMaximum.isVisible(), extras);
     }
 
     /**

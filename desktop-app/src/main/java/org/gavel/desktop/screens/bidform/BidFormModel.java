@@ -1,16 +1,19 @@
 package org.gavel.desktop.screens.bidform;
 
+import java.util.Objects;
 import java.util.Optional;
 import org.gavel.node.client.BidConfirmation;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.BidResult;
 
 /**
  * The state of the bid form: the typed amount, whether it is valid, and the outcome of the bid.
  *
- * <p>The amount follows the minimum bid until the user changes it; a typed amount is never overwritten. The form is
- * locked from sending until the answer. The client keeps the bid's session and command number through every retry and
- * failover, so one submission is exactly one bid.
+ * <p>The amount is either a plain bid or a maximum. It follows the minimum bid, or the user's standing maximum, until
+ * the user changes it; a typed amount is never overwritten. The form is locked from sending until the answer. The
+ * client keeps the bid's session and command number through every retry and failover, so one submission is exactly one
+ * bid.
  */
 public final class BidFormModel {
     /** The time that a user needs to read a new amount. A user who bids sooner meant the previous one. */
@@ -20,12 +23,14 @@ public final class BidFormModel {
     public enum Phase {
         /** The user is entering an amount. */
         EDITING,
-        /** The amount looks like a mistake and needs confirmation. */
+        /** The offer needs confirmation, because it looks like a mistake or is a purchase. */
         ASKING,
         /** The bid is in flight and the form is locked. */
         SENDING,
         /** The auction ordered the bid and accepted it. */
         ACCEPTED,
+        /** The auction accepted the bid, and another bidder's maximum outbid it in the same step. */
+        OUTBID,
         /** The auction ordered the bid and rejected it. */
         REJECTED,
         /** The bid never reached the auction. */
@@ -41,6 +46,10 @@ public final class BidFormModel {
     private Phase phase = Phase.EDITING;
     private String statusText = "";
     private BidConfirmation confirmation;
+    /** What the typed amount means: a bid or a maximum. */
+    private BidKind kind = BidKind.BID;
+    /** The offer that awaits confirmation or was sent last, or null. */
+    private Offer offer;
     /** The amount of the accepted bid, or -1 if the bid is known only from the auction's result. */
     private long acceptedCents = -1;
 
@@ -69,6 +78,8 @@ public final class BidFormModel {
         auctionId = newAuctionId;
         group = newGroup;
         title = newTitle;
+        kind = BidKind.BID;
+        offer = null;
         text = "";
         suggested = true;
         become(Phase.EDITING, "");
@@ -93,17 +104,64 @@ public final class BidFormModel {
             readAtMs = Long.MIN_VALUE; // Another feed has another clock.
         }
         nowMs = atMs;
-        if (phase == Phase.ASKING && !isEnough()) {
-            // There is no point in confirming a bid that would be rejected.
+        if (phase == Phase.OUTBID && now.leads()) {
+            become(Phase.EDITING, ""); // The clerk has undone the other bid, or the user has bid from elsewhere.
+        }
+        if (phase == Phase.ASKING && !(offer.kind() == BidKind.BUY_NOW ? offer.equals(purchase()) : isEnough())) {
+            // There is no point in confirming an offer that would be rejected.
             become(Phase.EDITING, "");
         }
+        if (phase == Phase.UNANSWERED && offer.kind() != BidKind.BID) {
+            settleFromStanding();
+        }
         if (suggested && phase != Phase.ASKING && phase != Phase.SENDING && phase != Phase.UNANSWERED) {
-            String minimum = minimumText();
-            if (!text.isEmpty() && !minimum.equals(text)) {
+            String suggestion = suggestion();
+            if (!text.isEmpty() && !suggestion.equals(text)) {
                 holdBriefly();
             }
-            text = minimum;
+            text = suggestion;
         }
+    }
+
+    /** A maximum that places no bid has no event, and the fate of a purchase shows in the item's status. */
+    private void settleFromStanding() {
+        if (offer.kind() == BidKind.MAXIMUM && isOwnMaximum(offer.cents())) {
+            settled(true, "Your " + offer.phrase(standing.money()) + " is set");
+        } else if (!isOpen()) {
+            become(Phase.EDITING, "");
+        }
+    }
+
+    private boolean isOwnMaximum(long cents) {
+        return Objects.equals(standing.options().maximumCents(), cents);
+    }
+
+    private String suggestion() {
+        Long maximumCents = standing.options().maximumCents();
+        return kind == BidKind.MAXIMUM && maximumCents != null ? format(maximumCents) : minimumText();
+    }
+
+    /** Returns the least amount that would be accepted. A high bidder can lower a maximum as far as the price. */
+    private long leastCents() {
+        return isLowerable() ? standing.priceCents() : standing.minimumCents();
+    }
+
+    private boolean isLowerable() {
+        return kind == BidKind.MAXIMUM && standing.leads() && standing.minimumCents() >= 0;
+    }
+
+    /** Makes the amount a maximum or a plain bid. An amount that the user has typed stays. */
+    public void useMaximum(boolean maximum) {
+        BidKind wanted = maximum && standing.options().takesMaximums() ? BidKind.MAXIMUM : BidKind.BID;
+        if (wanted != kind && !isLocked()) {
+            kind = wanted;
+            become(Phase.EDITING, "");
+            text = suggested ? suggestion() : text;
+        }
+    }
+
+    public boolean isMaximum() {
+        return kind == BidKind.MAXIMUM;
     }
 
     private String minimumText() {
@@ -151,10 +209,12 @@ public final class BidFormModel {
         }
         long cents = amount().orElse(-1L);
         long next = cents + increments * standing.incrementCents();
-        if (cents < standing.minimumCents() || next <= standing.minimumCents()) {
-            fillMinimum();
-        } else {
+        if (cents >= leastCents() && next > leastCents()) {
             type(format(next));
+        } else if (isLowerable()) {
+            type(format(leastCents()));
+        } else {
+            fillMinimum();
         }
     }
 
@@ -165,14 +225,14 @@ public final class BidFormModel {
                 && !isLocked()
                 && standing.minimumCents() >= 0
                 && (increments < 0
-                        ? cents > standing.minimumCents()
+                        ? cents > leastCents()
                         : cents + standing.incrementCents() <= Money.AMOUNT_CENTS_MAX);
     }
 
     /** Fills in the minimum bid at the user's request, and follows it from then on. */
     public void fillMinimum() {
         if (standing.minimumCents() >= 0 && !isLocked()) {
-            type(minimumText());
+            type(suggestion());
             suggested = true;
         }
     }
@@ -180,9 +240,9 @@ public final class BidFormModel {
     /**
      * Locks the form, or asks for confirmation first if the bid looks like a mistake.
      *
-     * @return the amount to send, or empty if nothing may be sent yet
+     * @return the offer to send, or empty if nothing may be sent yet
      */
-    public Optional<Long> submit() {
+    public Optional<Offer> submit() {
         if (!canSubmit()) {
             return Optional.empty();
         }
@@ -192,10 +252,29 @@ public final class BidFormModel {
             }
             return Optional.empty();
         }
-        long cents = amount().orElseThrow();
-        // Raising one's own bid towards the reserve is not a mistake, because a bid below the reserve cannot win.
-        Optional<BidConfirmation> needed = BidConfirmation.before(
-                cents, standing.priceCents(), standing.minimumCents(), standing.leads() && !standing.belowReserve());
+        return propose(new Offer(kind, amount().orElseThrow()));
+    }
+
+    /** Asks for confirmation of a purchase at the buy-now price. */
+    public void buyNow() {
+        if (canBuyNow()) {
+            propose(purchase());
+        }
+    }
+
+    /** Returns the purchase that is on offer, or null. */
+    Offer purchase() {
+        Long cents = standing.options().buyNowCents();
+        return cents == null || !isOpen() ? null : new Offer(BidKind.BUY_NOW, cents);
+    }
+
+    boolean canBuyNow() {
+        return purchase() != null && !isLocked() && phase != Phase.ASKING;
+    }
+
+    private Optional<Offer> propose(Offer next) {
+        offer = next;
+        Optional<BidConfirmation> needed = BidConfirmation.before(next.kind(), next.cents(), standing.quote());
         if (needed.isPresent()) {
             become(Phase.ASKING, "");
             confirmation = needed.get();
@@ -204,17 +283,17 @@ public final class BidFormModel {
         return send();
     }
 
-    private Optional<Long> send() {
+    private Optional<Offer> send() {
         become(Phase.SENDING, "");
-        return amount();
+        return Optional.of(offer);
     }
 
     /**
      * Records the answer to the confirmation.
      *
-     * @return the amount to send if the user confirmed it
+     * @return the offer to send if the user confirmed it
      */
-    public Optional<Long> answerQuestion(boolean yes) {
+    public Optional<Offer> answerQuestion(boolean yes) {
         if (phase != Phase.ASKING) {
             return Optional.empty();
         }
@@ -230,15 +309,25 @@ public final class BidFormModel {
         return confirmation;
     }
 
+    /** Returns the label of the button that confirms the pending offer. */
+    String confirmText() {
+        String action = offer.action(standing.money());
+        return "Yes, " + Character.toLowerCase(action.charAt(0)) + action.substring(1);
+    }
+
     public void answered(BidResult result) {
         if (result.accepted()) {
-            become(Phase.ACCEPTED, "Your bid of " + format(result.priceCents()) + " was accepted");
-            acceptedCents = result.seq() > 0 ? result.priceCents() : -1;
+            boolean outbid = !result.outcome().leader().isEmpty() && !result.winning();
+            String accepted = offer.kind() == BidKind.MAXIMUM ? " is set" : " was accepted";
+            become(
+                    outbid ? Phase.OUTBID : Phase.ACCEPTED,
+                    outbid ? offer.outbidAtOnce(standing.money()) : "Your " + offer.phrase(standing.money()) + accepted);
+            acceptedCents = result.seq() > 0 ? offer.cents() : -1;
             suggested = true;
         } else {
             become(
                     Phase.REJECTED,
-                    "Bid rejected: "
+                    (offer.kind() == BidKind.BUY_NOW ? "Not bought: " : "Bid rejected: ")
                             + (result.reason() == null
                                     ? "no reason given"
                                     : standing.money().reformat(result.reason())));
@@ -252,13 +341,13 @@ public final class BidFormModel {
 
     /**
      * Records that the answer timed out. The bid may still be accepted, so sending the amount again would be a second
-     * bid.
+     * bid. A maximum or a purchase can safely be repeated.
      */
     public void unanswered() {
-        become(
-                Phase.UNANSWERED,
-                "No answer yet to your bid of " + shownAmount()
-                        + ". It may still be accepted, so don't repeat it. The result will appear here.");
+        String advice = offer.kind() == BidKind.BID
+                ? "It may still be accepted, so don't repeat it. The result will appear here."
+                : "It may still be accepted, and it is safe to send it again.";
+        become(Phase.UNANSWERED, "No answer yet to your " + offer.phrase(standing.money()) + ". " + advice);
     }
 
     /** Records an outcome that was learned from the auction's events. */
@@ -269,11 +358,15 @@ public final class BidFormModel {
     }
 
     public boolean canSubmit() {
-        boolean free = phase == Phase.EDITING
-                || phase == Phase.REJECTED
-                || phase == Phase.FAILED
-                || phase == Phase.ACCEPTED && acceptedCents >= 0 && amount().orElse(-1L) > acceptedCents;
-        return free && !text.isEmpty() && isEnough();
+        long cents = amount().orElse(-1L);
+        boolean free =
+                switch (phase) {
+                    case EDITING, REJECTED, FAILED -> true;
+                    case ACCEPTED, OUTBID -> acceptedCents >= 0 && cents > acceptedCents;
+                    case UNANSWERED -> offer.kind() != BidKind.BID;
+                    case ASKING, SENDING -> false;
+                };
+        return free && !text.isEmpty() && isEnough() && !(isMaximum() && isOwnMaximum(cents));
     }
 
     public boolean isLocked() {
@@ -296,6 +389,9 @@ public final class BidFormModel {
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
+        if (isLowerable()) {
+            return cents < leastCents() ? "Your maximum can't be below your bid of " + format(leastCents()) : "";
+        }
         long minimumCents = standing.minimumCents();
         if (minimumCents >= 0 && cents < minimumCents) {
             boolean moved = minimumWhenTyped >= 0 && minimumWhenTyped != minimumCents;
@@ -310,7 +406,7 @@ public final class BidFormModel {
         if (phase == Phase.SENDING) {
             return waiting.isEmpty() ? "Sending…" : "Sending… " + waiting;
         }
-        if (phase == Phase.ACCEPTED) {
+        if (phase == Phase.ACCEPTED || phase == Phase.OUTBID) {
             // The line above the form says who is winning, and a delay matters more than an earlier answer.
             return !isOpen() ? standing.closedWhy() : waiting.isEmpty() ? statusText + "." : waiting;
         }
@@ -326,9 +422,22 @@ public final class BidFormModel {
         if (!complaint.isEmpty()) {
             return complaint;
         }
-        return !waiting.isEmpty()
-                ? waiting
-                : standing.minimumCents() >= 0 ? "Min bid is " + format(standing.minimumCents()) : "";
+        return waiting.isEmpty() ? hint() : waiting;
+    }
+
+    private String hint() {
+        if (!isMaximum()) {
+            return standing.minimumCents() >= 0 ? "Min bid is " + format(standing.minimumCents()) : "";
+        }
+        return standing.options().maximumCents() == null
+                ? "Gavel bids for you, only as much as it takes. Nobody else is shown your maximum."
+                : "You can raise your maximum, or lower it as far as " + format(leastCents()) + ".";
+    }
+
+    /** Returns a sentence on the user's standing maximum, or an empty string if there is none. */
+    String ownMaximum() {
+        Long cents = standing.options().maximumCents();
+        return cents == null || !isOpen() ? "" : "Your maximum is " + format(cents);
     }
 
     /** Returns whether the message reports an accepted bid that is winning. */
@@ -343,6 +452,7 @@ public final class BidFormModel {
     /** Returns whether the message should be styled as an error. */
     public boolean isError() {
         return phase == Phase.REJECTED
+                || phase == Phase.OUTBID && isOpen()
                 || phase == Phase.FAILED
                 || phase == Phase.EDITING && isOpen() && !inputError().isEmpty();
     }
@@ -352,12 +462,8 @@ public final class BidFormModel {
         if (phase == Phase.SENDING) {
             return "Sending…";
         }
-        Optional<Long> cents = amount();
-        return cents.isEmpty() ? "Bid" : "Bid " + format(cents.get());
-    }
-
-    public String shownAmount() {
-        return amount().map(this::format).orElse(text);
+        return amount().map(cents -> new Offer(kind, cents).action(standing.money()))
+                .orElse("Bid");
     }
 
     private Optional<Long> amount() {

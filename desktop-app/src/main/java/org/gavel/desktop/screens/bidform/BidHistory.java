@@ -52,10 +52,11 @@ public final class BidHistory extends VBox {
     private static final class BidCell extends ListCell<HistoryRow> {
         private final Label bidder = Labels.of("");
         private final Label note = Labels.untruncated("", "chip");
+        private final Label origin = Labels.of("", "caption");
         private final Label when = Labels.untruncated("", "caption");
         private final Label amount = Labels.untruncated("");
         private final Tooltip details = new Tooltip();
-        private final HBox line = new HBox(bidder, note, new Spacer(), when, amount);
+        private final HBox line = new HBox(bidder, origin, note, new Spacer(), when, amount);
 
         BidCell() {
             setPrefWidth(0); // The cell is then as wide as the list, and a long name is shortened.
@@ -77,10 +78,12 @@ public final class BidHistory extends VBox {
             BiddingStyles.set(bidder, "label", bid.bidder().equals(HistoryRow.YOU) ? "strong" : "other");
             note.setText(accepted ? "High bid" : "Rejected");
             Visibility.show(bid.highest() || !accepted, note);
+            origin.setText(bid.origin().label());
+            Visibility.show(!origin.getText().isEmpty(), origin);
             when.setText("at " + Durations.clock(bid.timeMs()));
             amount.setText(bid.amount());
             BiddingStyles.set(amount, "label", "amount", bid.highest() ? "strong" : accepted ? "other" : "subtle");
-            details.setText(bid.bidder() + " bid " + bid.amount() + ", number " + bid.seq()
+            details.setText(bid.bidder() + " bid " + bid.origin().addTo(bid.amount()) + ", number " + bid.seq()
                     + " in the auction's order, " + (accepted ? "accepted" : "rejected: " + bid.rejection()));
             setAccessibleText(details.getText());
         }

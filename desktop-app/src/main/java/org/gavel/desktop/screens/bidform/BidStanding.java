@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.bidform;
 
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.protocol.client.Quote;
 
 /**
  * The state of an auction as the bid form needs it.
@@ -13,6 +14,7 @@ import org.gavel.desktop.model.MoneyFormat;
  * @param closedWhy a sentence on why bidding is closed; empty if it is open
  * @param waiting a message on why answers are delayed ; empty if there is no delay
  * @param money the format of the auction's amounts
+ * @param options what the auction offers besides plain bids
  */
 public record BidStanding(
         long priceCents,
@@ -22,12 +24,29 @@ public record BidStanding(
         boolean belowReserve,
         String closedWhy,
         String waiting,
-        MoneyFormat money) {
+        MoneyFormat money,
+        Options options) {
     public static final BidStanding NONE = closed("No auction is selected.");
+
+    /**
+     * The ways to bid besides a plain bid.
+     *
+     * @param maximumCents the user's own maximum while the user is winning, or null
+     * @param buyNowCents the buy-now price while it is offered, or null
+     */
+    public record Options(boolean takesMaximums, Long maximumCents, Long buyNowCents) {
+        public static final Options NONE = new Options(false, null, null);
+    }
 
     /** Returns a state in which nobody can bid, for this reason. */
     public static BidStanding closed(String why) {
-        return new BidStanding(-1, -1, 100, false, false, why, "", MoneyFormat.PLAIN);
+        return new BidStanding(-1, -1, 100, false, false, why, "", MoneyFormat.PLAIN, Options.NONE);
+    }
+
+    Quote quote() {
+        // Raising one's own bid towards the reserve is not a mistake, because a bid below the reserve cannot win.
+        return new Quote(
+                priceCents, minimumCents, leads && !belowReserve, options.maximumCents(), options.buyNowCents());
     }
 
     public boolean isOpen() {

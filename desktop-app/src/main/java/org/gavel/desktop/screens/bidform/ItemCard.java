@@ -71,7 +71,9 @@ final class ItemCard extends VBox {
         // An ended item's price is named, because the bills may hold a corrected one.
         boolean closedWithBids =
                 item.clock().section() == ItemView.Section.ENDED && item.price().bids() > 0;
-        bids.setText(closedWithBids ? item.price().caption() : item.price().bidsText());
+        String buyNow = item.price().buyNow();
+        String standing = buyNow.isEmpty() ? item.price().bidsText() : "Buy now " + buyNow;
+        bids.setText(closedWithBids ? item.price().caption() : standing);
         time.setText(item.clock().phrase());
         BiddingStyles.set(time, "label", "item-time", item.clock().needsAttention() ? "soon" : "later");
         setAccessibleText(item.spoken());

@@ -32,10 +32,11 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      *
      * @param caption what the amount is, such as "Current bid"
      * @param bids the number of accepted bids
+     * @param buyNow the buy-now price while it is offered, or empty
      */
-    public record Price(String caption, String amount, long bids) {
+    public record Price(String caption, String amount, long bids, String buyNow) {
         /** Stands for a price of which nothing is known, not even whether there are bids. */
-        public static final Price UNKNOWN = new Price("", "", -1);
+        public static final Price UNKNOWN = new Price("", "", -1, "");
 
         String bidsText() {
             return bids == 0 ? "No bids" : bids + (bids == 1 ? " bid" : " bids");

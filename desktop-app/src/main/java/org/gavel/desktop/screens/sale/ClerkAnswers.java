@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.List;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.text.PlainText;
@@ -28,7 +30,13 @@ final class ClerkAnswers {
         boolean all = command.lot().isEmpty();
         return switch (command.type()) {
             case "bid" ->
-                paddleLabel(sale, command.paddle()) + ": " + sale.money().format(command.amountCents());
+                paddleLabel(sale, command.paddle()) + ": " + sale.money().format(command.amountCents())
+                        + outbid(sale, result);
+            // The amount is left out, because others may be able to see the clerk's screen.
+            case "maximum" -> paddleLabel(sale, command.paddle()) + ": maximum recorded" + outbid(sale, result);
+            case "buy-now" ->
+                lot + " sold to " + paddleLabel(sale, command.paddle()) + " for "
+                        + sale.money().format(command.amountCents()) + ".";
             case "paddle" -> "Paddle " + command.paddle() + " is " + command.text();
             case "sold", "accept" -> lot + " sold for " + sale.money().format(result.priceCents()) + "." + next(sale);
             case "passed" -> lot + " passed." + next(sale);
@@ -45,6 +53,14 @@ final class ClerkAnswers {
             case "end" -> "The sale has ended.";
             default -> "";
         };
+    }
+
+    private static String outbid(SaleModel sale, BidResult result) {
+        List<PlacedBid> placed = result.outcome().placedBids();
+        return placed.size() < 2 || result.winning()
+                ? ""
+                : ", outbid at once by a maximum. " + paddleLabel(sale, placed.get(1).paddle()) + " is winning at "
+                        + sale.money().format(result.priceCents()) + ".";
     }
 
     /** An earlier end may move less than was asked, because bidders keep some time. */

@@ -6,8 +6,10 @@ import java.util.Optional;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidStanding;
+import org.gavel.desktop.screens.bidform.Offer;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionEvent;
@@ -66,7 +68,8 @@ final class LotBids {
                 row.mine() == LotRow.Mine.TOO_LOW,
                 closedWhy(row),
                 "",
-                sale.money());
+                sale.money(),
+                new BidStanding.Options(sale.info().takesMaximums(), lot.maximumCents(), lot.buyNowCents()));
     }
 
     private String closedWhy(LotRow row) {
@@ -99,32 +102,39 @@ final class LotBids {
     }
 
     void answerQuestion(LotRow row, boolean yes) {
-        send(row, form(row).answerQuestion(yes));
+        if (yes) {
+            // A purchase is confirmed before the user has been asked for a name.
+            desk.feeds().withName(() -> send(row, form(row).answerQuestion(true)));
+        } else {
+            send(row, form(row).answerQuestion(false));
+        }
     }
 
-    private void send(LotRow row, Optional<Long> amount) {
-        amount.ifPresent(cents -> send(row, cents));
+    private void send(LotRow row, Optional<Offer> offer) {
+        offer.ifPresent(confirmed -> send(row, confirmed));
         changed.run();
     }
 
-    private void send(LotRow row, long cents) {
+    private void send(LotRow row, Offer offer) {
         BidFormModel form = form(row);
         AuctionEvent before = sale.ownBid(row.number());
         desk.house()
-                .say(sale.info().saleId(), SaleWord.bid(row.number(), cents, 0))
+                .say(sale.info().saleId(), SaleWord.bid(offer.kind(), row.number(), offer.cents(), 0))
                 .whenCompleteAsync(
                         (result, failure) -> {
                             if (failure == null) {
                                 form.answered(result);
                             } else if (Failures.cause(failure) instanceof NoAnswerException) {
-                                unanswered.put(form, before == null ? 0 : before.seq());
+                                if (offer.kind() == BidKind.BID) {
+                                    unanswered.put(form, before == null ? 0 : before.seq());
+                                }
                                 form.unanswered();
                             } else {
                                 form.failed(Failures.message(failure));
                             }
-                            if (form.isError() && !chosen.equals(row.number())) {
+                            if (form.isError() && (failure != null || !result.accepted()) && !chosen.equals(row.number())) {
                                 desk.notify(Notice.warning(
-                                        "Your bid of " + sale.money().format(cents) + " on " + row.name(),
+                                        "Your " + offer.phrase(sale.money()) + " on " + row.name(),
                                         form.message()));
                             }
                             changed.run();

@@ -1,8 +1,11 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
@@ -70,16 +73,19 @@ final class LotText {
         return outcome.reason() == null ? "" : ": " + PlainText.line(outcome.reason());
     }
 
-    /** Formats a bid as its amount, paddle and name, for example "45.00 17 Anna". */
+    /** Formats a bid as its amount, paddle and name, for example "45.00 17 Anna", after the bid that it has beaten. */
     static String bid(AuctionEvent event, SaleModel sale) {
-        return sale.money().format(event.outcome().amountCents()) + "  " + bidderLabel(event.outcome(), sale);
+        return event.outcome().placedBids().stream()
+                .map(bid -> BidOrigin.of(bid, event.outcome())
+                        .addTo(sale.money().format(bid.amountCents()) + "  " + bidderLabel(bid, sale)))
+                .collect(Collectors.joining(", then "));
     }
 
-    static String bidderLabel(Outcome outcome, SaleModel sale) {
+    static String bidderLabel(PlacedBid bid, SaleModel sale) {
         return sale.info().bidders().stream()
-                .filter(one -> one.uid().equals(outcome.by()))
+                .filter(one -> one.uid().equals(bid.bidder()))
                 .findFirst()
                 .map(one -> one.paddle() + " " + sale.nameOf(one.paddle()))
-                .orElse(PlainText.line(outcome.name()));
+                .orElse(PlainText.line(bid.shownName()));
     }
 }

@@ -2,11 +2,13 @@ package org.gavel.desktop.screens.sale;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.gavel.desktop.screens.bidform.Badge;
+import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.OwnBid;
@@ -27,7 +29,11 @@ final class LotViews {
                         lot.title(),
                         Objects.requireNonNullElse(lot.description(), ""),
                         photo == null ? "" : photo.toUri().toString()),
-                new ItemView.Price(priceCaption(lot), sale.money().format(lot.priceCents()), lot.bids()),
+                new ItemView.Price(
+                        priceCaption(lot),
+                        sale.money().format(lot.priceCents()),
+                        lot.bids(),
+                        lot.buyNowCents() == null ? "" : sale.money().format(lot.buyNowCents())),
                 clock(sale, row, nowMs),
                 badge(row),
                 status(sale, row));
@@ -91,7 +97,9 @@ final class LotViews {
             return lot.bids() == 0 ? "No bids yet." : "High bidder: " + sale.highBidder(lot);
         }
         if (isWaiting(lot)) {
-            return "Not open yet.";
+            return lot.buyNowCents() == null
+                    ? "Not open yet."
+                    : "Not open yet. Buy-now price: " + sale.money().format(lot.buyNowCents());
         }
         return lot.isSold()
                 ? "At the hammer: sold to " + sale.highBidder(lot)
@@ -100,37 +108,45 @@ final class LotViews {
 
     /** Returns the lot's recent bids and all known bids of the user, newest first. */
     static List<HistoryRow> history(SaleModel sale, LotRow row) {
-        NavigableMap<Long, HistoryRow> rows = new TreeMap<>();
-        for (AuctionEvent event : sale.events()) {
-            if (event.type().equals("bid") && event.outcome().lot().equals(row.number())) {
-                String bidder = LotText.bidderLabel(event.outcome(), sale);
-                rows.put(
-                        event.seq(),
-                        row(
-                                sale,
-                                row,
-                                event.seq(),
-                                event.timeMs(),
-                                bidder,
-                                event.outcome().amountCents()));
-            }
-        }
+        NavigableMap<Long, List<HistoryRow>> bySeq = new TreeMap<>();
         for (OwnBid bid : sale.ownBids()) {
             if (bid.lot().equals(row.number())) {
-                rows.put(bid.seq(), row(sale, row, bid.seq(), bid.timeMs(), HistoryRow.YOU, bid.amountCents()));
+                HistoryRow own = new HistoryRow(
+                        bid.seq(),
+                        bid.timeMs(),
+                        HistoryRow.YOU,
+                        sale.money().format(bid.amountCents()),
+                        isPrice(row, bid.amountCents()),
+                        "",
+                        BidOrigin.DIRECT);
+                bySeq.put(bid.seq(), List.of(own));
             }
         }
-        // After the clerk has undone a bid, the same amount may be bid again. Only the newer one is the high bid.
-        List<HistoryRow> newestFirst = new ArrayList<>();
-        for (HistoryRow bid : rows.descendingMap().values()) {
-            boolean highest = bid.highest() && newestFirst.stream().noneMatch(HistoryRow::highest);
-            newestFirst.add(new HistoryRow(bid.seq(), bid.timeMs(), bid.bidder(), bid.amount(), highest, ""));
+        for (AuctionEvent event : sale.events()) {
+            if (event.type().equals("bid") && event.outcome().lot().equals(row.number())) {
+                bySeq.put(event.seq(), rows(sale, row, event));
+            }
         }
-        return newestFirst;
+        List<HistoryRow> all = new ArrayList<>();
+        bySeq.values().forEach(all::addAll);
+        Collections.reverse(all);
+        return HistoryRow.withOneHighBid(all);
     }
 
-    private static HistoryRow row(SaleModel sale, LotRow row, long seq, long timeMs, String bidder, long cents) {
-        boolean highest = row.lot().bids() > 0 && cents == row.lot().priceCents();
-        return new HistoryRow(seq, timeMs, bidder, sale.money().format(cents), highest, "");
+    private static List<HistoryRow> rows(SaleModel sale, LotRow row, AuctionEvent event) {
+        return event.outcome().placedBids().stream()
+                .map(bid -> new HistoryRow(
+                        event.seq(),
+                        event.timeMs(),
+                        sale.isUser(bid.bidder()) ? HistoryRow.YOU : LotText.bidderLabel(bid, sale),
+                        sale.money().format(bid.amountCents()),
+                        isPrice(row, bid.amountCents()),
+                        "",
+                        BidOrigin.of(bid, event.outcome())))
+                .toList();
+    }
+
+    private static boolean isPrice(LotRow row, long cents) {
+        return row.lot().bids() > 0 && cents == row.lot().priceCents();
     }
 }

@@ -377,6 +377,10 @@ public final class SaleModel {
                 .orElse(0);
     }
 
+    boolean isUser(String bidderId) {
+        return me.equals(bidderId);
+    }
+
     public boolean isClerk() {
         return info.clerks().contains(me);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import javafx.scene.control.ListView;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.Badge;
+import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
@@ -35,7 +36,7 @@ class RestartTest extends AuctionsWindow {
 
         ListView<?> history = window.find(Ids.Auctions.LADDER, ListView.class);
         assertThat(TestWindow.call(() -> List.<Object>copyOf(history.getItems())))
-                .containsExactly(new HistoryRow(4, 2_000, HistoryRow.YOU, "€55", false, ""));
+                .containsExactly(new HistoryRow(4, 2_000, HistoryRow.YOU, "€55", false, "", BidOrigin.DIRECT));
         assertThat(TestWindow.call(() -> cards().items().get(0).badge())).isEqualTo(Badge.OUTBID);
     }
 }
