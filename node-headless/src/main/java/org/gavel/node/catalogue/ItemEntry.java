@@ -23,7 +23,7 @@ import org.gavel.protocol.wire.MalformedException;
  */
 final class ItemEntry {
     private static final List<String> FIELDS =
-            List.of("id", "title", "description", "startPriceCents", "incrementCents", "reserveCents");
+            List.of("id", "title", "description", "startPriceCents", "incrementCents", "reserveCents", "buyNowCents");
     private static final Set<String> TEXTS = Set.of("id", "title", "description");
     /** Maps common alternative field names, stripped of generic price words, to the correct names. */
     private static final Map<String, String> ALIASES = Map.ofEntries(
@@ -36,6 +36,10 @@ final class ItemEntry {
             Map.entry("raise", "incrementCents"),
             Map.entry("reserve", "reserveCents"),
             Map.entry("reserved", "reserveCents"),
+            Map.entry("buynow", "buyNowCents"),
+            Map.entry("buyitnow", "buyNowCents"),
+            Map.entry("buyout", "buyNowCents"),
+            Map.entry("bin", "buyNowCents"),
             Map.entry("name", "title"),
             Map.entry("details", "description"),
             Map.entry("text", "description"),
@@ -77,7 +81,9 @@ final class ItemEntry {
                 description,
                 cents(fields, "startPriceCents"),
                 cents(fields, "incrementCents"),
-                fields.has("reserveCents") ? cents(fields, "reserveCents") : null);
+                fields.has("reserveCents") ? cents(fields, "reserveCents") : null,
+                null,
+                fields.has("buyNowCents") ? cents(fields, "buyNowCents") : null);
         if (mistakes.isEmpty()) {
             mistakes.addAll(read.complaints());
         }

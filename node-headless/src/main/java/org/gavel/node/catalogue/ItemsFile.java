@@ -20,7 +20,7 @@ import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The file behind {@code --items}: an organiser's list as spreadsheets save it ({@link ListedItems}), or a JSON array of {@code {id, title, description?, startPriceCents, incrementCents, reserveCents?}}. Whoever has to mend it
+ * The file behind {@code --items}: an organiser's list as spreadsheets save it ({@link ListedItems}), or a JSON array of {@code {id, title, description?, startPriceCents, incrementCents, reserveCents?, buyNowCents?}}. Whoever has to mend it
  * is told all mistakes at once.
  */
 public final class ItemsFile {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
@@ -85,13 +86,18 @@ public final class ListedItems {
         long increment = lot.incrementCents() != null
                 ? lot.incrementCents()
                 : Steps.usual(lot.startPriceCents() == null ? 0 : lot.startPriceCents());
+        long start = lot.startPriceCents() != null
+                ? lot.startPriceCents()
+                : Math.min(increment, Objects.requireNonNullElse(lot.buyNowCents(), increment));
         return new Item(
                 id,
                 truncate(lot.title(), Item.TITLE_CHARS_MAX),
                 lot.description() == null ? null : truncate(lot.description(), Item.DESCRIPTION_CHARS_MAX),
-                lot.startPriceCents() == null ? increment : lot.startPriceCents(),
+                start,
                 increment,
-                lot.reserveCents());
+                lot.reserveCents(),
+                null,
+                lot.buyNowCents());
     }
 
     /** Truncates a text with an ellipsis. The organiser's list keeps the full text. */

@@ -41,6 +41,7 @@ import org.gavel.node.cli.ledger.EraseNamesCommand;
 import org.gavel.node.cli.ledger.GuestsCommand;
 import org.gavel.node.cli.ledger.LedgerCommand;
 import org.gavel.node.cli.ledger.ResultsCommand;
+import org.gavel.node.cli.ledger.WebAddressCommand;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.options.Mistakes;
 import org.gavel.node.cli.options.Settings;
@@ -166,7 +167,7 @@ public final class GavelNode {
         return List.of(new StatusCommand(), new ListCommand(), new StartCommand(), new JoinCommand(), new BidCommand(), new LeaveCommand(), new KillCommand(),
                 new PauseCommand(), new IsolateCommand(), new ForgetCommand(), new ReleaseCommand(), new MoveNameCommand(), new SellCommand(), new SaleCommand(),
                 new ClerkCommand(), new ResultsCommand(), new CorrectCommand(), new CheckoutCommand(), new GuestsCommand(), new ChargeCommand(),
-                new LedgerCommand(), new CardsCommand(), new EraseNamesCommand(), new ExplainCommand(), ItemCommands.group(context));
+                new LedgerCommand(), new CardsCommand(), new WebAddressCommand(), new EraseNamesCommand(), new ExplainCommand(), ItemCommands.group(context));
     }
 
     /** The client's words, without the program's name. */

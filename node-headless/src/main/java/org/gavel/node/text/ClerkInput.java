@@ -3,6 +3,8 @@ package org.gavel.node.text;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.Participant;
@@ -24,6 +26,9 @@ public final class ClerkInput {
     public static final String HELP = "  47                   paddle 47 bids the asking price%n"
             + "  47 130               paddle 47 bids 130%n"
             + "  bid 12 47 130        the same for lot 12, where all lots are open at once%n"
+            + "  47 max 200           enters a maximum for paddle 47 (timed and silent sales)%n"
+            + "  47 buy               paddle 47 buys at the buy-now price%n"
+            + "  max 12 47 200        the same two for lot 12; the second is 'buy 12 47'%n"
             + "  once                 calls 'going once', and the second time 'going twice'%n"
             + "  sold, passed         closes the current lot as sold, or as not sold%n"
             + "  accept, accept 12    sells an open or passed lot now, even below its reserve%n"
@@ -43,8 +48,10 @@ public final class ClerkInput {
             + "  desk close           leaves the organiser as the only clerk; 'desk open' reverses it";
 
     private static final String BECAUSE = "because";
+    private static final Pattern MAXIMUM = Pattern.compile("(?i)max(?:imum)?\\s*(.*)");
+    private static final Pattern BUY_NOW = Pattern.compile("(?i)buy(?:[\\s-]*now)?\\s*(.*)");
     private static final List<String> KNOWN = List.of(("begin next once twice sold passed accept undo pause resume end "
-                    + "desk admit name withdraw restore reoffer close extend shorten bid")
+                    + "desk admit name withdraw restore reoffer close extend shorten bid max buy")
             .split(" "));
 
     private ClerkInput() {}
@@ -60,10 +67,10 @@ public final class ClerkInput {
         String first = words.length == 1 ? spelledOut(words[0], sale) : words[0].toLowerCase(Locale.ROOT);
         String rest = words.length > 1 ? words[1].strip() : "";
         if (first.matches("\\d+")) {
-            return SaleWord.bid(
-                    currentLot(sale).lot(),
-                    rest.isEmpty() ? currentLot(sale).minimumCents() : amount(rest),
-                    paddle(first));
+            LotInfo lot = currentLot(sale);
+            return rest.isEmpty()
+                    ? SaleWord.bid(lot.lot(), lot.minimumCents(), paddle(first))
+                    : offer(lot.lot(), paddle(first), rest, sale);
         }
         return switch (first) {
             case "begin" -> alone(SaleWord.begin(), rest, "'next 12' opens one lot");
@@ -72,7 +79,9 @@ public final class ClerkInput {
             case "sold" -> SaleWord.sold(rest);
             case "passed", "pass" -> SaleWord.passed(rest);
             case "accept" -> SaleWord.accept(isSilent(sale) ? oneLot(first, rest) : rest);
-            case "bid" -> bid(rest);
+            case "bid" -> slip(rest, "", "the lot, the paddle and the amount, as in: bid 12 47 130", sale);
+            case "max", "maximum" -> slip(rest, "max ", "the lot, the paddle and the maximum, as in: max 12 47 200", sale);
+            case "buy" -> slip(rest.replaceFirst("(?i)^now\\s+", ""), "buy ", "the lot and the paddle, as in: buy 12 47", sale);
             case "undo" -> undo(rest, sale);
             case "close" -> {
                 if (rest.isEmpty()) {
@@ -228,13 +237,48 @@ public final class ClerkInput {
         return SaleWord.admit(found.get(0).uid());
     }
 
-    /** Parses the lot, the paddle and the amount, in the order of a paper bid slip. */
-    private static SaleWord bid(String rest) {
+    /**
+     * Parses the lot, the paddle and the offer, in the order of a paper bid slip.
+     *
+     * @param kind the word that is put before the offer, or an empty string for a plain bid
+     * @param usage says what to type
+     */
+    private static SaleWord slip(String rest, String kind, String usage, SaleInfo sale) {
         String[] slip = rest.split("\\s+", 3);
-        if (slip.length < 3 || !slip[1].matches("\\d+")) {
-            throw new IllegalArgumentException("give the lot, the paddle and the amount, as in: bid 12 47 130");
+        String offer = (kind + (slip.length > 2 ? slip[2] : "")).strip();
+        if (slip.length < 2 || !slip[1].matches("\\d+") || offer.isEmpty() || offer.equals("max")) {
+            throw new IllegalArgumentException("give " + usage);
         }
-        return SaleWord.bid(slip[0], amount(slip[2]), paddle(slip[1]));
+        return offer(slip[0], paddle(slip[1]), offer, sale);
+    }
+
+    /** Parses an amount, {@code max} with an amount, or {@code buy} with an optional price. */
+    private static SaleWord offer(String lot, int paddle, String text, SaleInfo sale) {
+        Matcher maximum = MAXIMUM.matcher(text);
+        Matcher buyNow = BUY_NOW.matcher(text);
+        if (maximum.matches()) {
+            if (maximum.group(1).isEmpty()) {
+                throw new IllegalArgumentException("give the maximum, as in: " + paddle + " max 200");
+            }
+            return SaleWord.maximum(lot, amount(maximum.group(1)), paddle);
+        }
+        if (buyNow.matches()) {
+            return SaleWord.buyNow(
+                    lot, buyNow.group(1).isEmpty() ? buyNowCents(lot, sale) : amount(buyNow.group(1)), paddle);
+        }
+        return SaleWord.bid(lot, amount(text), paddle);
+    }
+
+    private static long buyNowCents(String number, SaleInfo sale) {
+        LotInfo lot = sale.lot(number);
+        if (lot == null) {
+            throw new IllegalArgumentException("there is no lot '" + number + "' in this sale");
+        }
+        if (lot.buyNowCents() == null) {
+            throw new IllegalArgumentException("lot " + lot.lot() + " cannot be bought now"
+                    + (lot.isOpen() ? "; enter a bid of at least " + Money.format(lot.minimumCents()) : "; it is " + lot.state()));
+        }
+        return lot.buyNowCents();
     }
 
     private static SaleWord named(String rest) {

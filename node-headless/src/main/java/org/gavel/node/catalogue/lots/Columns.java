@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,6 +32,7 @@ final class Columns {
             Meaning.START_PRICE,
             Meaning.STEP,
             Meaning.RESERVE,
+            Meaning.BUY_NOW,
             Meaning.PADDLE,
             Meaning.NAME);
 
@@ -167,6 +169,7 @@ final class Columns {
                     .findFirst()
                     .ifPresent(column -> assigned.put(Meaning.LOT, column));
         }
+        settleBuyNow();
         Column description = assigned.get(Meaning.DESCRIPTION);
         List<Column> texts =
                 unknown().stream().filter(column -> column.content().isText()).toList();
@@ -189,7 +192,8 @@ final class Columns {
                     .findFirst()
                     .ifPresent(this::askWhetherStartPrice);
             free().stream()
-                    .filter(column -> column.content().isNumbers())
+                    .filter(column ->
+                            column.content().isNumbers() && column.match().score(Meaning.BUY_NOW) == 0)
                     .findFirst()
                     .ifPresent(column -> notes.add("no column gives start prices; to take them from '" + column.label()
                             + "', add " + option(column, Meaning.START_PRICE)));
@@ -201,6 +205,27 @@ final class Columns {
                     .filter(column -> column.content().isAmounts())
                     .forEach(column -> notes.add("the numbers in '" + column.label()
                             + "' were left out; if they are reserves, add " + option(column, Meaning.RESERVE)));
+        }
+    }
+
+    /**
+     * 'BIN' is short for 'buy it now', but a 'Bin' may be where the lot is stored. A vague header therefore counts only
+     * in capitals or above money, because a wrong buy-now price would sell the lot.
+     */
+    private void settleBuyNow() {
+        Column column = assigned.get(Meaning.BUY_NOW);
+        if (column != null && !isDefinite(Meaning.BUY_NOW)) {
+            boolean capitals = column.header().equals(column.header().toUpperCase(Locale.ROOT));
+            if (!column.content().isMoney() && !(capitals && !column.content().isNumbering())) {
+                assigned.remove(Meaning.BUY_NOW);
+            }
+        }
+        if (!has(Meaning.BUY_NOW)) {
+            free().stream()
+                    .filter(other -> other.match().score(Meaning.BUY_NOW) > 0
+                            && !other.content().isBlank())
+                    .forEach(other -> notes.add("'" + other.label() + "' was left out; if it holds buy-now prices, add "
+                            + option(other, Meaning.BUY_NOW)));
         }
     }
 

@@ -58,6 +58,7 @@ final class Content {
                 (isText() && !mostlyMatch(FORM_OF_ADDRESS) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
             case START_PRICE, STEP, RESERVE ->
                 mostly(cell -> isNumber(cell) || Prices.isEmpty(cell)) ? 0 : DOUBTFUL / 2;
+            case BUY_NOW -> cells.stream().anyMatch(Content::isNumber) || isBlank() ? 0 : IMPOSSIBLE;
             case SELLER, DESCRIPTION -> isText() ? 0 : DOUBTFUL;
             default -> 0;
         };
@@ -65,6 +66,11 @@ final class Content {
 
     boolean isEmpty() {
         return cells.isEmpty();
+    }
+
+    /** Returns whether every cell is empty or says that there is no amount. */
+    boolean isBlank() {
+        return cells.stream().allMatch(Prices::isEmpty);
     }
 
     boolean isText() {

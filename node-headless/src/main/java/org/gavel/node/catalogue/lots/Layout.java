@@ -20,7 +20,8 @@ final class Layout {
             .split(" "));
 
     private static final Pattern DECORATED = Pattern.compile("[-=*_~#\u2013\u2014]{2}.*|.*:");
-    private static final List<Meaning> AMOUNTS = List.of(Meaning.START_PRICE, Meaning.STEP, Meaning.RESERVE);
+    private static final List<Meaning> AMOUNTS =
+            Meaning.OF_LOTS.stream().filter(Meaning::isAmount).toList();
 
     private final Columns columns;
     private final Prices prices;

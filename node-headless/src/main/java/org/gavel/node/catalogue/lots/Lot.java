@@ -14,6 +14,7 @@ import org.gavel.protocol.auction.SaleLot;
  * @param seller the donor or seller, or null
  * @param photo the file name of a picture, or null
  * @param row the spreadsheet row, counted from 1
+ * @param buyNowCents the price at which the lot can be bought at once, or null
  */
 public record Lot(
         String lot,
@@ -24,7 +25,22 @@ public record Lot(
         Long reserveCents,
         String seller,
         String photo,
-        int row) {
+        int row,
+        Long buyNowCents) {
+    /** Creates a lot without a buy-now price. */
+    public Lot(
+            String lot,
+            String title,
+            String description,
+            Long startPriceCents,
+            Long incrementCents,
+            Long reserveCents,
+            String seller,
+            String photo,
+            int row) {
+        this(lot, title, description, startPriceCents, incrementCents, reserveCents, seller, photo, row, null);
+    }
+
     /** Converts this to a lot of a sale. Without a start price, any first bid is allowed. */
     public SaleLot toSell() {
         return new SaleLot(
@@ -35,7 +51,8 @@ public record Lot(
                 orZero(incrementCents),
                 orZero(reserveCents),
                 orEmpty(seller),
-                orEmpty(photo));
+                orEmpty(photo),
+                orZero(buyNowCents));
     }
 
     private static String orEmpty(String text) {

@@ -1,7 +1,9 @@
 package org.gavel.node.catalogue.lots;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.SaleWay;
 
 /**
  * A parsed list of lots.
@@ -27,6 +29,16 @@ public record LotList(List<Lot> lots, List<String> notes, Reading reading) {
     /** Returns whether the lot numbers come from the list. Otherwise they are only the positions of the rows. */
     public boolean hasLotNumbers() {
         return reading.columns().isEmpty() || reading.has(Meaning.LOT);
+    }
+
+    /** Returns a note on the buy-now prices if a sale of this kind would not offer them. */
+    public Optional<String> noteFor(SaleWay way) {
+        long priced = lots.stream().filter(lot -> lot.buyNowCents() != null).count();
+        return way != SaleWay.LIVE || priced == 0
+                ? Optional.empty()
+                : Optional.of("a live sale has no buy now, so the buy-now "
+                        + (priced == 1 ? "price of 1 lot is" : "prices of " + priced + " lots are")
+                        + " not offered; a timed or silent sale offers them");
     }
 
     /** Returns the lines that say how the list was read, followed by the notes. */

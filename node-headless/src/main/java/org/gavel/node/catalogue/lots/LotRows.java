@@ -6,10 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.text.Amounts;
 import org.gavel.protocol.text.PlainText;
 
@@ -104,16 +106,33 @@ final class LotRows {
         if (!quantity.matches("(?:1(?:[.,]0+)?(?: ?\\p{L}+\\.?)?|-)?")) {
             quantities.add(number + " (" + quantity + ")");
         }
+        Long start = cents(row, Meaning.START_PRICE);
+        Long reserve = cents(row, Meaning.RESERVE);
         return new Lot(
                 number,
                 title,
                 orNull(description),
-                cents(row, Meaning.START_PRICE),
+                start,
                 increment != null && increment == 0 ? null : increment,
-                cents(row, Meaning.RESERVE),
+                reserve,
                 orNull(findings.line(row, Meaning.SELLER)),
                 orNull(findings.line(row, Meaning.PHOTO)),
-                row.number());
+                row.number(),
+                buyNow(row, start, reserve));
+    }
+
+    /** Returns the buy-now price, or null. A price of 0 means that the lot has none. */
+    private Long buyNow(Row row, Long startPriceCents, Long reserveCents) {
+        Long cents = cents(row, Meaning.BUY_NOW);
+        if (cents == null || cents == 0) {
+            return null;
+        }
+        PriceRules.buyNowComplaint(
+                        cents,
+                        Objects.requireNonNullElse(startPriceCents, 0L),
+                        Objects.requireNonNullElse(reserveCents, 0L))
+                .ifPresent(complaint -> findings.mistake(row, Meaning.BUY_NOW, complaint));
+        return cents;
     }
 
     /** Returns the lot number from the list, or the lot's position if the list has no numbers. */

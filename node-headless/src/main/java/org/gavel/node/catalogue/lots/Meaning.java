@@ -11,6 +11,7 @@ public enum Meaning {
     START_PRICE,
     STEP,
     RESERVE,
+    BUY_NOW,
     SELLER,
     PHOTO,
     QUANTITY,
@@ -23,7 +24,7 @@ public enum Meaning {
 
     /** The meanings that a column can have in a list of lots. */
     public static final List<Meaning> OF_LOTS =
-            List.of(LOT, TITLE, DESCRIPTION, START_PRICE, STEP, RESERVE, SELLER, PHOTO, QUANTITY, IGNORE);
+            List.of(LOT, TITLE, DESCRIPTION, START_PRICE, STEP, RESERVE, BUY_NOW, SELLER, PHOTO, QUANTITY, IGNORE);
 
     /** The meanings that a column can have in a guest list. */
     public static final List<Meaning> OF_GUESTS = List.of(PADDLE, NAME, FIRST_NAME, LAST_NAME, IGNORE);
@@ -34,6 +35,6 @@ public enum Meaning {
     }
 
     boolean isAmount() {
-        return this == START_PRICE || this == STEP || this == RESERVE;
+        return this == START_PRICE || this == STEP || this == RESERVE || this == BUY_NOW;
     }
 }

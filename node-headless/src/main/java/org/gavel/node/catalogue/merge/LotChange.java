@@ -3,6 +3,7 @@ package org.gavel.node.catalogue.merge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleLot;
@@ -39,8 +40,9 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
      * Compares a row with the lot that it replaces.
      *
      * @param sharedTitle true if several lots or rows have this title, so that only the description tells them apart
+     * @param live true in a live sale, which offers no buy-now prices
      */
-    static LotChange of(LotInfo before, SaleLot lot, boolean sharedTitle) {
+    static LotChange of(LotInfo before, SaleLot lot, boolean sharedTitle, boolean live) {
         List<String> details = textChanges(before, lot);
         if (before.isSold()) {
             return new LotChange(Kind.KEEP, lot, before, List.of("it is sold"));
@@ -48,6 +50,7 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
         boolean pricesFixed = before.isOpen() && before.bids() > 0;
         if (!pricesFixed) {
             details.addAll(priceChanges(before, lot));
+            buyNowChange(before, lot).filter(change -> !live).ifPresent(details::add);
         }
         Kind kind = before.bids() > 0 && isAnotherThing(before, lot, sharedTitle)
                 ? Kind.MOVES_BID
@@ -94,6 +97,19 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
             changes.add(lot.reserveCents() > 0 ? "a reserve is added" : "the reserve is removed");
         }
         return changes;
+    }
+
+    /** Clients know a buy-now price only while the lot is waiting or open. */
+    private static Optional<String> buyNowChange(LotInfo before, SaleLot lot) {
+        long cents = Objects.requireNonNullElse(before.buyNowCents(), 0L);
+        if (cents == lot.buyNowCents() || !before.isOpen() && !before.state().equals(LotPhase.WAITING.word())) {
+            return Optional.empty();
+        }
+        if (cents == 0) {
+            return Optional.of("a buy-now price of " + Money.format(lot.buyNowCents()) + " is added");
+        }
+        return Optional.of("the buy-now price " + Money.format(cents)
+                + (lot.buyNowCents() == 0 ? " is removed" : " becomes " + Money.format(lot.buyNowCents())));
     }
 
     static String orEmpty(String text) {

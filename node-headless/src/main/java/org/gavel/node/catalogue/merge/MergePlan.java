@@ -10,6 +10,7 @@ import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.merge.LotChange.Kind;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -31,12 +32,13 @@ public record MergePlan(List<LotChange> changes) {
                 .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
         Map<String, Long> rowsByTitle =
                 rows.stream().collect(Collectors.groupingBy(row -> Titles.key(row.title()), Collectors.counting()));
+        boolean live = sale.way().equals(SaleWay.LIVE.word());
         List<LotChange> changes = new ArrayList<>();
         for (SaleLot row : list.hasLotNumbers() ? rows : TitleMatching.numbered(rows, sale.lots())) {
             LotInfo before = sale.lot(row.number());
             String title = Titles.key(row.title());
             boolean sharedTitle = lotsByTitle.getOrDefault(title, 0L) > 1 || rowsByTitle.get(title) > 1;
-            changes.add(before == null ? LotChange.added(row) : LotChange.of(before, row, sharedTitle));
+            changes.add(before == null ? LotChange.added(row) : LotChange.of(before, row, sharedTitle, live));
         }
         if (!list.hasLotNumbers()) {
             // A sale inserts a new lot after the row above it, and appends the new lots that lead the list.

@@ -47,7 +47,8 @@ final class TitleMatching {
                     row.incrementCents(),
                     row.reserveCents(),
                     row.seller(),
-                    row.photo()));
+                    row.photo(),
+                    row.buyNowCents()));
         }
         return numbered;
     }

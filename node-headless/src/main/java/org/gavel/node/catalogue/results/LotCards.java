@@ -4,6 +4,7 @@ import static org.gavel.node.catalogue.results.PrintedPage.text;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
@@ -24,12 +25,18 @@ public final class LotCards {
             .event,.seller{-webkit-line-clamp:2}
             h1{font-size:26pt;line-height:1.2;margin:6mm 0 3mm;flex:none;-webkit-line-clamp:4}
             h1.long{font-size:16pt}
-            .description{font-size:12pt;-webkit-line-clamp:6}
+            .description{font-size:12pt;min-height:0;-webkit-line-clamp:6}
             .long+.description{-webkit-line-clamp:5}
             footer{display:flex;justify-content:space-between;align-items:flex-end;gap:8mm;margin-top:auto}
-            .price{margin-left:auto;text-align:right;flex:none}
+            .prices{margin-left:auto;text-align:right;flex:none}
+            .amount+.label{margin-top:2mm}
             .amount{font-size:24pt;font-weight:700;line-height:1.15}
             .seller{font-size:13pt}
+            .scan{flex:none;width:38mm;margin:0 -3mm -3mm;text-align:center}
+            .with-code{padding-bottom:8mm}
+            .with-code footer{gap:7mm}
+            .with-code h1{margin:4mm 0 2mm;-webkit-line-clamp:2}
+            .with-code h1.long{-webkit-line-clamp:3}
             """;
 
     private LotCards() {}
@@ -41,22 +48,35 @@ public final class LotCards {
                 .toList();
     }
 
-    /** Returns the document. The event's title may be empty. */
+    /** Returns the document without QR codes. The event's title may be empty. */
     public static String html(String eventTitle, List<SaleInfo> sales) {
+        return html(eventTitle, sales, (sale, lot) -> null);
+    }
+
+    /** Returns the document, with a QR code on each card for which the function gives a link. */
+    static String html(String eventTitle, List<SaleInfo> sales, BiFunction<SaleInfo, LotInfo, String> links) {
         StringBuilder cards = new StringBuilder();
-        sales.forEach(sale -> lots(sale).forEach(lot -> cards.append(card(eventTitle, sale, lot))));
+        sales.forEach(sale ->
+                lots(sale).forEach(lot -> cards.append(card(eventTitle, sale, lot, links.apply(sale, lot)))));
         return PrintedPage.html("Lot cards", STYLE, cards.toString());
     }
 
-    private static String card(String eventTitle, SaleInfo sale, LotInfo lot) {
+    private static String card(String eventTitle, SaleInfo sale, LotInfo lot, String link) {
         String event = eventTitle.isEmpty() || eventTitle.equals(sale.title())
                 ? sale.title()
                 : eventTitle + " · " + sale.title();
-        return "<section class=\"card\"><header><p class=\"number\"><span>Lot</span> "
+        return "<section class=\"card" + (link == null ? "" : " with-code")
+                + "\"><header><p class=\"number\"><span>Lot</span> "
                 + PrintedPage.isolated(lot.lot()) + "</p>" + text("p", "event quiet", event) + "</header>"
                 + text("h1", lot.title().length() > LARGE_TITLE_CHARS_MAX ? "long" : "", lot.title())
                 + text("p", "description", lot.description())
-                + "<footer>" + seller(lot) + startPrice(sale, lot) + "</footer></section>\n";
+                + "<footer>" + scan(link) + seller(lot) + prices(sale, lot) + "</footer></section>\n";
+    }
+
+    private static String scan(String link) {
+        return link == null
+                ? ""
+                : "<div class=\"scan\">" + PrintedPage.code(link) + "<p class=\"label\">Scan to bid</p></div>";
     }
 
     private static String seller(LotInfo lot) {
@@ -65,9 +85,11 @@ public final class LotCards {
                 : "<div><p class=\"label\">From</p>" + text("p", "seller", lot.seller()) + "</div>";
     }
 
-    /** Clients know a lot's start price only until its first bid. */
-    private static String startPrice(SaleInfo sale, LotInfo lot) {
-        if (lot.bids() > 0 || lot.priceCents() == 0) {
+    /** Clients know a lot's start price only until its first bid, and its buy-now price while it is offered. */
+    private static String prices(SaleInfo sale, LotInfo lot) {
+        String prices = price("Start price", lot.bids() > 0 ? 0 : lot.priceCents(), sale)
+                + price("Buy now", lot.buyNowCents() == null ? 0 : lot.buyNowCents(), sale);
+        if (prices.isEmpty()) {
             return "";
         }
         String premium = sale.premiumPermille() == 0
@@ -76,8 +98,12 @@ public final class LotCards {
                         + BigDecimal.valueOf(sale.premiumPermille(), 1)
                                 .stripTrailingZeros()
                                 .toPlainString() + "% buyer's premium";
-        return "<div class=\"price\"><p class=\"label\">Start price</p>"
-                + text("p", "amount", Amount.format(lot.priceCents(), sale.currency()))
-                + text("p", "quiet", premium) + "</div>";
+        return "<div class=\"prices\">" + prices + text("p", "quiet", premium) + "</div>";
+    }
+
+    private static String price(String label, long cents, SaleInfo sale) {
+        return cents == 0
+                ? ""
+                : "<p class=\"label\">" + label + "</p>" + text("p", "amount", Amount.format(cents, sale.currency()));
     }
 }

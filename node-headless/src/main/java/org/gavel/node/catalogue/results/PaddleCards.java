@@ -4,20 +4,31 @@ import static org.gavel.node.catalogue.results.PrintedPage.text;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.protocol.ledger.Ledger;
 
-/** Renders the numbered cards that guests hold up, two on a page. */
+/**
+ * Renders the numbered cards that guests hold up, two on a page. A sign-in code is on a stub that is torn off, because
+ * anybody in the room could scan it from a raised card.
+ */
 public final class PaddleCards {
     private static final String STYLE =
             """
-            .card{text-align:center;justify-content:space-between;padding:8mm 6mm}
+            .card{flex-direction:row;padding:0;text-align:center}
+            .face,.stub{display:flex;flex-direction:column;justify-content:space-between;padding:8mm 6mm}
+            .face{flex:1;min-width:0}
             .event{font-size:14pt;white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
             .number{font-size:230pt;font-weight:800;line-height:80mm;white-space:nowrap}
             .number.wide{font-size:170pt}
             .name{font-size:20pt;font-weight:600;line-height:1.15;min-height:9mm}
             .blank{width:100mm;margin:0 auto;border-bottom:.3mm solid #888}
+            .stub{flex:none;width:56mm;padding:8mm 4mm;border-left:.4mm dashed #111;font-size:10pt}
+            .private{font-size:13pt;font-weight:800;letter-spacing:.12em;border:.5mm solid #111;margin-bottom:2mm}
+            .stub h2{font-size:13pt;line-height:1.2}
+            .with-stub .number{font-size:165pt}
+            .with-stub .number.wide{font-size:125pt}
             """;
     private static final int LARGE_PADDLE_MAX = 999;
 
@@ -44,21 +55,35 @@ public final class PaddleCards {
                 .toList();
     }
 
-    /** Returns the document. The event's title may be empty. */
+    /** Returns the document without sign-in codes. The event's title may be empty. */
     public static String html(String eventTitle, List<Card> cards) {
+        return html(eventTitle, cards, Map.of());
+    }
+
+    /** Returns the document, with a stub on each card whose paddle has a sign-in link. */
+    static String html(String eventTitle, List<Card> cards, Map<Integer, String> links) {
         StringBuilder body = new StringBuilder();
         for (Card card : cards) {
-            body.append("<section class=\"card\"><p class=\"event quiet\">")
-                    .append(PrintedPage.isolated(eventTitle.isEmpty() ? "Paddle" : eventTitle))
-                    .append(
-                            card.paddle() > LARGE_PADDLE_MAX
-                                    ? "</p><p class=\"number wide\">"
-                                    : "</p><p class=\"number\">")
-                    .append(card.paddle())
-                    .append("</p>")
-                    .append(card.name().isEmpty() ? "<p class=\"name blank\"></p>" : text("p", "name", card.name()))
+            String link = links.get(card.paddle());
+            body.append(link == null ? "<section class=\"card\">" : "<section class=\"card with-stub\">")
+                    .append(face(eventTitle, card))
+                    .append(link == null ? "" : stub(card, link))
                     .append("</section>\n");
         }
         return PrintedPage.html("Paddle cards", STYLE, body.toString());
+    }
+
+    private static String face(String eventTitle, Card card) {
+        return "<div class=\"face\">" + text("p", "event quiet", eventTitle.isEmpty() ? "Paddle" : eventTitle)
+                + "<p class=\"" + (card.paddle() > LARGE_PADDLE_MAX ? "number wide" : "number") + "\">" + card.paddle()
+                + "</p>" + (card.name().isEmpty() ? "<p class=\"name blank\"></p>" : text("p", "name", card.name()))
+                + "</div>";
+    }
+
+    private static String stub(Card card, String link) {
+        return "<div class=\"stub\"><div><p class=\"private\">PRIVATE</p>"
+                + "<p>Tear this part off, or fold it inwards, before you hold up the card.</p></div>"
+                + "<div><h2>Scan to bid<br>as paddle " + card.paddle() + "</h2>" + PrintedPage.code(link) + "</div>"
+                + "<p class=\"quiet\">Anybody who scans this code can bid in your name and see your bill.</p></div>";
     }
 }

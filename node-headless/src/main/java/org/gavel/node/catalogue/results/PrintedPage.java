@@ -1,5 +1,6 @@
 package org.gavel.node.catalogue.results;
 
+import org.gavel.node.client.web.QrCode;
 import org.gavel.node.text.Markup;
 
 /**
@@ -23,6 +24,7 @@ final class PrintedPage {
             h1,h2,p{margin:0}
             .quiet{color:#555}
             .label{color:#555;font-size:9pt;font-weight:600;letter-spacing:.06em;text-transform:uppercase}
+            .code svg{display:block;width:100%;height:auto}
             .card{height:124mm;padding:9mm 11mm;border:.2mm dashed #888;break-inside:avoid;overflow:hidden;
             display:flex;flex-direction:column}
             .card:nth-child(even){border-top:0}
@@ -44,6 +46,11 @@ final class PrintedPage {
                 ? ""
                 : "<" + tag + (styleClass.isEmpty() ? "" : " class=\"" + styleClass + "\"") + ">" + isolated(text)
                         + "</" + tag + ">";
+    }
+
+    /** Returns a link as a QR code that fills the width of its element. */
+    static String code(String link) {
+        return "<div class=\"code\">" + QrCode.of(link).svg() + "</div>";
     }
 
     /** Escapes a user's text and keeps its writing direction from affecting its neighbours. */

@@ -8,10 +8,11 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.tools.demo.Ink;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "status", description = "Shows the Idle Node Manager (INM), all nodes in ring order with their roles and last heartbeats, and all auctions.",
+@Command(name = "status", description = "Shows the Idle Node Manager (INM), all nodes in ring order with their roles and last heartbeats, the addresses for phones, and all auctions.",
         footer = {"", "Examples:", "  gavel-node status", "  gavel-node status --watch", "  gavel-node status --json"})
 public final class StatusCommand extends ClientCommand {
     static final long REDRAW_MS = 1_000;
@@ -23,7 +24,7 @@ public final class StatusCommand extends ClientCommand {
     @Override
     public int run(AuctionHouse house) {
         if (!watch) {
-            show(await(house.status()));
+            show(await(house.status()), WebNodes.of(house));
             return ExitCode.DONE;
         }
         if (context.shell() != null) {
@@ -41,8 +42,9 @@ public final class StatusCommand extends ClientCommand {
     private void redraw(AuctionHouse house) {
         try {
             ClusterStatus status = await(house.status());
+            WebNodes web = WebNodes.of(house);
             clear();
-            show(status);
+            show(status, web);
         } catch (ClientException e) {
             clear();
             context.lines().err(e.getMessage());
@@ -63,11 +65,11 @@ public final class StatusCommand extends ClientCommand {
         }
     }
 
-    private void show(ClusterStatus status) {
+    private void show(ClusterStatus status, WebNodes web) {
         if (json()) {
-            out(GSON.toJson(status));
+            out(GSON.toJson(Json.add(GSON.toJsonTree(status).getAsJsonObject(), "web", web.toJson())));
         } else {
-            Tables.status(status).forEach(this::out);
+            Tables.status(status, web.lines()).forEach(this::out);
         }
     }
 }

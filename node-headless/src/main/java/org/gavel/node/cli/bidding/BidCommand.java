@@ -1,61 +1,100 @@
 package org.gavel.node.cli.bidding;
 
-import com.google.gson.JsonObject;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.AnswerWaiter;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.options.AmountConverter;
+import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.InterruptNotice;
+import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.BidConfirmation;
-import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
-import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "bid", description = "Places a bid, and joins the auction first if necessary. Exits with 4 if the bid is rejected.",
-        footer = {"", "Examples:", "  gavel-node bid lamp-3 125", "  gavel-node bid lamp-3 125,50 --as mika --json", "  gavel-node bid evening-1/12 125      (lot 12 of a sale)"})
+/** Places a bid, sets a maximum or buys at the buy-now price. */
+@Command(
+        name = "bid",
+        description = {
+            "Places a bid, and joins the auction first if necessary. Exits with 4 if the bid is rejected.",
+            "An accepted bid may be outbid at once by an earlier maximum; the output says so."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  gavel-node bid lamp-3 125",
+            "  gavel-node bid lamp-3 125,50 --as mika --json",
+            "  gavel-node bid evening-1/12 125      (lot 12 of a sale)",
+            "  gavel-node bid evening-1/12 --max 200",
+            "  gavel-node bid evening-1/12 --buy-now"
+        })
 public final class BidCommand extends BidderCommand {
     /** A bid in time is worth more than a question before it. */
     private static final long QUOTE_MS_MAX = 3_000;
 
-    @Parameters(index = "0", paramLabel = "AUCTION", description = "the auction's ID; in a sale of many lots, add the lot, as in evening-1/12")
+    @Parameters(
+            index = "0",
+            paramLabel = "AUCTION",
+            description = "the auction's ID; in a sale of many lots, add the lot, as in evening-1/12")
     String auction;
 
-    @Parameters(index = "1", paramLabel = "AMOUNT", converter = AmountConverter.class, preprocessor = AmountConverter.class, description = "what you offer, such as 125 or 125.50")
-    long amountCents;
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "AMOUNT",
+            converter = AmountConverter.class,
+            preprocessor = AmountConverter.class,
+            description = "what you offer, such as 125 or 125.50")
+    Long amountCents;
+
+    @Option(
+            names = {"--max", "--maximum"},
+            description = "make AMOUNT your secret maximum: Gavel bids for you, only as much as is needed to stay ahead")
+    boolean maximum;
+
+    @Option(names = "--buy-now", description = "buy at once at the buy-now price; with AMOUNT, only if that is the price")
+    boolean buyNow;
 
     @Option(names = "--note", paramLabel = "TEXT", description = "a short note to store with the bid")
     String note;
 
-    @Option(names = "--yes", description = "do not ask for confirmation if you are already the high bidder or the amount looks like a typo; scripts are never asked")
+    @Option(
+            names = "--yes",
+            description = "do not ask before buying now, raising your own bid, or an amount that looks like a typo; "
+                    + "scripts are never asked")
     boolean yes;
 
     @Override
     public int run(AuctionHouse house) {
+        BidKind kind = kind();
         int slash = auction.indexOf('/');
         String lot = slash < 0 ? "" : auction.substring(slash + 1);
         String id = slash < 0 ? auction : auction.substring(0, slash);
-        if (!yes && Question.isWelcome(context)) {
-            Quote quote = await((lot.isEmpty() ? house.quote(id) : house.sale(id).thenApply(sale -> quote(sale, sale.lot(lot)))).completeOnTimeout(Quote.UNKNOWN, QUOTE_MS_MAX, TimeUnit.MILLISECONDS));
-            BidConfirmation.before(amountCents, quote.priceCents(), quote.minimumCents(), quote.leads())
+        // Without an offer, a price of 0 is sent, so that the auction gives the reason.
+        long cents = amountCents != null
+                ? amountCents
+                : Objects.requireNonNullElse(await(quote(house, id, lot)).buyNowCents(), 0L);
+        if (!yes && cents > 0 && Question.isWelcome(context)) {
+            Quote quote =
+                    await(quote(house, id, lot).completeOnTimeout(Quote.UNKNOWN, QUOTE_MS_MAX, TimeUnit.MILLISECONDS));
+            BidConfirmation.before(kind, cents, quote)
                     .ifPresent(caution -> Question.ask(context, caution.risk(), caution.question()));
         }
-        BidResult result = InterruptNotice.during(() -> AnswerWaiter.await(lot.isEmpty() ? house.bid(id, amountCents, note) : house.say(id, SaleWord.bid(lot, amountCents, 0).withNote(note)), id, house, context.lines()), context.lines(),
+        BidResult result = InterruptNotice.during(
+                () -> AnswerWaiter.await(send(house, id, SaleWord.bid(kind, lot, cents, 0)), id, house, context.lines()),
+                context.lines(),
                 () -> "it is not yet known whether your bid was accepted; 'join " + id + "' shows the outcome");
-        String amount = Money.format(amountCents);
-        String accepted = result.seq() > 0 ? amount + " is the high bid in " + auction + " (event " + result.seq() + ")"
-            : amount + " was the highest bid when " + auction + " ended";
-        out(asJson(result), result.accepted() ? accepted : amount + " is rejected");
+        BidReport report = new BidReport(auction, kind, cents, result);
+        out(report.toJson(), report.sentence());
         if (result.accepted()) {
             return ExitCode.DONE;
         }
@@ -63,17 +102,24 @@ public final class BidCommand extends BidderCommand {
         return ExitCode.REFUSED;
     }
 
-    private static Quote quote(SaleInfo sale, LotInfo lot) {
-        return lot == null || !lot.isOpen() ? Quote.UNKNOWN : new Quote(lot.priceCents(), lot.minimumCents(), sale.isYours(lot));
+    private BidKind kind() {
+        if (maximum && buyNow) {
+            throw CliException.usage("give either --max or --buy-now");
+        }
+        if (amountCents == null && !buyNow) {
+            throw CliException.usage("the AMOUNT is missing; write it like 'bid " + Tables.plain(auction)
+                    + (maximum ? " --max" : "") + " 125'");
+        }
+        return buyNow ? BidKind.BUY_NOW : maximum ? BidKind.MAXIMUM : BidKind.BID;
     }
 
-    /** {result, seq, priceCents, reason?, minimumCents?} */
-    private static JsonObject asJson(BidResult result) {
-        return Json.object("result", result.accepted() ? "accepted" : "rejected", "seq", result.seq(), "priceCents", told(result.priceCents()),
-            "reason", result.accepted() ? null : result.reason(), "reasonCode", result.accepted() ? null : result.reasonCode(), "minimumCents", result.accepted() ? null : told(result.minimumCents()));
+    private static CompletableFuture<Quote> quote(AuctionHouse house, String id, String lot) {
+        return lot.isEmpty() ? house.quote(id) : house.sale(id).thenApply(sale -> sale.quote(sale.lot(lot)));
     }
 
-    private static Long told(long cents) {
-        return cents == Outcome.ABSENT ? null : cents;
+    private CompletableFuture<BidResult> send(AuctionHouse house, String id, SaleWord bid) {
+        return bid.lot().isEmpty() && bid.bidKind() == BidKind.BID
+                ? house.bid(id, bid.amountCents(), note)
+                : house.say(id, bid.withNote(note));
     }
 }

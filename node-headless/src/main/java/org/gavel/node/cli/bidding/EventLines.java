@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,7 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.wire.Json;
@@ -105,11 +107,29 @@ public final class EventLines {
 
     private static String bid(Outcome outcome) {
         String amount = Money.format(Math.max(0, outcome.amountCents())) + (outcome.lot().isEmpty() ? "" : " for lot " + outcome.lot());
+        if (outcome.isBuyNow()) {
+            return buyNow(outcome);
+        }
         if (!outcome.result().equals("accepted")) {
             return who(outcome) + " bids " + amount + ", rejected: " + outcome.reason();
         }
         String next = outcome.minimumCents() == Outcome.ABSENT ? "" : "; next at least " + Money.format(outcome.minimumCents());
-        return who(outcome) + " bids " + amount + " and is winning" + next;
+        List<PlacedBid> placed = outcome.placedBids();
+        if (placed.size() < 2) {
+            return who(outcome) + " bids " + amount + " and is winning" + next;
+        }
+        if (placed.get(1).automatic()) {
+            return who(outcome) + " bids " + amount + " and is outbid at once; " + placed.get(1).shownName() + " is winning at "
+                + Money.format(placed.get(1).amountCents()) + next;
+        }
+        return who(outcome) + " bids " + amount + " and is winning, after an automatic bid of " + Money.format(placed.get(0).amountCents())
+            + " for " + placed.get(0).shownName() + next;
+    }
+
+    private static String buyNow(Outcome outcome) {
+        String what = outcome.lot().isEmpty() ? "it" : "lot " + outcome.lot();
+        return outcome.result().equals("accepted") ? who(outcome) + " buys " + what + " now for " + Money.format(outcome.priceCents())
+            : who(outcome) + " tries to buy " + what + " now, rejected: " + outcome.reason();
     }
 
     private static String closed(Outcome outcome) {

@@ -11,6 +11,7 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.SaleInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -30,7 +31,9 @@ public final class JoinCommand extends BidderCommand {
         if (context.shell() != null && !context.shell().follow(auction, end)) {
             throw CliException.usage("you are already following " + auction);
         }
-        CompletableFuture<JoinResult> joined = house.join(auction, new Printer(end));
+        PersonalLines personal = new PersonalLines(auction, json() ? line -> { } : this::out);
+        CompletableFuture<JoinResult> joined = house.join(auction, new Printer(end, personal));
+        joined.thenCompose(result -> house.quote(result.auctionId())).thenAccept(personal::onQuote);
         // A join that is refused has no stream whose end could be told.
         joined.whenComplete((result, failure) -> {
             if (failure != null) {
@@ -60,9 +63,16 @@ public final class JoinCommand extends BidderCommand {
     /** Prints the stream on the client's thread. */
     private final class Printer implements AuctionListener {
         private final CompletableFuture<Void> end;
+        private final PersonalLines personal;
 
-        Printer(CompletableFuture<Void> end) {
+        Printer(CompletableFuture<Void> end, PersonalLines personal) {
             this.end = end;
+            this.personal = personal;
+        }
+
+        @Override
+        public void onSale(SaleInfo sale) {
+            personal.onSale(sale);
         }
 
         @Override

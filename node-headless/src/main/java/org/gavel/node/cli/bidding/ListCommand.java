@@ -1,15 +1,25 @@
 package org.gavel.node.cli.bidding;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.HashMap;
 import java.util.List;
-import org.gavel.node.cli.command.ClientCommand;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.gavel.node.cli.command.PersonalCommand;
 import org.gavel.node.cli.output.CatalogueLines;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.Quote;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,7 +34,10 @@ import picocli.CommandLine.Option;
             "  gavel-node list --search brass --limit 20",
             "  gavel-node list --json"
         })
-public final class ListCommand extends ClientCommand {
+public final class ListCommand extends PersonalCommand {
+    /** An auction that does not answer within this time is listed without the user's maximum. */
+    private static final long QUOTE_MS_MAX = 2_000;
+
     @Option(
             names = "--search",
             arity = "1..*",
@@ -51,8 +64,9 @@ public final class ListCommand extends ClientCommand {
         if (context.shell() != null && query.equals(ItemQuery.ALL)) {
             context.shell().learn(list);
         }
+        Map<String, Long> maxima = ownMaxima(house, list);
         if (json()) {
-            out(GSON.toJson(list));
+            out(GSON.toJson(toJson(list, maxima)));
             return ExitCode.DONE;
         }
         if (list.notice() != null) {
@@ -64,8 +78,35 @@ public final class ListCommand extends ClientCommand {
         // The list names nodes by uid alone; people know them by name, as 'status' shows them.
         List<NodeInfo> nodes =
                 list.auctions().isEmpty() ? List.of() : await(house.status()).nodes();
-        Tables.auctions(list.auctions(), nodes).forEach(this::out);
+        Tables.auctions(list.auctions(), nodes, maxima).forEach(this::out);
         return ExitCode.DONE;
+    }
+
+    /** Only an auction knows a maximum, so each one that shows the user's name as its high bidder is asked. */
+    private Map<String, Long> ownMaxima(AuctionHouse house, AuctionList list) {
+        Map<String, CompletableFuture<Quote>> quotes = new HashMap<>();
+        for (AuctionInfo auction : list.auctions()) {
+            boolean answers = !auction.isSale() && !auction.standsStill();
+            if (answers && auction.leader() != null && Names.isSame(auction.leader(), options.as())) {
+                quotes.put(
+                        auction.auctionId(),
+                        house.quote(auction.auctionId())
+                                .exceptionally(failure -> Quote.UNKNOWN)
+                                .completeOnTimeout(Quote.UNKNOWN, QUOTE_MS_MAX, TimeUnit.MILLISECONDS));
+            }
+        }
+        Map<String, Long> maxima = new HashMap<>();
+        quotes.forEach((auction, quote) -> maxima.put(auction, await(quote).maximumCents()));
+        return maxima;
+    }
+
+    private static JsonObject toJson(AuctionList list, Map<String, Long> maxima) {
+        JsonObject json = GSON.toJsonTree(list).getAsJsonObject();
+        for (JsonElement element : json.getAsJsonArray("auctions")) {
+            JsonObject auction = element.getAsJsonObject();
+            Json.add(auction, "maximumCents", maxima.get(auction.get("auctionId").getAsString()));
+        }
+        return json;
     }
 
     private ItemQuery query() {

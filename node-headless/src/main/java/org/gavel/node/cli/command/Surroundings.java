@@ -10,6 +10,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.StandardLines;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.GavelClient;
+import org.gavel.node.client.identity.IdentityException;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
@@ -39,9 +40,7 @@ public final class Surroundings {
     }
 
     private static AuctionHouse open(ClientOptions options) {
-        // Who only looks needs no place to keep a name: a borrowed machine, a service, a full disk.
-        Uid bidder = options.command.userObject() instanceof BidderCommand
-                ? IdentityFile.ofPerson(SystemText.environment(), System.getProperty("os.name"), SystemText.home()).uidOf(options.typedName()) : new Uid(new SecureRandom().nextLong() | 1);
+        Uid bidder = bidder(options, IdentityFile.ofPerson(SystemText.environment(), System.getProperty("os.name"), SystemText.home()));
         ClientSettings settings = ClientSettings.defaults(options.cluster.cluster(), bidder, options.as()).withTimeoutMs(options.timeoutMs);
         try {
             HistoryRecorder recorder = options.history == null ? null : HistoryFile.append(options.history, options.as());
@@ -50,6 +49,20 @@ public final class Surroundings {
             return recorder == null ? client : new RecordedHouse(client, bidder, recorder, () -> HistoryFile.close(recorder));
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+        }
+    }
+
+    /** Only a bidder's command needs a place to keep a name. The others also work on a borrowed machine, in a service or with a full disk. */
+    static Uid bidder(ClientOptions options, IdentityFile identities) {
+        Object command = options.command.userObject();
+        if (command instanceof BidderCommand) {
+            return identities.uidOf(options.typedName());
+        }
+        Uid stranger = new Uid(new SecureRandom().nextLong() | 1);
+        try {
+            return command instanceof PersonalCommand ? identities.known(options.typedName()).orElse(stranger) : stranger;
+        } catch (IdentityException unusable) {
+            return stranger;
         }
     }
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  gavel-node item add \"Oak table\" --start-price 80",
-            "  gavel-node item add \"Road bike\" --start-price 150 --reserve 200 --id bike"
+            "  gavel-node item add \"Road bike\" --start-price 150 --reserve 200 --buy-now 300 --id bike"
         })
 final class AddItemCommand extends BidderCommand {
     @Parameters(arity = "1..*", paramLabel = "TITLE", description = "what the item is")
@@ -54,7 +54,9 @@ final class AddItemCommand extends BidderCommand {
         out(
                 added,
                 "added " + added.id() + " from " + Money.format(added.startPriceCents()) + " in steps of "
-                        + Money.format(added.incrementCents()) + "; 'start " + added.id() + "' auctions it");
+                        + Money.format(added.incrementCents())
+                        + (added.buyNowCents() == null ? "" : ", or " + Money.format(added.buyNowCents()) + " to buy now")
+                        + "; 'start " + added.id() + "' auctions it");
         return ExitCode.DONE;
     }
 
@@ -68,7 +70,8 @@ final class AddItemCommand extends BidderCommand {
                 values.description == null || values.description.isEmpty() ? null : values.description,
                 values.startPriceCents,
                 values.incrementCents == null ? Steps.usual(values.startPriceCents) : values.incrementCents,
-                values.reserveCents);
+                values.reserveCents,
+                values.buyNowCents);
         values.check(item.complaint());
         return item;
     }

@@ -38,6 +38,9 @@ final class EditItemCommand extends BidderCommand {
     @Option(names = "--no-reserve", description = "remove the reserve price")
     boolean noReserve;
 
+    @Option(names = "--no-buy-now", description = "remove the buy-now price")
+    boolean noBuyNow;
+
     @Option(names = "--no-description", description = "remove the description")
     boolean noDescription;
 
@@ -52,6 +55,9 @@ final class EditItemCommand extends BidderCommand {
         if (noReserve && values.reserveCents != null) {
             throw CliException.usage("give either --reserve or --no-reserve");
         }
+        if (noBuyNow && values.buyNowCents != null) {
+            throw CliException.usage("give either --buy-now or --no-buy-now");
+        }
         if (noDescription && values.description != null) {
             throw CliException.usage("give either --description or --no-description");
         }
@@ -61,10 +67,12 @@ final class EditItemCommand extends BidderCommand {
                 values.startPriceCents,
                 values.incrementCents,
                 values.reserveCents,
-                noReserve);
+                noReserve,
+                values.buyNowCents,
+                noBuyNow);
         if (edit.equals(NO_CHANGE)) {
             throw CliException.usage(
-                    "say what to change, with --title, --description, --start-price, --increment or --reserve");
+                    "say what to change, with --title, --description, --start-price, --increment, --reserve or --buy-now");
         }
         values.check(edit.applyTo(VALID).complaint());
         return edit;

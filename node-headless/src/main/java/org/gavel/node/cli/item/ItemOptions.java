@@ -34,6 +34,14 @@ final class ItemOptions {
     Long reserveCents;
 
     @Option(
+            names = "--buy-now",
+            paramLabel = "AMOUNT",
+            converter = AmountConverter.class,
+            preprocessor = AmountConverter.class,
+            description = "the price at which a bidder can buy the item at once")
+    Long buyNowCents;
+
+    @Option(
             names = "--description",
             paramLabel = "TEXT",
             description = "what bidders should know, in up to " + Item.DESCRIPTION_CHARS_MAX + " characters")
@@ -43,6 +51,9 @@ final class ItemOptions {
     void check(Optional<String> complaint) {
         if (incrementCents != null && incrementCents == 0) {
             throw CliException.usage("--increment must be at least 0.01");
+        }
+        if (buyNowCents != null && buyNowCents == 0) {
+            throw CliException.usage("--buy-now must be at least 0.01");
         }
         complaint.ifPresent(sentence -> {
             throw CliException.usage(PlainText.line(sentence));

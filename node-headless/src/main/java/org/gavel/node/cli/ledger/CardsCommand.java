@@ -1,16 +1,21 @@
 package org.gavel.node.cli.ledger;
 
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
+import org.gavel.node.catalogue.results.CardPage;
 import org.gavel.node.catalogue.results.ExportFile;
 import org.gavel.node.catalogue.results.LotCards;
 import org.gavel.node.catalogue.results.PaddleCards;
-import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.command.PersonalCommand;
 import org.gavel.node.cli.options.RangeConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.WebAddresses;
+import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
@@ -25,7 +30,10 @@ import picocli.CommandLine.Parameters;
 /** Saves paddle cards and lot cards as pages to print. */
 @Command(
         name = "cards",
-        description = "Saves paddle cards or lot cards as an .html file to print from a browser, two on a page.",
+        description = {
+            "Saves paddle cards or lot cards as an .html file to print from a browser, two on a page.",
+            "If a node serves phones, a lot card has a QR code for its lot, and a paddle card a private one to sign in."
+        },
         footer = {
             "",
             "Examples:",
@@ -33,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "  gavel-node cards --paddles paddles.html --numbers 1..120",
             "  gavel-node cards evening-1 --lots lots.html"
         })
-public final class CardsCommand extends ClientCommand {
+public final class CardsCommand extends PersonalCommand {
     @Parameters(
             paramLabel = "AUCTION",
             arity = "0..1",
@@ -53,27 +61,46 @@ public final class CardsCommand extends ClientCommand {
             description = "with --paddles: these paddles, such as 1..120, even if they have no name yet")
     RangeConverter.Range numbers;
 
+    @Option(names = "--no-codes", description = "leave out the QR codes")
+    boolean noCodes;
+
     @Mixin
     FileSaver files;
-
-    private record Page(Path file, String noun, int cards, String html) {}
 
     @Override
     public int run(AuctionHouse house) {
         checkOptions();
         Ledger ledger = await(house.ledger());
-        List<Page> pages = Stream.concat(
-                        Stream.ofNullable(lots).map(file -> lotCards(house, ledger)),
-                        Stream.ofNullable(paddles).map(file -> paddleCards(ledger)))
-                .toList();
-        pages.forEach(page -> files.check(context, page.file(), ExportFile.Kind.PAGE));
-        for (Page page : pages) {
-            files.save(context, page.file(), () -> ExportFile.writePage(page.file(), page.html()));
-            out(
-                    Json.object("file", SystemText.name(page.file()), "cards", page.cards()),
-                    LedgerTables.count(page.cards(), page.noun()) + "; open the file in a browser to print");
+        List<SaleInfo> sales = lots == null ? List.of() : sales(house, ledger);
+        List<PaddleCards.Card> cards = paddles == null ? List.of() : paddleCards(ledger);
+        files.check(context, lots, ExportFile.Kind.PAGE);
+        files.check(context, paddles, ExportFile.Kind.PAGE);
+        Optional<WebLinks> web = noCodes ? Optional.empty() : await(WebAddresses.links(await(house.webDirectory())));
+        Set<String> notes = new LinkedHashSet<>();
+        if (lots != null) {
+            notes.addAll(save(lots, "lot card", CardPage.ofLots(ledger.title(), sales, web)));
+        }
+        if (paddles != null) {
+            notes.addAll(save(paddles, "paddle card", await(CardPage.ofPaddles(house, ledger.title(), cards, web))));
+        }
+        if (!noCodes) {
+            notes.forEach(context.lines()::err);
         }
         return ExitCode.DONE;
+    }
+
+    /** Saves a page, and returns its notes. */
+    private List<String> save(Path file, String noun, CardPage page) {
+        files.save(context, file, () -> ExportFile.writePage(file, page.html()));
+        out(
+                Json.object(
+                        "file", SystemText.name(file),
+                        "cards", page.cards(),
+                        "codes", page.codes() == 0 ? null : page.codes()),
+                LedgerTables.count(page.cards(), noun)
+                        + (page.codes() == 0 ? "" : " with " + LedgerTables.count(page.codes(), "QR code"))
+                        + "; open the file in a browser to print");
+        return page.notes();
     }
 
     private void checkOptions() {
@@ -93,7 +120,7 @@ public final class CardsCommand extends ClientCommand {
         }
     }
 
-    private Page lotCards(AuctionHouse house, Ledger ledger) {
+    private List<SaleInfo> sales(AuctionHouse house, Ledger ledger) {
         List<String> ids = sale != null
                 ? List.of(sale)
                 : ledger.sales().stream()
@@ -101,14 +128,13 @@ public final class CardsCommand extends ClientCommand {
                         .map(SaleResult::saleId)
                         .toList();
         List<SaleInfo> sales = ids.stream().map(id -> await(house.sale(id))).toList();
-        int cards = sales.stream().mapToInt(one -> LotCards.lots(one).size()).sum();
-        if (cards == 0) {
+        if (sales.stream().allMatch(one -> LotCards.lots(one).isEmpty())) {
             throw new CliException(ExitCode.REFUSED, "there are no lots to print; start a sale with 'sell' first");
         }
-        return new Page(lots, "lot card", cards, LotCards.html(ledger.title(), sales));
+        return sales;
     }
 
-    private Page paddleCards(Ledger ledger) {
+    private List<PaddleCards.Card> paddleCards(Ledger ledger) {
         List<PaddleCards.Card> cards = numbers == null
                 ? PaddleCards.of(ledger)
                 : PaddleCards.of(ledger, (int) numbers.first(), (int) numbers.last());
@@ -117,6 +143,6 @@ public final class CardsCommand extends ClientCommand {
                     ExitCode.REFUSED,
                     "no guest has a paddle yet; use 'guests --import FILE' first, or add --numbers 1..120");
         }
-        return new Page(paddles, "paddle card", cards.size(), PaddleCards.html(ledger.title(), cards));
+        return cards;
     }
 }

@@ -1,9 +1,12 @@
 package org.gavel.node.cli.ledger;
 
+import com.google.gson.JsonObject;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.GuestList;
 import org.gavel.node.catalogue.results.ResultWords;
 import org.gavel.node.cli.ledger.LedgerTables.Column;
@@ -11,25 +14,31 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ListOptions;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
+import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists the guests, names a paddle or imports a guest list. */
+/** Lists the guests, names a paddle, imports a guest list, or restricts a guest's phone. */
 @Command(
         name = "guests",
-        description = "Lists the guests, names a paddle, or imports a guest list. Names apply to all sales.",
+        description = "Lists the guests, names a paddle, imports a guest list, or blocks a phone, for all sales.",
         footer = {
             "",
             "Examples:",
             "  gavel-node guests",
             "  gavel-node guests 47 Anna Berger",
-            "  gavel-node guests --import guests.xlsx"
+            "  gavel-node guests --import guests.xlsx",
+            "  gavel-node guests --block 512"
         })
 public final class GuestsCommand extends EntryCommand {
     @Parameters(
@@ -45,11 +54,27 @@ public final class GuestsCommand extends EntryCommand {
     @Option(names = "--import", paramLabel = "FILE", description = "a spreadsheet with paddles and names")
     Path file;
 
+    @Option(names = "--block", paramLabel = "PADDLE", description = "refuse further bids from this guest's phone")
+    Integer block;
+
+    @Option(names = "--unblock", paramLabel = "PADDLE", description = "let a blocked guest bid again")
+    Integer unblock;
+
+    @Option(
+            names = "--sign-out",
+            paramLabel = "PADDLE",
+            description = "sign this guest's phones out and revoke the printed codes, as after a card was lost")
+    Integer signOut;
+
     @Mixin
     ListOptions list;
 
     @Override
     public int run(AuctionHouse house) {
+        if (block != null || unblock != null || signOut != null) {
+            changeAccess(house);
+            return ExitCode.DONE;
+        }
         if (who != null && (words.isEmpty() || file != null)) {
             throw CliException.usage("give a paddle and a name, as in 'guests 47 Anna Berger', or else --import FILE");
         }
@@ -64,9 +89,40 @@ public final class GuestsCommand extends EntryCommand {
                     : ledger.changes().rename(ledger.guest(who), name);
             warnOfChanges(ledger, recordAndShow(house, naming));
         } else {
-            show(ledger);
+            show(ledger, await(house.webDirectory()));
         }
         return ExitCode.DONE;
+    }
+
+    private void changeAccess(AuctionHouse house) {
+        if (Stream.of(block, unblock, signOut, who, file).filter(Objects::nonNull).count() > 1) {
+            throw CliException.usage("--block, --unblock and --sign-out take one paddle and nothing else; "
+                    + "run a command for each change");
+        }
+        int paddle = Stream.of(block, unblock, signOut)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
+        if (paddle < 1 || paddle > SaleWord.PADDLE_MAX) {
+            throw CliException.usage("a paddle number must be 1 to " + SaleWord.PADDLE_MAX + ", not " + paddle);
+        }
+        await(signOut != null ? house.signOut(paddle) : house.block(paddle, block != null));
+        String name =
+                await(house.currentWebDirectory()).guest(paddle).map(WebGuest::name).orElse("");
+        String guest = "paddle " + paddle + (name.isEmpty() ? "" : " (" + name + ")");
+        JsonObject json = Json.object("paddle", paddle, "name", name.isEmpty() ? null : name);
+        if (signOut != null) {
+            out(
+                    Json.add(json, "signedOut", true),
+                    guest + " is signed out; 'web-address --paddle " + paddle + "' shows a new code");
+        } else {
+            out(
+                    Json.add(json, "blocked", block != null),
+                    block != null
+                            ? guest + " is blocked; earlier bids and maxima stand, and 'guests --unblock " + paddle
+                                    + "' lifts the block"
+                            : guest + " can bid again");
+        }
     }
 
     private void importList(AuctionHouse house, Ledger before, GuestList guests) {
@@ -93,12 +149,17 @@ public final class GuestsCommand extends EntryCommand {
         warnOfChanges(before, after);
     }
 
-    private void show(Ledger ledger) {
+    private void show(Ledger ledger, WebDirectory web) {
         List<Guest> guests = ledger.guests().stream()
                 .sorted(Comparator.comparingInt(Guest::paddle))
                 .toList();
         if (json()) {
-            guests.forEach(guest -> out(GSON.toJson(LedgerJson.guest(guest))));
+            guests.forEach(guest -> out(GSON.toJson(Json.add(
+                    LedgerJson.guest(guest),
+                    "signIn",
+                    signIns(guest, web).findAny().isPresent() ? true : null,
+                    "blocked",
+                    ledger.isBlocked(guest) ? true : null))));
         } else if (guests.isEmpty()) {
             out("there are no guests yet; 'guests 47 Anna Berger' adds one");
         } else {
@@ -113,9 +174,24 @@ public final class GuestsCommand extends EntryCommand {
                                     new Column<>("BILL", guest -> ledger.bills(guest).stream()
                                             .map(bill ->
                                                     bill.format(bill.totalCents()) + ", " + ResultWords.status(bill))
-                                            .collect(Collectors.joining("; ")))))
+                                            .collect(Collectors.joining("; "))),
+                                    new Column<>("PHONE", guest -> ledger.isBlocked(guest) ? "blocked" : phone(guest, web))))
                     .forEach(this::out);
         }
         ledger.warnings().forEach(this::notice);
+    }
+
+    /** The cluster cannot tell whether the code of a paddle in the room has been scanned. */
+    private static String phone(Guest guest, WebDirectory web) {
+        return signIns(guest, web)
+                .findFirst()
+                .map(holder -> Participant.isInTheRoom(holder.uid()) ? "code issued" : "yes")
+                .orElse("");
+    }
+
+    private static Stream<WebGuest> signIns(Guest guest, WebDirectory web) {
+        return guest.paddles().stream()
+                .flatMap(paddle -> web.guest(paddle).stream())
+                .filter(holder -> !holder.tokenHashes().isEmpty());
     }
 }

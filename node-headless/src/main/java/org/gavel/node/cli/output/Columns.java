@@ -2,6 +2,8 @@ package org.gavel.node.cli.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.gavel.protocol.auction.Money;
 import org.jline.utils.AttributedString;
 
 /**
@@ -34,6 +36,22 @@ public final class Columns {
             lines.add(line.toString().stripTrailing());
         }
         return lines;
+    }
+
+    /** Aligns a table whose columns after the first {@code alwaysShown} are left out if they have only a header. */
+    public static List<String> aligned(List<List<String>> rows, int alwaysShown) {
+        List<Integer> shown = IntStream.range(0, rows.get(0).size())
+                .filter(column -> column < alwaysShown
+                        || rows.stream().skip(1).anyMatch(row -> !row.get(column).isEmpty()))
+                .boxed()
+                .toList();
+        return aligned(
+                rows.stream().map(row -> shown.stream().map(row::get).toList()).toList());
+    }
+
+    /** Returns the cell for an amount, which is empty for null. */
+    public static String amount(Long cents) {
+        return cents == null ? "" : Money.format(cents);
     }
 
     private static int width(String text) {

@@ -31,6 +31,11 @@ public final class Tables {
     private Tables() { }
 
     public static List<String> status(ClusterStatus status) {
+        return status(status, List.of());
+    }
+
+    /** @param web the lines about the nodes that serve phones */
+    public static List<String> status(ClusterStatus status, List<String> web) {
         Map<String, String> names = names(status.nodes());
         List<String> lines = new ArrayList<>();
         lines.add(plain("cluster " + status.cluster() + ", view " + status.viewId() + ", "
@@ -47,6 +52,7 @@ public final class Tables {
         }
         lines.addAll(MachineRisk.sentences(status.machineRisks()));
         lines.addAll(CatalogueLines.status(status.catalogue()));
+        lines.addAll(web);
         lines.add("");
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("RING", "NODE", "UID", "ADDRESS", "ROLE", "AUCTION", "LAST HEARD"));
@@ -56,7 +62,7 @@ public final class Tables {
         }
         lines.addAll(Columns.aligned(rows));
         lines.add("");
-        lines.addAll(auctions(status.auctions(), names));
+        lines.addAll(auctions(status.auctions(), names, Map.of()));
         lines.addAll(words(status.words()));
         return lines;
     }
@@ -86,15 +92,22 @@ public final class Tables {
         return names;
     }
 
-    /** @param nodes whose names stand for their uids */
     public static List<String> auctions(List<AuctionInfo> auctions, List<NodeInfo> nodes) {
-        return auctions(auctions, names(nodes));
+        return auctions(auctions, nodes, Map.of());
     }
 
-    private static List<String> auctions(List<AuctionInfo> auctions, Map<String, String> names) {
+    /**
+     * @param nodes  whose names stand for their uids
+     * @param maxima the reader's own maxima, by auction ID
+     */
+    public static List<String> auctions(List<AuctionInfo> auctions, List<NodeInfo> nodes, Map<String, Long> maxima) {
+        return auctions(auctions, names(nodes), maxima);
+    }
+
+    private static List<String> auctions(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima) {
         List<AuctionInfo> over = auctions.stream().filter(a -> OVER.contains(a.state())).toList();
         List<AuctionInfo> underWay = auctions.stream().filter(a -> !over.contains(a)).toList();
-        List<String> lines = new ArrayList<>(underWay.isEmpty() ? List.of("no auction is running") : running(underWay, names));
+        List<String> lines = new ArrayList<>(underWay.isEmpty() ? List.of("no auction is running") : running(underWay, names, maxima));
         if (!over.isEmpty()) {
             lines.add("");
             lines.addAll(results(over));
@@ -102,16 +115,17 @@ public final class Tables {
         return lines;
     }
 
-    private static List<String> running(List<AuctionInfo> auctions, Map<String, String> names) {
+    private static List<String> running(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("AUCTION", "ITEM", "STATE", "ACTIVE", "FOLLOWERS", "PRICE", "LEADER", "BIDS", "ENDS IN"));
+        rows.add(List.of("AUCTION", "ITEM", "STATE", "ACTIVE", "FOLLOWERS", "PRICE", "LEADER", "BIDS", "ENDS IN", "BUY NOW", "YOUR MAX"));
         for (AuctionInfo auction : auctions) {
             String followers = auction.followersOrNone().stream().map(uid -> name(names, uid)).collect(Collectors.joining(" "));
             rows.add(List.of(auction.auctionId(), auction.itemId(), auction.standsStill() ? "no quorum" : auction.state(), name(names, orNone(auction.active())), followers,
                     auction.isReported() ? Money.format(auction.priceCents()) : UNHEARD, orNone(auction.leader()),
-                    auction.isReported() ? String.valueOf(auction.bids()) : UNHEARD, auction.isSale() ? "" : auction.isReported() ? Durations.clock(auction.endsInMs()) : UNHEARD)); // each lot has its own end
+                    auction.isReported() ? String.valueOf(auction.bids()) : UNHEARD, auction.isSale() ? "" : auction.isReported() ? Durations.clock(auction.endsInMs()) : UNHEARD, // each lot has its own end
+                    Columns.amount(auction.buyNowCents()), Columns.amount(maxima.get(auction.auctionId()))));
         }
-        List<String> lines = new ArrayList<>(Columns.aligned(rows));
+        List<String> lines = new ArrayList<>(Columns.aligned(rows, 9));
         auctions.stream().filter(a -> a.notice() != null).forEach(a -> lines.addAll(noticed(a)));
         return lines;
     }
@@ -138,11 +152,11 @@ public final class Tables {
 
     public static List<String> items(List<ItemInfo> items) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("ITEM", "TITLE", "FROM", "STEP"));
+        rows.add(List.of("ITEM", "TITLE", "FROM", "STEP", "BUY NOW"));
         for (ItemInfo item : items) {
-            rows.add(List.of(item.id(), item.title(), Money.format(item.startPriceCents()), Money.format(item.incrementCents())));
+            rows.add(List.of(item.id(), item.title(), Money.format(item.startPriceCents()), Money.format(item.incrementCents()), Columns.amount(item.buyNowCents())));
         }
-        return Columns.aligned(rows);
+        return Columns.aligned(rows, 4);
     }
 
     private static String name(Map<String, String> names, String uid) {

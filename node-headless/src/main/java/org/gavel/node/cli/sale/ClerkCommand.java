@@ -16,6 +16,7 @@ import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
@@ -184,7 +185,7 @@ public final class ClerkCommand extends BidderCommand {
         if (!mayAsk()) {
             return say(house, command);
         }
-        if (command.type().equals("bid")) {
+        if (command.bidKind() != null) {
             ledger.lookUp(command.paddle(), info);
         }
         Map<Integer, String> guests = ledger.names();
@@ -263,8 +264,17 @@ public final class ClerkCommand extends BidderCommand {
             case "close-desk" -> "the desk is closed, and you are the only clerk; 'admit NAME' adds another";
             case "open-desk" -> "the desk is open; 'desk' makes others clerks again";
             case "move-end" -> describeEnd(lot, now);
+            case "bid", "maximum" -> describeBid(command, result) + (lot == null ? currentLot(now) : line(lot));
             default -> lot == null ? currentLot(now) : line(lot);
         };
+    }
+
+    /** Says what the lot's line does not show. It leaves out a maximum, because others may see the clerk's screen. */
+    private static String describeBid(SaleWord bid, BidResult result) {
+        if (!result.winning()) {
+            return "paddle " + bid.paddle() + " was outbid at once by an earlier maximum; ";
+        }
+        return bid.bidKind() == BidKind.MAXIMUM ? "the maximum of paddle " + bid.paddle() + " is recorded; " : "";
     }
 
     private static String describeEnd(LotInfo lot, SaleInfo sale) {
@@ -308,7 +318,8 @@ public final class ClerkCommand extends BidderCommand {
         String state = !lot.isOpen()
                 ? lot.state()
                 : "asking " + Money.format(lot.minimumCents())
-                        + (lot.calls() == 1 ? ", going once" : lot.calls() > 1 ? ", going twice" : "");
+                        + (lot.calls() == 1 ? ", going once" : lot.calls() > 1 ? ", going twice" : "")
+                        + (lot.buyNowCents() == null ? "" : ", buy now " + Money.format(lot.buyNowCents()));
         return "lot " + lot.lot() + " " + lot.title() + highBid + ": " + state;
     }
 }

@@ -58,16 +58,17 @@ public final class LotsCommand implements Callable<Integer> {
 
     private void print(LotList list) {
         List<List<String>> rows =
-                new ArrayList<>(List.of(List.of("LOT", "TITLE", "START", "STEP", "RESERVE", "SELLER")));
+                new ArrayList<>(List.of(List.of("LOT", "TITLE", "START", "STEP", "RESERVE", "SELLER", "BUY NOW")));
         list.lots()
                 .forEach(lot -> rows.add(List.of(
                         lot.lot(),
                         lot.title(),
-                        amount(lot.startPriceCents()),
-                        amount(lot.incrementCents()),
-                        amount(lot.reserveCents()),
-                        lot.seller() == null ? "" : lot.seller())));
-        Columns.aligned(rows).forEach(context.lines()::out);
+                        Columns.amount(lot.startPriceCents()),
+                        Columns.amount(lot.incrementCents()),
+                        Columns.amount(lot.reserveCents()),
+                        lot.seller() == null ? "" : lot.seller(),
+                        Columns.amount(lot.buyNowCents()))));
+        Columns.aligned(rows, 6).forEach(context.lines()::out);
         long sum = list.lots().stream()
                 .filter(lot -> lot.startPriceCents() != null)
                 .mapToLong(Lot::startPriceCents)
@@ -77,10 +78,6 @@ public final class LotsCommand implements Callable<Integer> {
                 .out(list.lots().size() + (list.lots().size() == 1 ? " lot" : " lots") + ", start prices total "
                         + Money.format(sum));
         list.report().forEach(context.lines()::out);
-    }
-
-    private static String amount(Long cents) {
-        return cents == null ? "" : Money.format(cents);
     }
 
     private static JsonObject toJson(Lot lot) {

@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.command.PersonalCommand;
 import org.gavel.node.cli.output.Columns;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "sale",
-        description = "Shows all lots of a sale with their state, price and high bidder.",
+        description = "Shows all lots of a sale with their state, price, high bidder, buy-now price and your own maximum.",
         footer = {
             "",
             "Examples:",
             "  gavel-node sale evening-1",
             "  gavel-node sale evening-1 --json      (one line for the sale, then one per lot)"
         })
-public final class SaleCommand extends ClientCommand {
+public final class SaleCommand extends PersonalCommand {
     @Parameters(paramLabel = "AUCTION", description = "the sale's ID, as shown by 'list'")
     String sale;
 
@@ -40,10 +40,10 @@ public final class SaleCommand extends ClientCommand {
             return ExitCode.DONE;
         }
         out(Tables.plain(head(info)));
-        List<List<String>> rows = new ArrayList<>(
-                List.of(List.of("LOT", "TITLE", "STATE", "PRICE", "LEADER", "BIDS", "NEXT BID", "ENDS IN")));
+        List<List<String>> rows = new ArrayList<>(List.of(List.of(
+                "LOT", "TITLE", "STATE", "PRICE", "LEADER", "BIDS", "NEXT BID", "ENDS IN", "BUY NOW", "YOUR MAX")));
         info.lots().forEach(lot -> rows.add(row(info, lot)));
-        Columns.aligned(rows).forEach(this::out);
+        Columns.aligned(rows, 8).forEach(this::out);
         return ExitCode.DONE;
     }
 
@@ -73,6 +73,8 @@ public final class SaleCommand extends ClientCommand {
                 lot.who(),
                 Long.toString(lot.bids()),
                 lot.isOpen() ? Money.format(lot.minimumCents()) : "",
-                lot.endsAtMs() == 0 ? "" : Durations.clock(sale.leftMs(lot)));
+                lot.endsAtMs() == 0 ? "" : Durations.clock(sale.leftMs(lot)),
+                Columns.amount(lot.buyNowCents()),
+                Columns.amount(lot.maximumCents()));
     }
 }

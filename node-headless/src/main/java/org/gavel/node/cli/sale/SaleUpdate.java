@@ -9,6 +9,7 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
@@ -23,8 +24,10 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
      * @param report prints how the list was read, once the sale has been found
      */
     void run(LotList list, Runnable report, boolean dryRun, boolean confirmed) {
-        MergePlan plan = plan(list);
+        SaleInfo sale = unfinishedSale();
+        MergePlan plan = MergePlan.of(sale, list);
         report.run();
+        list.noteFor(SaleWay.valueOf(sale.way().toUpperCase(Locale.ROOT))).ifPresent(context.lines()::err);
         if (!json) {
             plan.lines().forEach(line -> context.lines().out(PlainText.line(line)));
         }
@@ -35,7 +38,7 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
         }
         if (!confirmed && (plan.risk().isPresent() || Question.isWelcome(context))) {
             Question.ask(context, plan.risk().orElse("Lots: " + plan.summary() + "."), "Update " + saleId + "?");
-            if (!plan.covers(plan(list))) {
+            if (!plan.covers(MergePlan.of(unfinishedSale(), list))) {
                 throw new RefusedException(saleId + " got new bids or lots meanwhile, so the list was not sent; "
                         + "run the command again to see what it would change");
             }
@@ -47,12 +50,12 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
         print(plan, true, saleId + " was updated: " + plan.added() + " added, " + plan.changed() + " changed");
     }
 
-    private MergePlan plan(LotList list) {
+    private SaleInfo unfinishedSale() {
         SaleInfo sale = ClientCommand.await(house.sale(saleId));
         if (sale.state().equals("finished")) {
             throw new RefusedException(saleId + " is finished; sell these lots in a new sale");
         }
-        return MergePlan.of(sale, list);
+        return sale;
     }
 
     private void print(MergePlan plan, boolean applied, String line) {

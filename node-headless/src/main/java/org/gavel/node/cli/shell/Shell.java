@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.CommandReader;
@@ -162,11 +163,13 @@ public final class Shell implements ShellSession {
         Set<String> all = new TreeSet<>();
         if (wordsBefore.isEmpty()) {
             all.addAll(commands.getSubcommands().keySet());
+        } else if (typed.startsWith("-")) {
+            all.addAll(options(wordsBefore));
         } else if (wordsBefore.size() == 1) {
             switch (wordsBefore.get(0).toLowerCase(Locale.ROOT)) {
                 case "start", "release" -> all.addAll(itemsFor(typed));
                 case "item" -> all.addAll(commands.getSubcommands().get("item").getSubcommands().keySet());
-                case "join", "bid", "leave", "wait" -> all.addAll(auctions);
+                case "join", "bid", "leave", "wait", "sale", "clerk", "web-address" -> all.addAll(auctions);
                 case "explain" -> {
                     all.addAll(auctions);
                     all.add("ring");
@@ -178,6 +181,16 @@ public final class Shell implements ShellSession {
             all.addAll(itemsFor(typed));
         }
         return all;
+    }
+
+    /** Returns the options of the command that the words begin with. */
+    private List<String> options(List<String> words) {
+        CommandLine command = commands;
+        for (String word : words) {
+            command = command.getSubcommands().getOrDefault(word.toLowerCase(Locale.ROOT), command);
+        }
+        return command.getCommandSpec().options().stream().filter(option -> !option.hidden()).flatMap(option -> Stream.of(option.names()))
+                .filter(name -> name.startsWith("--")).toList();
     }
 
     /** Nobody waits any more for the end of what was followed, so that its end with the connection is no news. */

@@ -19,6 +19,11 @@ public final class Ink {
         return !"dumb".equals(environment.get("TERM")) && (!osName.startsWith("Windows") || WINDOWS_TERMINALS.stream().anyMatch(environment::containsKey));
     }
 
+    /** Returns true if colours may be used. */
+    public boolean isOn() {
+        return on;
+    }
+
     String bold(String text) {
         return paint("1", text);
     }

@@ -1,0 +1,105 @@
+package org.gavel.node.catalogue.results;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.WebLinks;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.web.SignIn;
+
+/**
+ * A document of lot cards or paddle cards, with QR codes if a node serves phones. The terminal and the desktop app show
+ * its notes after they have saved it.
+ *
+ * @param cards the number of cards
+ * @param codes the number of cards that have a QR code
+ * @param notes clauses for the organiser, which say why codes are missing or what to know about them
+ */
+public record CardPage(String html, int cards, int codes, List<String> notes) {
+    private static final String NO_WEB_NODE = "the cards have no QR codes, because no node serves phones; "
+            + "start one with 'gavel-node node --web 8080', and save the cards again";
+    /** A note names at most this many paddles. */
+    private static final int NAMED_MAX = 10;
+
+    public CardPage {
+        notes = List.copyOf(notes);
+    }
+
+    /**
+     * Returns a card for each lot, with a code that opens the lot.
+     *
+     * @param web the links from {@code WebAddresses.links}, which are empty if no web node answers
+     */
+    public static CardPage ofLots(String eventTitle, List<SaleInfo> sales, Optional<WebLinks> web) {
+        int cards = sales.stream().mapToInt(sale -> LotCards.lots(sale).size()).sum();
+        return web.map(links -> new CardPage(
+                        LotCards.html(eventTitle, sales, (sale, lot) -> links.lot(sale.saleId(), lot.lot())),
+                        cards,
+                        cards,
+                        List.of(addressNote(links))))
+                .orElseGet(() -> new CardPage(LotCards.html(eventTitle, sales), cards, 0, List.of(NO_WEB_NODE)));
+    }
+
+    /**
+     * Returns the paddle cards, and adds a sign-in token to the cluster for each. Call it only once the page is sure to
+     * be saved. If the cluster refuses the tokens, as it does for anybody but a clerk, the cards have no codes.
+     *
+     * @param web the links from {@code WebAddresses.links}, which are empty if no web node answers
+     */
+    public static CompletableFuture<CardPage> ofPaddles(
+            AuctionHouse house, String eventTitle, List<PaddleCards.Card> cards, Optional<WebLinks> web) {
+        if (web.isEmpty()) {
+            return CompletableFuture.completedFuture(withoutCodes(eventTitle, cards, NO_WEB_NODE));
+        }
+        return house.addTokens(
+                        cards.stream().map(PaddleCards.Card::paddle).distinct().toList())
+                .thenApplyAsync(signIns -> withCodes(eventTitle, cards, signIns, web.get()))
+                .exceptionally(failure -> {
+                    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                    if (cause instanceof RefusedException) {
+                        return withoutCodes(eventTitle, cards, "the cards have no QR codes: " + cause.getMessage());
+                    }
+                    throw new CompletionException(cause);
+                });
+    }
+
+    private static CardPage withoutCodes(String eventTitle, List<PaddleCards.Card> cards, String why) {
+        return new CardPage(PaddleCards.html(eventTitle, cards), cards.size(), 0, List.of(why));
+    }
+
+    private static CardPage withCodes(
+            String eventTitle, List<PaddleCards.Card> cards, List<SignIn> signIns, WebLinks web) {
+        Map<Integer, String> links =
+                signIns.stream().collect(Collectors.toMap(SignIn::paddle, signIn -> web.signIn(signIn.token())));
+        List<Integer> without = cards.stream()
+                .map(PaddleCards.Card::paddle)
+                .filter(paddle -> !links.containsKey(paddle))
+                .toList();
+        List<String> notes = new ArrayList<>(List.of(
+                addressNote(web), "each code lets its holder bid as that guest, so delete the file after printing"));
+        if (!without.isEmpty()) {
+            notes.add("a paddle that several guests share, or one above 500 that nobody holds, has no code: "
+                    + without.stream()
+                            .distinct()
+                            .limit(NAMED_MAX)
+                            .map(String::valueOf)
+                            .collect(Collectors.joining(", "))
+                    + (without.stream().distinct().count() > NAMED_MAX ? " and more" : ""));
+        }
+        return new CardPage(
+                PaddleCards.html(eventTitle, cards, links), cards.size(), cards.size() - without.size(), notes);
+    }
+
+    /** Says where printed codes lead, and what keeps them working. */
+    public static String addressNote(WebLinks web) {
+        return web.isLoopback()
+                ? "no phone can open " + web.url() + ", which works only on this machine; start the nodes with --bind lan"
+                : "printed codes lead to " + web.url() + ", so that machine must keep its address until the event";
+    }
+}
