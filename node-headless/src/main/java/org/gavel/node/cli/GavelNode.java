@@ -49,6 +49,7 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ClerkCommand;
 import org.gavel.node.cli.sale.LotsCommand;
+import org.gavel.node.cli.sale.PicturesCommand;
 import org.gavel.node.cli.sale.SaleCommand;
 import org.gavel.node.cli.sale.SellCommand;
 import org.gavel.node.cli.shell.QuitCommand;
@@ -87,7 +88,7 @@ public final class GavelNode {
 
     /** How the names of the jar's entries begin that any run needs: our own, then the libraries'. */
     private static final List<String> NEEDED = List.of("org/gavel/protocol/", "org/gavel/node/", "logback.xml", "META-INF/", "ch/qos/logback/", "org/slf4j/", "com/google/", "picocli/");
-    private static final List<String> NEEDED_BY_CLIENTS = List.of("org/jline/", "org/HdrHistogram/", "org/apache/commons/", "org/dhatim/", "com/fasterxml/", "org/codehaus/", "com/github/rzymek/");
+    private static final List<String> NEEDED_BY_CLIENTS = List.of("org/jline/", "org/HdrHistogram/", "org/apache/commons/", "org/dhatim/", "com/fasterxml/", "org/codehaus/", "com/github/rzymek/", "net/coobird/");
     private static final String DRIVER = "org/postgresql/";
 
     private GavelNode() { }
@@ -167,7 +168,7 @@ public final class GavelNode {
         return List.of(new StatusCommand(), new ListCommand(), new StartCommand(), new JoinCommand(), new BidCommand(), new LeaveCommand(), new KillCommand(),
                 new PauseCommand(), new IsolateCommand(), new ForgetCommand(), new ReleaseCommand(), new MoveNameCommand(), new SellCommand(), new SaleCommand(),
                 new ClerkCommand(), new ResultsCommand(), new CorrectCommand(), new CheckoutCommand(), new GuestsCommand(), new ChargeCommand(),
-                new LedgerCommand(), new CardsCommand(), new WebAddressCommand(), new EraseNamesCommand(), new ExplainCommand(), ItemCommands.group(context));
+                new LedgerCommand(), new CardsCommand(), new PicturesCommand(), new WebAddressCommand(), new EraseNamesCommand(), new ExplainCommand(), ItemCommands.group(context));
     }
 
     /** The client's words, without the program's name. */

@@ -73,7 +73,7 @@ record PictureCalls(AuctionHouse house, CommandContext context, boolean json) {
         try {
             return call.on(new PicturePublisher(house));
         } catch (InterruptedException e) {
-            throw new CliException(ExitCode.INTERRUPTED, "interrupted; 'pictures' gives the remaining pictures", e);
+            throw new CliException(ExitCode.INTERRUPTED, "interrupted; run 'pictures' to give the rest", e);
         }
     }
 

@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.MachineWarning;
 import org.gavel.node.cli.options.DurationConverter;
@@ -120,6 +122,12 @@ public final class SellCommand extends BidderCommand {
                     "bid increments by price: 0:1,20:2,100:5 means 1 from a price of 0, 2 from 20 and 5 from 100 (default: about a tenth of the price)")
     List<String> steps = List.of();
 
+    @Option(
+            names = "--pictures",
+            paramLabel = "FOLDER",
+            description = "the lots' pictures for phones, named by lot number or by the list's photo column")
+    Path pictureFolder;
+
     @Option(names = "--prepare", description = "create the sale without opening it; 'clerk SALE begin' opens it")
     boolean prepare;
 
@@ -143,8 +151,11 @@ public final class SellCommand extends BidderCommand {
     @Override
     public int run(AuctionHouse house) {
         LotList list = reading.read(file);
+        PictureCalls pictures = new PictureCalls(house, context, json());
+        Optional<PictureFolder> folder = Optional.ofNullable(pictureFolder).map(pictures::prepare);
         if (into != null) {
             new SaleUpdate(house, context, into, json()).run(list, () -> printReport(list), dryRun, yes);
+            folder.filter(files -> !dryRun).ifPresent(files -> pictures.print(pictures.publish(into, files)));
             return ExitCode.DONE;
         }
         if (dryRun) {
@@ -166,10 +177,13 @@ public final class SellCommand extends BidderCommand {
         });
         StartResult started = await(house.startSale(SaleRequest.of(id, shown, terms)));
         sendLotsOrEnd(house, started.auctionId(), list);
+        // The pictures come first, so that no lot's time runs while they are scaled.
+        Optional<Runnable> pictureResult = folder.map(files -> pictures.publishOrWarn(started.auctionId(), files));
         if (!prepare) {
             requireAccepted(await(house.say(started.auctionId(), SaleWord.begin())));
         }
         print(started, list, openMs);
+        pictureResult.ifPresent(Runnable::run);
         if (!json()) {
             MachineWarning.print(house, context.lines());
         }
