@@ -1,0 +1,257 @@
+package org.gavel.node.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.gavel.node.client.web.NewTokens;
+import org.gavel.node.server.SimulatedCluster.Bidder;
+import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.client.WebCalls;
+import org.gavel.protocol.host.Store;
+import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.web.SignIn;
+import org.gavel.protocol.web.Tokens;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the web directory through clients of a simulated cluster with disks. */
+class WebGuestsTest {
+    private static final String PICTURE = "0123456789abcdef0123456789abcdef";
+
+    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final Bidder clerk = cluster.bidder("clara");
+    private final WebCalls web = cluster.bidder("web").client.web();
+
+    private <T> T await(CompletableFuture<T> answer) {
+        return cluster.await("an answer", answer, 30_000);
+    }
+
+    private static String token(int number) {
+        return "token-of-the-guest-number-" + number;
+    }
+
+    private WebDirectory directory() {
+        return await(web.currentDirectory());
+    }
+
+    private List<SignIn> printCards(List<Integer> paddles) {
+        return await(clerk.client.web().addTokens(paddles, new NewTokens()));
+    }
+
+    private String openSale() {
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 0, "EUR", Steps.USUAL);
+        String sale = await(clerk.client.startSale(SaleRequest.of("fair", "Fair", terms)))
+                .auctionId();
+        await(clerk.client.say(sale, SaleWord.lots(List.of(new SaleLot("1", "Vase", "", 1_00, 0, 0, "", "")))));
+        await(clerk.client.say(sale, SaleWord.begin()));
+        return sale;
+    }
+
+    @Test
+    void shouldGiveEachTokenOnePaddleAndEachGuestOneBill() {
+        cluster.start(3).settle();
+        WebGuest first = await(web.checkIn("  An\u202ena ", token(1)));
+        WebGuest second = await(web.checkIn("Anna", token(2)));
+        assertThat(List.of(first.paddle(), second.paddle())).containsExactly(501, 502);
+        assertThat(first.name()).isEqualTo("Anna");
+        assertThat(await(cluster.bidder("other").client.web().checkIn("Ann", token(1))))
+                .isEqualTo(first);
+        assertThat(directory().guestOfToken(token(2))).hasValue(second);
+        assertThat(directory().guestOfToken(Tokens.hash(token(2)))).isEmpty();
+        assertThat(cluster.state().snapshot()).asString().doesNotContain(token(1));
+
+        Ledger ledger = await(clerk.client.ledger());
+        assertThat(ledger.guests()).extracting(Guest::label).containsExactly("Anna (501)", "Anna (502)");
+        ledger = await(clerk.client.record(ledger.changes().charge(ledger.guest("502"), "Dinner", 20_00, "EUR"), ""));
+        assertThat(ledger.billsOf(first.uid())).isEmpty();
+        assertThat(ledger.billsOf(second.uid())).hasSize(1);
+    }
+
+    @Test
+    void shouldRefuseWhatIsNotANameOrNotAToken() {
+        cluster.start(3).settle();
+        Map.of(
+                        " \u200b\u3164", "the name is empty",
+                        "An\u001b[2Jna", "cannot be shown",
+                        "x".repeat(41), "at most 40 characters",
+                        "Paddle 13", "mistaken for a paddle",
+                        "13", "mistaken for a paddle")
+                .forEach((name, reason) ->
+                        assertThat(cluster.refusal(web.checkIn(name, token(1)))).contains(reason));
+        assertThat(cluster.refusal(web.checkIn("Anna", "short"))).contains("a token must be");
+        assertThat(directory().guests()).isEmpty();
+    }
+
+    /** The manager crashes before, while and after it replicates the check-ins, which two web nodes both send. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 6, 9})
+    void shouldCheckEachGuestInOnceAcrossAFailover(int crashAfterMs) {
+        cluster.start(4).settle();
+        cluster.run(1_000);
+        WebCalls other = cluster.bidder("other").client.web();
+        List<CompletableFuture<WebGuest>> answers = new ArrayList<>();
+        List<CompletableFuture<WebGuest>> repeats = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            answers.add(web.checkIn("Guest " + i, token(i)));
+            repeats.add(other.checkIn("Guest " + i, token(i)));
+        }
+        cluster.run(crashAfterMs);
+        cluster.loseTheInm();
+
+        List<WebGuest> guests = answers.stream().map(this::await).toList();
+        assertThat(repeats.stream().map(this::await)).isEqualTo(guests);
+        assertThat(directory().guests()).containsExactlyInAnyOrderElementsOf(guests);
+        assertThat(directory().guests())
+                .extracting(WebGuest::paddle)
+                .isEqualTo(IntStream.rangeClosed(501, 520).boxed().toList());
+    }
+
+    @Test
+    void shouldShowTheClerksNameUntilItIsReversed() {
+        cluster.start(3).settle();
+        await(web.checkIn("Ana", token(1)));
+        Ledger ledger = await(clerk.client.ledger());
+        ledger = await(clerk.client.record(ledger.changes().name(501, "Anna"), ""));
+        assertThat(directory().guest(501).orElseThrow().name()).isEqualTo("Anna");
+
+        ledger = await(clerk.client.record(ledger.changes().reverse(1), ""));
+        assertThat(directory().guest(501).orElseThrow().name()).isEqualTo("Ana");
+        assertThat(ledger.guest("501").name()).isEqualTo("Ana");
+    }
+
+    @Test
+    void shouldKeepPhonesSignedInWhenCardsArePrintedAgain() {
+        cluster.start(5).settle();
+        await(clerk.client.say(openSale(), SaleWord.paddle(13, "Eva")));
+        await(web.checkIn("Anna", token(1)));
+        List<Integer> paddles = IntStream.rangeClosed(1, 510).boxed().toList();
+        List<SignIn> first = printCards(paddles);
+        List<SignIn> second = printCards(paddles);
+
+        WebDirectory directory = directory();
+        assertThat(List.of(first, second)).allSatisfy(cards -> assertThat(cards)
+                .hasSize(501)
+                .allMatch(card -> directory.guestOfToken(card.token()).equals(directory.guest(card.paddle()))));
+        assertThat(directory.guestOfToken(token(1)).orElseThrow().paddle()).isEqualTo(501);
+        WebGuest eva = directory.guest(13).orElseThrow();
+        assertThat(eva.name()).isEqualTo("Eva");
+        Ledger ledger = await(clerk.client.ledger());
+        assertThat(ledger.guests()).extracting(Guest::label).containsExactly("Anna (501)", "Eva (13)");
+        assertThat(ledger.guestWithId(eva.uid())).hasValue(ledger.guest("13"));
+        assertThat(ledger.entries()).hasSize(1);
+        assertThat(cluster.refusal(clerk.client.web().addTokens(List.of(777), new NewTokens())))
+                .contains("paddle 777 cannot sign in");
+
+        await(clerk.client.web().signOut(13));
+        assertThat(directory().guestOfToken(first.get(12).token())).isEmpty();
+        assertThat(directory().guestOfToken(first.get(13).token())).isPresent();
+    }
+
+    @Test
+    void shouldLetOnlyClerksBlockGuestsOnceTheDeskIsClosed() {
+        cluster.start(5).settle();
+        await(clerk.client.say(openSale(), SaleWord.closeDesk()));
+        await(web.checkIn("Anna", token(1)));
+        assertThat(cluster.refusal(web.block(501, true))).contains("the desk is closed");
+        assertThat(cluster.refusal(clerk.client.web().block(502, true))).contains("no guest has checked in");
+
+        await(clerk.client.web().block(501, true));
+        await(clerk.client.web().block(13, true));
+        assertThat(await(web.checkIn("Anna", token(1))).blocked()).isTrue();
+        Ledger ledger = await(clerk.client.ledger());
+        assertThat(ledger.guests()).hasSize(2).allMatch(ledger::isBlocked);
+
+        await(clerk.client.web().block(501, false));
+        assertThat(directory().guests()).extracting(WebGuest::blocked).containsExactly(true, false);
+    }
+
+    @Test
+    void shouldListAnAddressOnlyWhileItsNodeRuns() {
+        cluster.start(4).settle();
+        Running older = cluster.nodes.get(1);
+        Running younger = cluster.nodes.get(0);
+        await(web.announce(older.uid(), "http://10.0.0.2:80"));
+        await(web.announce(younger.uid(), "http://10.0.0.1:80"));
+        WebDirectory before = directory();
+        await(web.announce(older.uid(), "http://10.0.0.2:80"));
+        assertThat(await(web.directory())).isSameAs(before);
+        assertThat(before.urls()).containsExactly("http://10.0.0.2:80", "http://10.0.0.1:80");
+        assertThat(cluster.refusal(web.announce(older.uid(), "javascript:x"))).contains("http://HOST:PORT");
+
+        older.host.crash();
+        PeerId restarted = cluster.restartWithDisk(older).node.self().peer();
+        cluster.await(
+                "the restarted node in the view",
+                () -> cluster.inm() != null && cluster.state().view().contains(restarted),
+                30_000);
+        assertThat(directory().urls()).containsExactly("http://10.0.0.1:80");
+        await(web.announce(older.uid(), "http://10.0.0.2:80"));
+        assertThat(directory().urls()).containsExactly("http://10.0.0.1:80", "http://10.0.0.2:80");
+    }
+
+    @Test
+    void shouldMergeAndRemovePictures() {
+        cluster.start(3).settle();
+        cluster.run(1_000);
+        await(clerk.client.web().setPictures("lamp", Map.of("1", PICTURE)));
+        await(clerk.client.web().setPictures("globe", Map.of("1", "f".repeat(32))));
+        assertThat(directory().pictureIds()).hasSize(2);
+        await(clerk.client.web().setPictures("globe", Map.of("1", "")));
+        assertThat(directory().pictureIds()).containsExactly(PICTURE);
+        assertThat(directory().pictures("lamp")).isEqualTo(Map.of("1", PICTURE));
+        assertThat(cluster.refusal(web.setPictures("nothing", Map.of("1", PICTURE))))
+                .contains("no sale or item 'nothing'");
+        assertThat(cluster.refusal(web.setPictures("lamp", Map.of("1", "../x"))))
+                .contains("hex digits");
+    }
+
+    @Test
+    void shouldServeTheDirectoryWithoutAQuorum() {
+        cluster.start(3).settle();
+        WebGuest anna = await(web.checkIn("Anna", token(1)));
+        cluster.run(3_000);
+        cluster.nodes.subList(1, 3).forEach(node -> node.host.powerOff());
+        cluster.run(20_000);
+
+        WebCalls late = cluster.bidder("late").client.web();
+        assertThat(await(late.directory()).guests()).containsExactly(anna);
+        assertThat(await(late.currentDirectory()).guests()).containsExactly(anna);
+    }
+
+    @Test
+    void shouldKeepGuestsThroughAPowerCutAndEraseTheirNamesAndTokens() {
+        cluster.start(3).settle();
+        WebGuest anna = await(web.checkIn("Anna Berger", token(1)));
+        cluster.losePower(cluster.alive(), 10_000);
+        cluster.settle();
+        assertThat(directory().guests()).containsExactly(anna);
+
+        assertThat(await(clerk.client.eraseNames()).confirmed()).hasSize(3);
+        assertThat(directory().guests()).containsExactly(new WebGuest(anna.uid(), 501, "Guest A", false, List.of()));
+        assertThat(await(clerk.client.ledger()).guest("501").name()).isEqualTo("Guest A");
+        assertThat(cluster.alive()).allSatisfy(node -> {
+            Store.Recovered log = node.host.store().recover(Links.RING_GROUP).orElseThrow();
+            StringBuilder stored = new StringBuilder(new String(log.snapshot(), UTF_8));
+            log.entries().forEach(entry -> stored.append(new String(entry, UTF_8)));
+            assertThat(stored).contains("Guest A").doesNotContain("Berger", Tokens.hash(token(1)));
+        });
+    }
+}

@@ -1,0 +1,180 @@
+package org.gavel.node.server.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.web.DirectoryPage;
+import org.gavel.protocol.web.DirectoryPage.Position;
+import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.Tokens;
+import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.WebGuest;
+import org.gavel.protocol.web.WebLimits;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.MessageCodec;
+import org.junit.jupiter.api.Test;
+
+/** Tests the limits, the pages and the snapshots of the web directory. */
+class WebStateTest {
+    private final RingLab lab = RingLab.of(5);
+    private final RingState ring = lab.state;
+    private int requests;
+
+    private RingOutcome change(WebChange change) {
+        return lab.say(new RingCommand.Web("r" + requests++, change));
+    }
+
+    private RingOutcome checkIn(int number, String name) {
+        return change(new WebChange.CheckIn(new Uid(number), name, Tokens.hash("guest " + number)));
+    }
+
+    private RingOutcome addTokens(int... paddles) {
+        return change(new WebChange.AddTokens(IntStream.of(paddles)
+                .mapToObj(paddle -> new WebChange.PaddleToken(paddle, Tokens.hash("card " + requests++)))
+                .toList()));
+    }
+
+    private RingOutcome setPictures(int from, int count, String id) {
+        return change(new WebChange.Pictures(IntStream.range(from, from + count)
+                .mapToObj(lot -> new LotPicture("fair-1", Integer.toString(lot), id))
+                .toList()));
+    }
+
+    private RingOutcome announce(NodeRef node) {
+        return change(new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), "http://10.0.0.1:80")));
+    }
+
+    private WebDirectory read(WebDirectory known) throws MalformedException {
+        byte[] sent = JsonFields.bytes(ring.webPage(known.position()).toJson());
+        assertThat(sent.length).isLessThan(MessageCodec.MESSAGE_BYTES_MAX / 2);
+        DirectoryPage page = DirectoryPage.fromJson(JsonFields.parse(sent, "the page"));
+        return page.more() ? read(known.with(page)) : known.with(page);
+    }
+
+    @Test
+    void shouldServeAFullEventInPagesAndThenOnlyItsChanges() throws MalformedException {
+        for (int i = 1; i <= WebLimits.GUESTS_MAX; i++) {
+            checkIn(i, "\u5c71".repeat(40));
+        }
+        assertThat(checkIn(9_999, "Late").reason()).contains("the event is full");
+        assertThat(checkIn(1, "Again").accepted()).isTrue();
+        for (int i = 1; i < WebLimits.TOKENS_PER_GUEST_MAX; i++) {
+            assertThat(addTokens(IntStream.range(501, 1_001).toArray()).accepted())
+                    .isTrue();
+        }
+        WebDirectory directory = read(WebDirectory.EMPTY);
+        assertThat(directory.guests()).hasSize(WebLimits.GUESTS_MAX);
+        assertThat(JsonFields.bytes(ring.webPage(directory.position()).toJson()))
+                .hasSizeLessThan(100);
+        assertThat(read(directory)).isSameAs(directory);
+
+        change(new WebChange.Block(600, true));
+        assertThat(ring.webPage(directory.position()).guests())
+                .extracting(WebGuest::paddle)
+                .containsExactly(600);
+        assertThat(read(directory).guests()).isEqualTo(read(WebDirectory.EMPTY).guests());
+    }
+
+    @Test
+    void shouldRefuseAllTokensOfARequestRatherThanDropOne() {
+        for (int i = 0; i < WebLimits.TOKENS_PER_GUEST_MAX; i++) {
+            addTokens(13);
+        }
+        Position before = ring.webPage(Position.START).next();
+        assertThat(addTokens(12, 13).reason()).contains("paddle 13 already has 32");
+        assertThat(ring.webPage(Position.START).next()).isEqualTo(before);
+        change(new WebChange.SignOut(13));
+        assertThat(addTokens(12, 13).accepted()).isTrue();
+    }
+
+    @Test
+    void shouldNotRepeatABlockThatWasLiftedSince() {
+        checkIn(1, "Anna");
+        RingCommand block = new RingCommand.Web("block", new WebChange.Block(501, true));
+        lab.say(block);
+        change(new WebChange.Block(501, false));
+        assertThat(lab.say(block).repeat()).isTrue();
+        assertThat(ring.web().guest(new Uid(1)).orElseThrow().blocked()).isFalse();
+    }
+
+    @Test
+    void shouldLimitThePicturesOfASale() throws MalformedException {
+        for (int from = 0; from < WebLimits.PICTURES_PER_SALE_MAX; from += 250) {
+            setPictures(from, 250, "a".repeat(32));
+        }
+        assertThat(setPictures(1_000, 1, "b".repeat(32)).reason()).contains("more than 1000 pictures");
+        assertThat(setPictures(0, 1, "b".repeat(32)).accepted()).isTrue();
+        setPictures(1, 1, "");
+        assertThat(setPictures(1_000, 1, "b".repeat(32)).accepted()).isTrue();
+        assertThat(read(WebDirectory.EMPTY).pictures("fair-1")).hasSize(1_000).doesNotContainKey("1");
+    }
+
+    @Test
+    void shouldNotSetAClientBackButStartAgainInALaterEpoch() {
+        checkIn(1, "Anna");
+        Position here = ring.webPage(Position.START).next();
+        for (Position ahead : List.of(
+                new Position(here.foundation(), here.epoch(), 9),
+                new Position(here.foundation(), here.epoch() + 1, 0))) {
+            assertThat(ring.webPage(ahead)).isEqualTo(DirectoryPage.unchanged(ahead));
+        }
+        for (Position stale : List.of(
+                new Position(here.foundation(), here.epoch() - 1, 9),
+                new Position(here.foundation() + 1, here.epoch(), 9))) {
+            WebGuest lost = new WebGuest(new Uid(7), 507, "Lost", false, List.of());
+            WebDirectory known =
+                    WebDirectory.EMPTY.with(new DirectoryPage(stale, false, List.of(lost), List.of(), List.of()));
+            assertThat(known.with(ring.webPage(stale)).guests())
+                    .extracting(WebGuest::name)
+                    .containsExactly("Anna");
+        }
+    }
+
+    @Test
+    void shouldNotDissolveARingWithGuests() {
+        assertThat(announce(RingLab.node(1)).accepted()).isTrue();
+        assertThat(ring.sold()).isFalse();
+        checkIn(1, "Anna");
+        assertThat(lab.say(new RingCommand.Dissolve("")).accepted()).isFalse();
+    }
+
+    @Test
+    void shouldCheckNobodyInToADissolvedRing() {
+        lab.say(new RingCommand.Dissolve(""));
+        assertThat(checkIn(1, "Anna").reason()).contains("merging");
+    }
+
+    @Test
+    void shouldContinueFromASnapshotLikeTheOriginal() throws MalformedException {
+        assertThat(ring.snapshot()).asString().doesNotContain("\"web\"");
+        checkIn(1, "Ana");
+        addTokens(13, 501);
+        setPictures(1, 2, "a".repeat(32));
+        announce(RingLab.node(1));
+        Change naming = new Change.Naming(List.of(new Change.NewName(new Bidder("", new Uid(1), 501, "Ana"), "Anna")));
+        lab.say(new RingCommand.Enter("name", new Uid(9), "clara", 0, "", naming));
+        RingState restored = new RingState();
+        restored.restore(ring.snapshot());
+
+        List<String> names = new ArrayList<>();
+        for (RingCommand next : List.of(
+                new RingCommand.Web("again", new WebChange.CheckIn(new Uid(2), "Ben", Tokens.hash("guest 1"))),
+                new RingCommand.Enter("undo", new Uid(9), "clara", 0, "", new Change.Reversal(1)),
+                new RingCommand.Erase("erase", "e1"))) {
+            assertThat(restored.apply(next.toBytes())).isEqualTo(ring.apply(next.toBytes()));
+            assertThat(restored.snapshot()).isEqualTo(ring.snapshot());
+            assertThat(restored.webPage(Position.START)).isEqualTo(ring.webPage(Position.START));
+            names.add(restored.web().guest(new Uid(1)).orElseThrow().name());
+        }
+        assertThat(names.subList(0, 2)).containsExactly("Anna", "Ana");
+        assertThat(names.get(2)).startsWith("Guest ");
+    }
+}
