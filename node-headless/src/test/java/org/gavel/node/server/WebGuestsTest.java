@@ -8,19 +8,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gavel.node.client.web.NewTokens;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.client.RelayListener;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.WebCalls;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.link.Links;
@@ -57,10 +63,13 @@ class WebGuestsTest {
     }
 
     private String openSale() {
-        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 0, "EUR", Steps.USUAL);
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 0, "", Steps.USUAL);
         String sale = await(clerk.client.startSale(SaleRequest.of("fair", "Fair", terms)))
                 .auctionId();
-        await(clerk.client.say(sale, SaleWord.lots(List.of(new SaleLot("1", "Vase", "", 1_00, 0, 0, "", "")))));
+        List<SaleLot> lots = Stream.of("1", "2")
+                .map(lot -> new SaleLot(lot, "Lot " + lot, "", 1_00, 0, 0, "", ""))
+                .toList();
+        await(clerk.client.say(sale, SaleWord.lots(lots)));
         await(clerk.client.say(sale, SaleWord.begin()));
         return sale;
     }
@@ -163,6 +172,37 @@ class WebGuestsTest {
         await(clerk.client.web().signOut(13));
         assertThat(directory().guestOfToken(first.get(12).token())).isEmpty();
         assertThat(directory().guestOfToken(first.get(13).token())).isPresent();
+    }
+
+    private void bidByPhone(String auctionId, WebGuest guest, long cents) {
+        long group = cluster.auction(auctionId).assignment().group();
+        AuctionRelay relay = cluster.bidder("relay").client.relay(auctionId, group, new RelayListener() {});
+        RelayedBid bid = new RelayedBid(guest.uid(), guest.name(), guest.paddle(), cents, BidKind.BID, "1", cents);
+        assertThat(await(relay.bid(bid)).reason()).isNullOrEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldPutAllBidsOfARoomPaddleOnOneBill(boolean isNamedLater) {
+        cluster.start(9).settle();
+        String card = printCards(List.of(13)).get(0).token();
+        WebGuest guest = directory().guestOfToken(card).orElseThrow();
+        String sale = openSale();
+        String auction = cluster.startAuction(clerk, "lamp", 10_000).auctionId();
+        bidByPhone(auction, guest, 40_00);
+        bidByPhone(sale, guest, 5_00);
+        await(clerk.client.say(sale, SaleWord.sold("")));
+        if (isNamedLater) {
+            await(clerk.client.say(sale, SaleWord.paddle(13, "Eva")));
+        }
+        await(clerk.client.say(sale, SaleWord.next("")));
+        await(clerk.client.say(sale, SaleWord.bid("2", 7_00, 13)));
+        await(clerk.client.say(sale, SaleWord.sold("")));
+        cluster.await("the end", () -> cluster.auction(auction).stage().isOver(), 60_000);
+
+        Ledger ledger = await(clerk.client.ledger());
+        assertThat(ledger.guests()).extracting(Guest::label).containsExactly(isNamedLater ? "Eva (13)" : "paddle 13");
+        assertThat(ledger.billsOf(guest.uid())).extracting(Bill::totalCents).containsExactly(52_00L);
     }
 
     @Test
