@@ -1,0 +1,117 @@
+package org.gavel.node.web.api;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.gavel.node.web.http.Call;
+import org.gavel.node.web.http.Limits;
+import org.gavel.node.web.http.Problem;
+import org.gavel.node.web.http.RateLimit;
+import org.gavel.node.web.http.Reply;
+import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.Offer;
+import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.wire.Json;
+
+/** Answers what a guest does for themselves: checking in, bidding, and reading their account. */
+final class GuestRoutes {
+    private static final List<String> CHECK_IN_FIELDS = List.of("name", "token", "joinCode");
+    private static final Map<String, Offer.Kind> OFFERS = Map.of(
+            "amountCents", Offer.Kind.AMOUNT, "maximumCents", Offer.Kind.MAXIMUM, "buyNowCents", Offer.Kind.BUY_NOW);
+    private static final List<String> OFFER_FIELDS =
+            OFFERS.keySet().stream().sorted().toList();
+    /** A shorter token could be guessed, or proposed by two guests. */
+    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9_-]{32,128}");
+
+    private static final int KEY_CHARS_MAX = 255;
+
+    private final WebModel model;
+    private final Cluster cluster;
+    private final Credentials credentials;
+    private final Supplier<String> newToken;
+    private final RateLimit checkIns;
+    private final RateLimit bids;
+
+    GuestRoutes(WebModel model, Cluster cluster, Credentials credentials, Supplier<String> newToken, Limits limits) {
+        this.model = model;
+        this.cluster = cluster;
+        this.credentials = credentials;
+        this.newToken = newToken;
+        checkIns =
+                new RateLimit(limits.checkIns(), "too-many-check-ins", "Your address has checked in too many guests.");
+        bids = new RateLimit(limits.bids(), "too-many-bids", "You have sent too many bids.");
+    }
+
+    /** A guest's paddle is the same in all sales, so a sale in the path only has to exist. */
+    CompletableFuture<Reply> checkIn(Call call) {
+        return call.body(Limits.JSON_BYTES).thenCompose(body -> {
+            RequestFields fields = RequestFields.parse(body, CHECK_IN_FIELDS);
+            credentials.requireJoinCode(call, fields.text("joinCode"));
+            String name = name(fields.text("name"));
+            String token = token(fields.text("token"));
+            checkIns.take(call.address());
+            CompletableFuture<?> saleExists =
+                    call.param("saleId") == null ? CompletableFuture.completedFuture(null) : cluster.sale(call);
+            return saleExists
+                    .thenCompose(sale -> cluster.await(call, model.checkIn(name, token)))
+                    .thenApply(guest -> Reply.json(
+                            201, Json.object("paddle", guest.paddle(), "name", guest.name(), "token", token)));
+        });
+    }
+
+    private static String name(String typed) {
+        try {
+            return Names.parse(typed == null ? "" : typed);
+        } catch (IllegalArgumentException e) {
+            String mistake = e.getMessage();
+            throw new Problem(400, "bad-name", Character.toUpperCase(mistake.charAt(0)) + mistake.substring(1) + ".");
+        }
+    }
+
+    private String token(String proposed) {
+        if (proposed != null && !TOKEN.matcher(proposed).matches()) {
+            throw Problem.badRequest("A token has 32 to 128 letters, digits, hyphens or underscores. "
+                    + "Send 32 random bytes in base64url, or leave the token out.");
+        }
+        return proposed == null ? newToken.get() : proposed;
+    }
+
+    CompletableFuture<Reply> bid(Call call) {
+        return call.body(Limits.JSON_BYTES)
+                .thenCompose(body -> credentials.guest(call).thenCompose(guest -> bid(call, guest, body)));
+    }
+
+    private CompletableFuture<Reply> bid(Call call, GuestView guest, byte[] body) {
+        Offer offer = offer(RequestFields.parse(body, OFFER_FIELDS));
+        String key = key(call.header("Idempotency-Key"));
+        bids.take(guest.uid());
+        return cluster.await(call, model.bid(guest, call.param("saleId"), call.param("lot"), offer, key))
+                .thenApply(answer -> Reply.json(200, Responses.answer(answer)));
+    }
+
+    private static Offer offer(RequestFields fields) {
+        List<String> given = OFFER_FIELDS.stream().filter(fields::has).toList();
+        if (given.size() != 1) {
+            throw Problem.badRequest("A bid has exactly one of " + String.join(", ", OFFER_FIELDS) + ". Send one.");
+        }
+        return new Offer(OFFERS.get(given.get(0)), fields.cents(given.get(0)));
+    }
+
+    private static String key(String header) {
+        if (header == null || header.isEmpty() || header.length() > KEY_CHARS_MAX) {
+            throw new Problem(
+                    400,
+                    "key-required",
+                    "A bid needs the header Idempotency-Key, with 1 to " + KEY_CHARS_MAX
+                            + " characters. Use a new key for each bid, and the same key when you repeat one.");
+        }
+        return header;
+    }
+
+    CompletableFuture<Reply> me(Call call) {
+        return credentials.guest(call).thenApply(guest -> Reply.json(200, Responses.account(model.account(guest))));
+    }
+}

@@ -1,0 +1,133 @@
+package org.gavel.node.web.api;
+
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.gavel.node.web.http.Event;
+import org.gavel.node.web.http.EventSink;
+import org.gavel.node.web.view.Account;
+import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.SaleView;
+
+/**
+ * Remembers what one event stream has been told, and sends it the difference to the present. There is no queue, so a
+ * slow reader simply gets larger differences less often. Only the streams' thread uses a reader once it is added.
+ */
+final class Reader {
+    /** Besides one step for each sale, there is one each for the list of sales, the account and the beat. */
+    private static final int OTHER_STEPS = 3;
+
+    private final EventSink sink;
+    private final InetAddress address;
+    private final GuestView guest;
+    private final String onlySale;
+    private final Map<String, SaleView> sentSales = new HashMap<>();
+    private final Map<String, Long> resumeAfter;
+    private List<String> sentSaleIds;
+    private Account sentAccount;
+    private boolean accountDue;
+    private boolean beatDue = true;
+    /** Says where {@link #catchUp} goes on after a wait, so that one busy sale cannot crowd out the rest. */
+    private int step;
+
+    /**
+     * Creates a reader.
+     *
+     * @param guest the owner of the stream's token, or null
+     * @param onlySale the ID of the one sale to follow, or null for all
+     * @param resumeAfter the seq up to which the client knows each sale
+     */
+    Reader(EventSink sink, InetAddress address, GuestView guest, String onlySale, Map<String, Long> resumeAfter) {
+        this.sink = sink;
+        this.address = address;
+        this.guest = guest;
+        this.onlySale = onlySale;
+        this.resumeAfter = new HashMap<>(resumeAfter);
+        accountDue = guest != null;
+    }
+
+    EventSink sink() {
+        return sink;
+    }
+
+    InetAddress address() {
+        return address;
+    }
+
+    /** Sends what is new, for as long as the client takes it without a wait. */
+    void catchUp(Round round) {
+        accountDue |= guest != null && round.hasAccountChanged(guest);
+        beatDue |= round.isBeatDue();
+        if (onlySale != null && !round.saleIds().contains(onlySale)) {
+            sink.close();
+            return;
+        }
+        int steps = round.sales().size() + OTHER_STEPS;
+        for (int taken = 0; taken < steps; taken++) {
+            step %= steps;
+            if (!sink.isReady() || !takeStep(round)) {
+                return;
+            }
+            step++;
+        }
+        step = 0;
+    }
+
+    /** Returns false if an event could not be sent yet. */
+    private boolean takeStep(Round round) {
+        List<SaleView> sales = round.sales();
+        if (step == 0) {
+            return sendSaleIds(round);
+        }
+        if (step <= sales.size()) {
+            return sendSale(round, sales.get(step - 1));
+        }
+        return step == sales.size() + 1 ? sendAccount(round) : sendBeat(round);
+    }
+
+    private boolean sendSaleIds(Round round) {
+        if (onlySale != null || round.saleIds().equals(sentSaleIds)) {
+            return true;
+        }
+        if (!sink.send(round.saleIdsEvent())) {
+            return false;
+        }
+        sentSaleIds = round.saleIds();
+        sentSales.keySet().retainAll(sentSaleIds);
+        resumeAfter.keySet().retainAll(sentSaleIds);
+        return true;
+    }
+
+    private boolean sendSale(Round round, SaleView sale) {
+        SaleView sent = sentSales.get(sale.saleId());
+        if (sent == sale || onlySale != null && !onlySale.equals(sale.saleId())) {
+            return true;
+        }
+        Event event = sent == null ? round.resumed(sale, resumeAfter.get(sale.saleId())) : round.changes(sale, sent);
+        if (!sink.send(event)) {
+            return false;
+        }
+        sentSales.put(sale.saleId(), sale);
+        return true;
+    }
+
+    private boolean sendAccount(Round round) {
+        if (!accountDue) {
+            return true;
+        }
+        Account account = round.account(guest);
+        if (!account.equals(sentAccount)
+                && !sink.send(new Event("me", null, Responses.account(account).toString()))) {
+            return false;
+        }
+        sentAccount = account;
+        accountDue = false;
+        return true;
+    }
+
+    private boolean sendBeat(Round round) {
+        beatDue = beatDue && !sink.send(round.beat());
+        return !beatDue;
+    }
+}

@@ -1,0 +1,63 @@
+package org.gavel.node.web.api;
+
+import com.google.gson.JsonArray;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.web.http.Body;
+import org.gavel.node.web.http.Call;
+import org.gavel.node.web.http.Problem;
+import org.gavel.node.web.http.Reply;
+import org.gavel.node.web.view.SaleView;
+import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.wire.Json;
+
+/** Answers what all guests may read about sales. */
+final class SaleRoutes {
+    /** An unchanged sale is encoded again after this time, so that its {@code timeMs} stays accurate. */
+    private static final long REUSE_MS = 200;
+
+    private final WebModel model;
+    private final Cluster cluster;
+    private final Credentials credentials;
+    private Encoded last;
+
+    /** Holds a sale's response, which is large and which a whole room may request at once. */
+    private record Encoded(SaleView sale, long timeMs, Body body) {}
+
+    SaleRoutes(WebModel model, Cluster cluster, Credentials credentials) {
+        this.model = model;
+        this.cluster = cluster;
+        this.credentials = credentials;
+    }
+
+    CompletableFuture<Reply> list(Call call) {
+        return credentials.visitor(call).thenApply(visitor -> {
+            cluster.requireKnown();
+            JsonArray sales = Json.array(model.sales(), sale -> Responses.sale(sale, model.timeMs(sale)));
+            return Reply.json(200, Json.object("sales", sales));
+        });
+    }
+
+    CompletableFuture<Reply> sale(Call call) {
+        return admittedSale(call).thenApply(sale -> Reply.json(200, encode(sale)));
+    }
+
+    /** Encodes one sale at a time, which leaves a core to the node itself. */
+    private synchronized Body encode(SaleView sale) {
+        long timeMs = model.timeMs(sale);
+        if (last == null || last.sale() != sale || timeMs - last.timeMs() > REUSE_MS) {
+            last = new Encoded(sale, timeMs, Body.json(Responses.saleWithLots(sale, timeMs)));
+        }
+        return last.body();
+    }
+
+    CompletableFuture<Reply> bids(Call call) {
+        return admittedSale(call).thenApply(sale -> sale.lots()
+                .find(call.param("lot"))
+                .map(lot -> Reply.json(200, Responses.bids(lot)))
+                .orElseThrow(() -> new Problem(404, "no-such-lot", "This sale has no such lot. Check the number.")));
+    }
+
+    private CompletableFuture<SaleView> admittedSale(Call call) {
+        return credentials.visitor(call).thenCompose(visitor -> cluster.sale(call));
+    }
+}

@@ -1,0 +1,63 @@
+package org.gavel.node.web.api;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.web.http.Call;
+import org.gavel.node.web.http.Problem;
+import org.gavel.node.web.http.Reply;
+import org.gavel.node.web.view.GuestView;
+
+/** Opens event streams, from the positions that their readers name. */
+final class StreamRoutes {
+    private static final String SEQ = "[0-9]{1,18}";
+
+    private final Cluster cluster;
+    private final Credentials credentials;
+    private final Streams streams;
+
+    StreamRoutes(Cluster cluster, Credentials credentials, Streams streams) {
+        this.cluster = cluster;
+        this.credentials = credentials;
+        this.streams = streams;
+    }
+
+    CompletableFuture<Reply> ofSale(Call call) {
+        // A browser that reconnects by itself repeats the URL, and adds the newer position as a header.
+        String header = call.header("Last-Event-ID");
+        String after = header == null || header.isEmpty() ? call.query("after") : header;
+        if (after != null && !after.matches(SEQ)) {
+            throw Problem.badRequest("The position is not a seq. Send the id of the last event that you received.");
+        }
+        return credentials.guestOrVisitor(call).thenCompose(guest -> cluster.sale(call)
+                .thenApply(sale -> open(
+                        call,
+                        guest,
+                        sale.saleId(),
+                        after == null ? Map.of() : Map.of(sale.saleId(), Long.valueOf(after)))));
+    }
+
+    CompletableFuture<Reply> ofAll(Call call) {
+        Map<String, Long> positions = positions(call.query("after"));
+        return credentials.guestOrVisitor(call).thenApply(guest -> {
+            cluster.requireKnown();
+            return open(call, guest, null, positions);
+        });
+    }
+
+    private static Map<String, Long> positions(String after) {
+        Map<String, Long> positions = new HashMap<>();
+        for (String position : after == null || after.isEmpty() ? new String[0] : after.split(",")) {
+            int colon = position.lastIndexOf(':');
+            if (colon < 1 || !position.substring(colon + 1).matches(SEQ)) {
+                throw Problem.badRequest("The parameter 'after' is malformed. Write it like sale-1:123,lamp-3:7.");
+            }
+            positions.put(position.substring(0, colon), Long.valueOf(position.substring(colon + 1)));
+        }
+        return positions;
+    }
+
+    private Reply open(Call call, GuestView guest, String onlySale, Map<String, Long> positions) {
+        return Reply.events(sink -> streams.add(new Reader(sink, call.address(), guest, onlySale, positions)));
+    }
+}

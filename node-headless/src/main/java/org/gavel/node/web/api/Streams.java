@@ -1,0 +1,147 @@
+package org.gavel.node.web.api;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.gavel.node.web.http.Limits;
+import org.gavel.node.web.http.Problem;
+import org.gavel.node.web.view.SaleView;
+import org.gavel.node.web.view.WebModel;
+import org.slf4j.LoggerFactory;
+
+/** Keeps all event streams up to date, in rounds on one thread. A round follows each change, or each burst of them. */
+final class Streams implements WebModel.Listener {
+    /** A page notices a silent server by the beats that it misses. */
+    private static final long BEAT_MS = 2_000;
+    /** Changes within this time after a round share the next one, which bounds the work however fast bids come. */
+    private static final long GAP_MS = 25;
+
+    private final WebModel model;
+    private final Limits limits;
+    private final ScheduledExecutorService thread;
+    private final BooleanSupplier isPaused;
+
+    private final Set<Reader> readers = new LinkedHashSet<>();
+    private final Map<InetAddress, Integer> readersByAddress = new HashMap<>();
+    private Set<Integer> changedPaddles = new HashSet<>();
+    private boolean beatDue;
+    private boolean roundPlanned;
+    private long nextRoundNs = System.nanoTime();
+    /** Only the streams' thread uses this. */
+    private String instance = "";
+
+    /**
+     * Creates the streams.
+     *
+     * @param thread a single thread, which discards tasks once it is shut down
+     * @param isPaused says whether the node is frozen by the command {@code pause}
+     */
+    Streams(WebModel model, Limits limits, ScheduledExecutorService thread, BooleanSupplier isPaused) {
+        this.model = model;
+        this.limits = limits;
+        this.thread = thread;
+        this.isPaused = isPaused;
+    }
+
+    void start() {
+        model.addListener(this);
+        thread.scheduleWithFixedDelay(this::onEvent, BEAT_MS, BEAT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Adds a reader, or throws a {@link Problem} if there are too many. */
+    synchronized void add(Reader reader) {
+        if (readers.size() >= limits.streams()
+                || readersByAddress.getOrDefault(reader.address(), 0) >= limits.streamsPerAddress()) {
+            throw Problem.tooMany("too-many-streams", "This node has too many open event streams.", 5);
+        }
+        readers.add(reader);
+        readersByAddress.merge(reader.address(), 1, Integer::sum);
+        reader.sink().onChange(this::planRound);
+    }
+
+    private synchronized void remove(Reader reader) {
+        readers.remove(reader);
+        readersByAddress.computeIfPresent(reader.address(), (address, count) -> count == 1 ? null : count - 1);
+    }
+
+    @Override
+    public void onSale(SaleView before, SaleView after) {
+        planRound();
+    }
+
+    @Override
+    public void onSales() {
+        planRound();
+    }
+
+    @Override
+    public synchronized void onAccount(int paddle) {
+        changedPaddles.add(paddle);
+        planRound();
+    }
+
+    /** A beat carries what is known about the cluster, so a change of that brings the next beat forward. */
+    @Override
+    public synchronized void onEvent() {
+        beatDue = true;
+        planRound();
+    }
+
+    private synchronized void planRound() {
+        if (!roundPlanned) {
+            roundPlanned = true;
+            thread.schedule(this::runRound, nextRoundNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void runRound() {
+        List<Reader> all;
+        Round round;
+        synchronized (this) {
+            roundPlanned = false;
+            nextRoundNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GAP_MS);
+            if (isPaused.getAsBoolean()) {
+                return;
+            }
+            all = new ArrayList<>(readers);
+            round = new Round(model, changedPaddles, beatDue);
+            changedPaddles = new HashSet<>();
+            beatDue = false;
+        }
+        boolean refounded = isRefounded();
+        for (Reader reader : all) {
+            serve(reader, round, refounded);
+        }
+    }
+
+    /** In a cluster that is founded anew, seqs start again and paddles belong to other guests. */
+    private boolean isRefounded() {
+        String previous = instance;
+        instance = model.event().instance();
+        return !previous.isEmpty() && !previous.equals(instance);
+    }
+
+    private void serve(Reader reader, Round round, boolean refounded) {
+        try {
+            if (refounded) {
+                reader.sink().close();
+            } else {
+                reader.catchUp(round);
+            }
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(Streams.class).warn("an event stream failed and is closed", e);
+            reader.sink().close();
+        }
+        if (reader.sink().isClosed()) {
+            remove(reader);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package org.gavel.node.web.api;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.gavel.node.web.http.Body;
+import org.gavel.node.web.http.Limits;
+import org.gavel.node.web.http.Reply;
+import org.gavel.node.web.http.Route;
+import org.gavel.node.web.view.EventView;
+import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.web.Tokens;
+import org.gavel.protocol.wire.Json;
+
+/** Lists the routes of the page and of the API, except those of pictures. */
+public final class WebApi {
+    private static final String API = "/api/v1";
+
+    private final WebModel model;
+    private final String clusterName;
+    private final PageFiles page = new PageFiles();
+    private final Body openApi = new Body(PageFiles.resource("openapi.json"));
+    private final Credentials credentials;
+    private final SaleRoutes sales;
+    private final GuestRoutes guests;
+    private final StreamRoutes events;
+
+    /**
+     * Creates the API, and begins to follow the model.
+     *
+     * @param joinCode the cluster's join code, or an empty string if the cluster is open
+     * @param streamThread the single thread that writes to event streams; it must discard tasks once it is shut down
+     * @param isPaused says whether the event streams are to stay silent
+     */
+    public WebApi(
+            WebModel model,
+            String clusterName,
+            String joinCode,
+            Limits limits,
+            ScheduledExecutorService streamThread,
+            BooleanSupplier isPaused) {
+        this.model = model;
+        this.clusterName = clusterName;
+        Cluster cluster = new Cluster(model, limits.answerMs());
+        credentials = new Credentials(model, cluster, joinCode, limits);
+        sales = new SaleRoutes(model, cluster, credentials);
+        guests = new GuestRoutes(model, cluster, credentials, Tokens::random, limits);
+        Streams streams = new Streams(model, limits, streamThread, isPaused);
+        events = new StreamRoutes(cluster, credentials, streams);
+        streams.start();
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                new Route("GET", "/", call -> completedFuture(page.index())),
+                new Route(
+                        "GET",
+                        "/assets/{version}/{file...}",
+                        call -> completedFuture(page.asset(call.param("version"), call.param("file")))),
+                new Route("GET", API + "/openapi.json", call -> completedFuture(Reply.json(200, openApi))),
+                new Route("GET", API + "/event", call -> completedFuture(event())),
+                new Route("GET", API + "/events", events::ofAll),
+                new Route("GET", API + "/me", guests::me),
+                new Route("POST", API + "/bidders", guests::checkIn),
+                new Route("GET", API + "/sales", sales::list),
+                new Route("GET", API + "/sales/{saleId}", sales::sale),
+                new Route("GET", API + "/sales/{saleId}/events", events::ofSale),
+                new Route("POST", API + "/sales/{saleId}/bidders", guests::checkIn),
+                new Route("GET", API + "/sales/{saleId}/lots/{lot}/bids", sales::bids),
+                new Route("POST", API + "/sales/{saleId}/lots/{lot}/bids", guests::bid));
+    }
+
+    private Reply event() {
+        EventView event = model.event();
+        return Reply.json(200, Json.object(
+                "version", page.version(),
+                "cluster", clusterName,
+                "instance", event.instance(),
+                "secured", credentials.isSecured(),
+                "connected", event.connected(),
+                "servers", Json.array(event.servers(), Function.identity())));
+    }
+}
