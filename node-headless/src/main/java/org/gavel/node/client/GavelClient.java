@@ -73,6 +73,21 @@ public final class GavelClient extends ConfinedClient {
         return opened;
     }
 
+    /** Freezes this client for the given time, together with the node that it belongs to. */
+    public void pauseFor(long ms) {
+        host.pauseFor(ms);
+    }
+
+    /** Drops all of this client's datagrams for the given time, together with those of the node that it belongs to. */
+    public void isolateFor(long ms) {
+        host.isolateFor(ms);
+    }
+
+    /** Returns whether the client's thread has ended, because it was closed or has failed. */
+    public boolean isClosed() {
+        return host.isClosed();
+    }
+
     @Override
     public void close() {
         CountDownLatch flushed = new CountDownLatch(1);

@@ -1,6 +1,7 @@
 package org.gavel.node.runtime;
 
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.gavel.protocol.seal.Admission;
  * @param uid the requested node ID, or null to use the stored one or a random one
  * @param itemsFile the items to sell, or null for the samples
  * @param database the database that holds the items, or null for the built-in catalogue
+ * @param web where the bidding page is served, or null for no page
  * @param parent a stream whose end stops the node, or null if no other program owns the node
  */
 public record NodeConfig(
@@ -33,6 +35,7 @@ public record NodeConfig(
         Storage storage,
         Protocol protocol,
         Reporting reporting,
+        Web web,
         InputStream parent) {
 
     /**
@@ -73,6 +76,14 @@ public record NodeConfig(
      * @param version the program's version, as the metrics show it
      */
     public record Reporting(boolean status, boolean verbose, InetSocketAddress metrics, String version) {}
+
+    /**
+     * Says where the bidding page is served.
+     *
+     * @param address the address to listen at, or null for the node's own, whichever that is at the time
+     * @param port the TCP port, or 0 for any free one
+     */
+    public record Web(InetAddress address, int port) {}
 
     NodeSettings settings(Uid nodeId, long incarnation, ProcessIdentity process) {
         return new NodeSettings(

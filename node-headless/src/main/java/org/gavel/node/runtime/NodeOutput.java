@@ -8,6 +8,9 @@ public interface NodeOutput {
     /** Is called once, when the node has begun to receive datagrams. */
     void onReady(Uid uid, Address address);
 
+    /** Is called after {@link #onReady} if the node serves the bidding page, and whenever its address changes. */
+    void onWebAddress(String url);
+
     /** Receives a status line, a warning, or the reason why the node exits. */
     void onNotice(String message);
 }

@@ -132,11 +132,12 @@ public final class NodeProcess {
     private Exit run(List<Item> items, NodeIdentity identity, NodeDataDirectory directory) {
         try (UdpHost host = openHost(directory);
                 NodeMetrics metrics = openMetrics();
-                StoreWorkers database = openDatabase(host)) {
+                StoreWorkers database = openDatabase(host);
+                WebService web = config.web() == null ? null : WebService.open(config, host, output)) {
             long incarnation = PersistentState.incarnation(host.store(), identity.incarnation());
             NodeSettings settings =
                     config.settings(identity.uid(), incarnation, host.process().at(identity.folderId()));
-            Control control = new Control(host, metrics);
+            Control control = new Control(host, metrics, web);
             ServerNode node = new ServerNode(settings, host, items, control, database);
             if (metrics != null) {
                 metrics.start(host, node, settings.cluster(), config.reporting().version());
@@ -152,6 +153,9 @@ public final class NodeProcess {
             output.onReady(identity.uid(), host.address());
             if (config.reporting().status()) {
                 reportStart(settings.name(), host.address(), metrics);
+            }
+            if (web != null) {
+                web.start(identity.uid(), dataFolder);
             }
             awaitStop(host, node, items);
             return exit;
@@ -325,13 +329,16 @@ public final class NodeProcess {
         private final UdpHost host;
         /** Is null if nothing is measured. */
         private final NodeMetrics metrics;
+        /** Is null if no page is served. */
+        private final WebService web;
 
         private ServerNode node;
         private boolean warmUpStarted;
 
-        Control(UdpHost host, NodeMetrics metrics) {
+        Control(UdpHost host, NodeMetrics metrics, WebService web) {
             this.host = host;
             this.metrics = metrics;
+            this.web = web;
         }
 
         void attach(ServerNode serverNode) {
@@ -364,11 +371,17 @@ public final class NodeProcess {
         @Override
         public void pause(long ms) {
             host.pauseFor(ms);
+            if (web != null) {
+                web.pauseFor(ms);
+            }
         }
 
         @Override
         public void isolate(long ms) {
             host.isolateFor(ms);
+            if (web != null) {
+                web.isolateFor(ms);
+            }
         }
 
         /** Warms up the failover code. Nobody can bid during a failover, and Java runs cold code many times slower. */

@@ -2,6 +2,7 @@ package org.gavel.node.cli.admin;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import org.gavel.node.runtime.NodeConfig;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.identity.Uid;
 
@@ -43,6 +44,10 @@ record MachinePlan(int number) {
     /** Port 0 means any free port. */
     Integer listen(Integer given) {
         return given == null || given == 0 ? given : Integer.valueOf(given + number - 1);
+    }
+
+    NodeConfig.Web web(NodeConfig.Web given) {
+        return given == null ? null : new NodeConfig.Web(given.address(), listen(given.port()));
     }
 
     InetSocketAddress metrics(InetSocketAddress given) {

@@ -14,6 +14,7 @@ import org.gavel.node.cli.options.MetricsConverter;
 import org.gavel.node.cli.options.NameConverter;
 import org.gavel.node.cli.options.StandardInput;
 import org.gavel.node.cli.options.UidConverter;
+import org.gavel.node.cli.options.WebConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Lines;
@@ -35,7 +36,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(name = "node", description = "Runs a server node, or several, until it is stopped. Each prints the line 'ready uid=.. address=..' once it is listening.",
         footer = {"", "Examples:", "  gavel-node node", "  gavel-node node --name amber --uid 0x2a --data /var/lib/gavel/amber",
-            "  gavel-node node --nodes 2 --bind lan --cluster hall --items items.json", "  gavel-node node --bind 192.168.1.7 --peer 192.168.2.9:45454"})
+            "  gavel-node node --nodes 2 --bind lan --cluster hall --items items.json", "  gavel-node node --bind lan --web 8080",
+            "  gavel-node node --bind 192.168.1.7 --peer 192.168.2.9:45454"})
 public final class NodeCommand extends BoundedCommand {
     static final long HEARTBEAT_MS_MIN = 50;
     static final long HEARTBEAT_MS_MAX = 60_000;
@@ -120,6 +122,10 @@ public final class NodeCommand extends BoundedCommand {
             description = "serve Prometheus metrics at http://127.0.0.1:PORT/metrics, with /healthz and /readyz (default: off)")
     InetSocketAddress metrics;
 
+    @Option(names = "--web", paramLabel = "[ADDRESS:]PORT", converter = WebConverter.class,
+            description = "serve the bidding page for phones on this TCP port, such as 8080, at the node's own address; 0: any free port (default: off)")
+    NodeConfig.Web web;
+
     @Option(names = "--exit-with-parent", hidden = true, description = "exit when standard input closes, so that the node does not outlive the program that started it")
     boolean exitWithParent;
 
@@ -189,6 +195,7 @@ public final class NodeCommand extends BoundedCommand {
         require(listen == null || last.listen(listen) <= PORT_MAX && (cluster.port() < listen || cluster.port() > last.listen(listen)),
                 nodes + " nodes use the ports " + listen + " to " + last.listen(listen) + ", which must not include --port or exceed " + PORT_MAX + "; choose another --listen");
         require(metrics == null || metrics.getPort() + nodes - 1 <= PORT_MAX, nodes + " nodes need " + nodes + " consecutive ports; choose a lower port for --metrics");
+        require(web == null || last.web(web).port() <= PORT_MAX, nodes + " nodes need " + nodes + " consecutive ports; choose a lower port for --web");
     }
 
     private int founders(BindAddress bind) {
@@ -211,7 +218,7 @@ public final class NodeCommand extends BoundedCommand {
                 new NodeConfig.Storage(plan.data(data), plan.firstFolder(name), storesNothing, moved, context.environment()),
                 new NodeConfig.Protocol(heartbeatMs, minFollowers, founders(bind), extendWindowMs,
                         allowFaults == null ? bind.isLoopback() : allowFaults, !noCrashHints),
-                new NodeConfig.Reporting(status, verbose, plan.metrics(metrics), ProgramVersion.number()),
+                new NodeConfig.Reporting(status, verbose, plan.metrics(metrics), ProgramVersion.number()), plan.web(web),
                 exitWithParent || nodeNumber != null ? context.in() : null);
     }
 
@@ -219,6 +226,11 @@ public final class NodeCommand extends BoundedCommand {
         @Override
         public void onReady(Uid uid, Address address) {
             lines.out("ready uid=" + uid + " address=" + address);
+        }
+
+        @Override
+        public void onWebAddress(String url) {
+            lines.out("web url=" + url);
         }
 
         @Override

@@ -165,6 +165,8 @@ public final class NodeSupervisor {
                 out.accept(line);
                 ready.complete(null);
                 onReady.run();
+            } else if (line.startsWith("web ")) {
+                out.accept(line);
             } else {
                 notices.accept(line); // Java reports on standard output why it does not start
             }

@@ -3,8 +3,7 @@ package org.gavel.node.web.api;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import org.gavel.node.client.web.NewTokens;
 import org.gavel.node.web.http.Call;
 import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.http.Problem;
@@ -14,6 +13,7 @@ import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.Offer;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.wire.Json;
 
 /** Answers what a guest does for themselves: checking in, bidding, and reading their account. */
@@ -23,23 +23,19 @@ final class GuestRoutes {
             "amountCents", Offer.Kind.AMOUNT, "maximumCents", Offer.Kind.MAXIMUM, "buyNowCents", Offer.Kind.BUY_NOW);
     private static final List<String> OFFER_FIELDS =
             OFFERS.keySet().stream().sorted().toList();
-    /** A shorter token could be guessed, or proposed by two guests. */
-    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9_-]{32,128}");
-
     private static final int KEY_CHARS_MAX = 255;
 
     private final WebModel model;
     private final Cluster cluster;
     private final Credentials credentials;
-    private final Supplier<String> newToken;
+    private final NewTokens newTokens = new NewTokens();
     private final RateLimit checkIns;
     private final RateLimit bids;
 
-    GuestRoutes(WebModel model, Cluster cluster, Credentials credentials, Supplier<String> newToken, Limits limits) {
+    GuestRoutes(WebModel model, Cluster cluster, Credentials credentials, Limits limits) {
         this.model = model;
         this.cluster = cluster;
         this.credentials = credentials;
-        this.newToken = newToken;
         checkIns =
                 new RateLimit(limits.checkIns(), "too-many-check-ins", "Your address has checked in too many guests.");
         bids = new RateLimit(limits.bids(), "too-many-bids", "You have sent too many bids.");
@@ -72,11 +68,11 @@ final class GuestRoutes {
     }
 
     private String token(String proposed) {
-        if (proposed != null && !TOKEN.matcher(proposed).matches()) {
-            throw Problem.badRequest("A token has 32 to 128 letters, digits, hyphens or underscores. "
+        if (proposed != null && !Tokens.isWellFormed(proposed)) {
+            throw Problem.badRequest("A token has 22 to 128 letters, digits, hyphens or underscores. "
                     + "Send 32 random bytes in base64url, or leave the token out.");
         }
-        return proposed == null ? newToken.get() : proposed;
+        return proposed == null ? newTokens.get() : proposed;
     }
 
     CompletableFuture<Reply> bid(Call call) {

@@ -12,7 +12,6 @@ import org.gavel.node.web.http.Reply;
 import org.gavel.node.web.http.Route;
 import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.WebModel;
-import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.wire.Json;
 
 /** Lists the routes of the page and of the API, except those of pictures. */
@@ -47,7 +46,7 @@ public final class WebApi {
         Cluster cluster = new Cluster(model, limits.answerMs());
         credentials = new Credentials(model, cluster, joinCode, limits);
         sales = new SaleRoutes(model, cluster, credentials);
-        guests = new GuestRoutes(model, cluster, credentials, Tokens::random, limits);
+        guests = new GuestRoutes(model, cluster, credentials, limits);
         Streams streams = new Streams(model, limits, streamThread, isPaused);
         events = new StreamRoutes(cluster, credentials, streams);
         streams.start();

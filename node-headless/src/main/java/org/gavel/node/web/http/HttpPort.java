@@ -38,10 +38,10 @@ public final class HttpPort implements AutoCloseable {
     private final Server server;
     private final Connections connections;
     private final ReplyWriter writer = new ReplyWriter();
-    private ServerConnector connector;
+    private final ServerConnector connector;
     private volatile long pausedUntilNs = System.nanoTime();
 
-    private HttpPort(Limits limits) {
+    private HttpPort(InetSocketAddress at, Limits limits) throws IOException {
         this.limits = limits;
         QueuedThreadPool threads = new QueuedThreadPool(THREADS, 2);
         threads.setName("web");
@@ -56,14 +56,13 @@ public final class HttpPort implements AutoCloseable {
             return true;
         });
         connections = new Connections(limits);
+        connector = bind(at);
+        server.addConnector(connector);
     }
 
     /** Binds the port. Connections wait until {@link #start} is called. */
     public static HttpPort open(InetSocketAddress at, Limits limits) throws IOException {
-        HttpPort port = new HttpPort(limits);
-        port.connector = port.bind(at);
-        port.server.addConnector(port.connector);
-        return port;
+        return new HttpPort(at, limits);
     }
 
     private ServerConnector bind(InetSocketAddress at) throws IOException {
@@ -110,26 +109,8 @@ public final class HttpPort implements AutoCloseable {
         connections.closeOverdue();
     }
 
-    public synchronized int port() {
+    public int port() {
         return connector.getLocalPort();
-    }
-
-    /** Listens at another address instead. If that fails, nothing changes. */
-    public synchronized void moveTo(InetSocketAddress at) throws IOException {
-        ServerConnector next = bind(at);
-        ServerConnector previous = connector;
-        try {
-            server.addConnector(next);
-            next.start();
-            connector = next;
-            previous.stop();
-        } catch (Exception e) {
-            throw new IOException(e.getMessage(), e);
-        } finally {
-            ServerConnector unused = connector == next ? previous : next;
-            server.removeConnector(unused);
-            unused.close();
-        }
     }
 
     /** Leaves requests unanswered for this time, as a frozen process would. */
@@ -142,7 +123,7 @@ public final class HttpPort implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
         try {
             server.stop();
         } catch (Exception e) {

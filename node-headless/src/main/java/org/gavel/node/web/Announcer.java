@@ -1,0 +1,29 @@
+package org.gavel.node.web;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.gavel.node.web.view.EventView;
+
+/**
+ * Tells the ring where this node serves phones, whenever the directory lacks that address. This covers the start, a new
+ * address, a node that was evicted and came back, and a cluster that was founded anew.
+ */
+final class Announcer {
+    /** The directory needs a moment to show an announcement, and a node that is not a member yet is refused. */
+    static final long RETRY_MS = 1_000;
+
+    private final Function<String, CompletableFuture<?>> announce;
+    private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+    private long nextMs = Long.MIN_VALUE;
+
+    Announcer(Function<String, CompletableFuture<?>> announce) {
+        this.announce = announce;
+    }
+
+    void check(EventView event, String url, long nowMs) {
+        if (event.connected() && !event.servers().contains(url) && last.isDone() && nowMs >= nextMs) {
+            nextMs = nowMs + RETRY_MS;
+            last = announce.apply(url);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package org.gavel.node.web;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.gavel.node.web.http.HttpPort;
+import org.gavel.node.web.http.Limits;
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.Uid;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the bidding page beside a node, on threads of its own. It follows the node's address. If it fails, it closes
+ * its port, so that phones move to another node, and starts again; the node itself is not affected.
+ */
+public final class WebNode implements AutoCloseable {
+    private static final long CHECK_MS = 100;
+    private static final long RESTART_MS = 5_000;
+
+    private final WebSettings settings;
+    private final Consumer<String> onUrl;
+    private final Consumer<String> onNotice;
+    private final ScheduledExecutorService keeper = WebSession.singleThread("web-keeper");
+    private final int portNumber;
+    private volatile Address nodeAddress;
+    /** Is null between a failure and the restart. */
+    private volatile HttpPort port;
+    /** Is null while nothing is served. */
+    private volatile WebSession session;
+
+    private WebAddressing addressing;
+    private String url;
+    private String lastFailure;
+
+    private WebNode(WebSettings settings, Address nodeAddress, Consumer<String> onUrl, Consumer<String> onNotice)
+            throws IOException {
+        this.settings = settings;
+        this.nodeAddress = nodeAddress;
+        this.onUrl = onUrl;
+        this.onNotice = onNotice;
+        bind(settings.port());
+        portNumber = port.port();
+    }
+
+    /**
+     * Binds the port.
+     *
+     * @param onUrl receives the page's address when it is served, and when it changes
+     * @param onNotice receives warnings for the node's user
+     * @throws IOException with the cause and the remedy
+     */
+    public static WebNode open(
+            WebSettings settings, Address nodeAddress, Consumer<String> onUrl, Consumer<String> onNotice)
+            throws IOException {
+        return new WebNode(settings, nodeAddress, onUrl, onNotice);
+    }
+
+    private void bind(int number) throws IOException {
+        addressing = WebAddressing.of(settings.address(), nodeAddress);
+        try {
+            port = HttpPort.open(addressing.listenAt(number), Limits.STANDARD);
+        } catch (IOException e) {
+            throw addressing.failure(number, e);
+        }
+    }
+
+    /** Begins to serve, in the background. The data folder is null if the node stores nothing. */
+    public void start(Uid node, Path dataFolder) {
+        if (!addressing.isForPhones()) {
+            onNotice.accept("phones cannot reach the bidding page at a loopback address, so no QR code will lead to "
+                    + "this node; give --web only a port to use the node's own address");
+        }
+        keeper.execute(() -> keepServing(node, dataFolder));
+    }
+
+    private synchronized void keepServing(Uid node, Path dataFolder) {
+        if (keeper.isShutdown()) {
+            return;
+        }
+        long nextMs = CHECK_MS;
+        try {
+            serve(node, dataFolder);
+            lastFailure = null;
+        } catch (IOException | RuntimeException | LinkageError e) {
+            stopServing();
+            report(e);
+            nextMs = RESTART_MS;
+        }
+        keeper.schedule(() -> keepServing(node, dataFolder), nextMs, TimeUnit.MILLISECONDS);
+    }
+
+    private void serve(Uid node, Path dataFolder) throws IOException {
+        if (!WebAddressing.of(settings.address(), nodeAddress).equals(addressing)) {
+            stopServing();
+        }
+        if (port == null) {
+            bind(portNumber);
+        }
+        if (session == null) {
+            session = new WebSession(settings, node, nodeAddress, dataFolder, port);
+            port.start(session.routes());
+            url = addressing.url(portNumber);
+            onUrl.accept(url);
+        }
+        if (session.client().isClosed()) {
+            throw new IOException("its connection to the cluster has failed");
+        }
+        if (addressing.isForPhones()) {
+            session.announce(url);
+        }
+    }
+
+    private void report(Throwable failure) {
+        String reason = failure instanceof IOException ? failure.getMessage() : failure.toString();
+        if (!reason.equals(lastFailure)) {
+            lastFailure = reason;
+            LoggerFactory.getLogger(WebNode.class).info("the web server failed", failure);
+            onNotice.accept("the web server has stopped (" + reason + "); the node keeps running, and starts it again "
+                    + "every " + TimeUnit.MILLISECONDS.toSeconds(RESTART_MS) + " s until that works");
+        }
+    }
+
+    private void stopServing() {
+        if (port != null) {
+            port.close();
+            port = null;
+        }
+        if (session != null) {
+            session.close();
+            session = null;
+        }
+    }
+
+    /** Reports the node's present address. It returns at once. */
+    public void onNodeAddress(Address address) {
+        nodeAddress = address;
+    }
+
+    /** Falls silent for this time, as the frozen node does. It returns at once. */
+    public void pauseFor(long ms) {
+        HttpPort openPort = port;
+        WebSession running = session;
+        if (openPort != null && running != null) {
+            openPort.pauseFor(ms);
+            running.client().pauseFor(ms);
+        }
+    }
+
+    /** Loses the cluster for this time, as the isolated node does, but still tells phones so. It returns at once. */
+    public void isolateFor(long ms) {
+        WebSession running = session;
+        if (running != null) {
+            running.client().isolateFor(ms);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        keeper.shutdownNow();
+        stopServing();
+    }
+}

@@ -1,0 +1,94 @@
+package org.gavel.node.web;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.gavel.node.client.GavelClient;
+import org.gavel.node.web.api.WebApi;
+import org.gavel.node.web.http.HttpPort;
+import org.gavel.node.web.http.Limits;
+import org.gavel.node.web.http.Route;
+import org.gavel.node.web.view.LiveModel;
+import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Admission;
+import org.gavel.protocol.seal.JoinCode;
+
+/** Holds the parts that serve phones: a client of the cluster, its model, and the routes. They end together. */
+final class WebSession implements AutoCloseable {
+    private final GavelClient client;
+    private final WebModel model;
+    private final Announcer announcer;
+    private final ScheduledThreadPoolExecutor streamThread = singleThread("web-streams");
+    private final List<Route> routes = new ArrayList<>();
+
+    /** The client has the cluster's key but no operator's, so a flaw in the web server gives nobody those rights. */
+    WebSession(WebSettings settings, Uid node, Address nodeAddress, Path dataFolder, HttpPort port) throws IOException {
+        Uid uid = new Uid(new SecureRandom().nextLong() | 1);
+        ClientSettings clientSettings = new ClientSettings(
+                settings.cluster(),
+                uid,
+                "web-" + uid,
+                settings.heartbeatMs(),
+                ClientSettings.TIMEOUT_MS,
+                ClientSettings.DISCOVERY_MS);
+        List<Address> peers = new ArrayList<>(settings.peers());
+        peers.add(nodeAddress);
+        Admission admission = Admission.to(settings.cluster(), settings.key(), () -> {});
+        BindAddress bind = presentAddress(settings.bind(), nodeAddress);
+        // The node itself reports whatever the client would.
+        client = GavelClient.open(bind, settings.discoveryPort(), peers, clientSettings, admission, news -> {});
+        model = LiveModel.start(client);
+        announcer = new Announcer(url -> client.announceWebAddress(node, url));
+        String joinCode = JoinCode.of(settings.key());
+        routes.addAll(
+                new WebApi(model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused).routes());
+    }
+
+    private static BindAddress presentAddress(BindAddress atStart, Address nodeAddress) throws IOException {
+        try {
+            return atStart.local().getHostAddress().equals(nodeAddress.host())
+                    ? atStart
+                    : BindAddress.resolve(nodeAddress.host());
+        } catch (IllegalArgumentException e) {
+            throw new IOException("this machine has lost the address " + nodeAddress.host(), e);
+        }
+    }
+
+    static ScheduledThreadPoolExecutor singleThread(String name) {
+        return new ScheduledThreadPoolExecutor(
+                1,
+                task -> {
+                    Thread thread = new Thread(task, name);
+                    thread.setDaemon(true);
+                    return thread;
+                },
+                new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    List<Route> routes() {
+        return routes;
+    }
+
+    GavelClient client() {
+        return client;
+    }
+
+    void announce(String url) {
+        announcer.check(model.event(), url, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    @Override
+    public void close() {
+        streamThread.shutdownNow();
+        client.close();
+    }
+}
