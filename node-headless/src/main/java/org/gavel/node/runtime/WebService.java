@@ -2,6 +2,8 @@ package org.gavel.node.runtime;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.gavel.node.web.WebNode;
 import org.gavel.node.web.WebSettings;
 import org.gavel.protocol.host.udp.UdpHost;
@@ -10,6 +12,8 @@ import org.gavel.protocol.identity.Uid;
 /** Connects a node's process to its web server. Only this class of the runtime makes Java load the web packages. */
 final class WebService implements AutoCloseable {
     private static final long ADDRESS_PERIOD_MS = 1_000;
+    /** Limits the shutdown, so that the process exits within 1 s of SIGTERM. */
+    private static final long SHUTDOWN_TIMEOUT_MS = 500;
 
     private final UdpHost host;
     private final WebNode web;
@@ -42,6 +46,13 @@ final class WebService implements AutoCloseable {
     void start(Uid node, Path dataFolder) {
         web.start(node, dataFolder);
         host.execute(this::passOnAddress);
+        Runtime.getRuntime().addShutdownHook(new Thread(this::closeInTime, "web-shutdown"));
+    }
+
+    private void closeInTime() {
+        CompletableFuture.runAsync(web::close)
+                .completeOnTimeout(null, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Runs on the host's thread, which alone may read the address. It changes when the machine's does. */

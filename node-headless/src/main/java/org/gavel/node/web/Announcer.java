@@ -1,7 +1,7 @@
 package org.gavel.node.web;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.gavel.node.web.view.EventView;
 
 /**
@@ -12,18 +12,20 @@ final class Announcer {
     /** The directory needs a moment to show an announcement, and a node that is not a member yet is refused. */
     static final long RETRY_MS = 1_000;
 
-    private final Function<String, CompletableFuture<?>> announce;
+    private final String url;
+    private final Supplier<CompletableFuture<?>> announce;
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
     private long nextMs = Long.MIN_VALUE;
 
-    Announcer(Function<String, CompletableFuture<?>> announce) {
+    Announcer(String url, Supplier<CompletableFuture<?>> announce) {
+        this.url = url;
         this.announce = announce;
     }
 
-    void check(EventView event, String url, long nowMs) {
+    void check(EventView event, long nowMs) {
         if (event.connected() && !event.servers().contains(url) && last.isDone() && nowMs >= nextMs) {
             nextMs = nowMs + RETRY_MS;
-            last = announce.apply(url);
+            last = announce.get();
         }
     }
 }

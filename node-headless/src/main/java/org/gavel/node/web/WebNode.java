@@ -31,7 +31,6 @@ public final class WebNode implements AutoCloseable {
     private volatile WebSession session;
 
     private WebAddressing addressing;
-    private String url;
     private String lastFailure;
 
     private WebNode(WebSettings settings, Address nodeAddress, Consumer<String> onUrl, Consumer<String> onNotice)
@@ -99,16 +98,16 @@ public final class WebNode implements AutoCloseable {
             bind(portNumber);
         }
         if (session == null) {
-            session = new WebSession(settings, node, nodeAddress, dataFolder, port);
+            String url = addressing.url(portNumber);
+            session = new WebSession(settings, node, nodeAddress, dataFolder, port, url);
             port.start(session.routes());
-            url = addressing.url(portNumber);
             onUrl.accept(url);
         }
         if (session.client().isClosed()) {
             throw new IOException("its connection to the cluster has failed");
         }
         if (addressing.isForPhones()) {
-            session.announce(url);
+            session.announce();
         }
     }
 

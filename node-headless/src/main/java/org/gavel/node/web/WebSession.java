@@ -13,8 +13,8 @@ import org.gavel.node.web.api.WebApi;
 import org.gavel.node.web.http.HttpPort;
 import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.http.Route;
+import org.gavel.node.web.pictures.WebPictures;
 import org.gavel.node.web.view.LiveModel;
-import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
@@ -25,13 +25,15 @@ import org.gavel.protocol.seal.JoinCode;
 /** Holds the parts that serve phones: a client of the cluster, its model, and the routes. They end together. */
 final class WebSession implements AutoCloseable {
     private final GavelClient client;
-    private final WebModel model;
+    private final LiveModel model;
+    private final WebPictures pictures;
     private final Announcer announcer;
     private final ScheduledThreadPoolExecutor streamThread = singleThread("web-streams");
     private final List<Route> routes = new ArrayList<>();
 
     /** The client has the cluster's key but no operator's, so a flaw in the web server gives nobody those rights. */
-    WebSession(WebSettings settings, Uid node, Address nodeAddress, Path dataFolder, HttpPort port) throws IOException {
+    WebSession(WebSettings settings, Uid node, Address nodeAddress, Path dataFolder, HttpPort port, String url)
+            throws IOException {
         Uid uid = new Uid(new SecureRandom().nextLong() | 1);
         ClientSettings clientSettings = new ClientSettings(
                 settings.cluster(),
@@ -47,10 +49,12 @@ final class WebSession implements AutoCloseable {
         // The node itself reports whatever the client would.
         client = GavelClient.open(bind, settings.discoveryPort(), peers, clientSettings, admission, news -> {});
         model = LiveModel.start(client);
-        announcer = new Announcer(url -> client.announceWebAddress(node, url));
+        announcer = new Announcer(url, () -> client.announceWebAddress(node, url));
         String joinCode = JoinCode.of(settings.key());
         routes.addAll(
                 new WebApi(model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused).routes());
+        pictures = WebPictures.open(dataFolder, client, model::directory, () -> url);
+        routes.addAll(pictures.routes());
     }
 
     private static BindAddress presentAddress(BindAddress atStart, Address nodeAddress) throws IOException {
@@ -82,13 +86,14 @@ final class WebSession implements AutoCloseable {
         return client;
     }
 
-    void announce(String url) {
-        announcer.check(model.event(), url, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    void announce() {
+        announcer.check(model.event(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
     @Override
     public void close() {
         streamThread.shutdownNow();
+        pictures.close();
         client.close();
     }
 }
