@@ -89,13 +89,14 @@ public final class GavelNode {
     /** How the names of the jar's entries begin that any run needs: our own, then the libraries'. */
     private static final List<String> NEEDED = List.of("org/gavel/protocol/", "org/gavel/node/", "logback.xml", "META-INF/", "ch/qos/logback/", "org/slf4j/", "com/google/", "picocli/");
     private static final List<String> NEEDED_BY_CLIENTS = List.of("org/jline/", "org/HdrHistogram/", "org/apache/commons/", "org/dhatim/", "com/fasterxml/", "org/codehaus/", "com/github/rzymek/", "net/coobird/");
-    private static final String DRIVER = "org/postgresql/";
+    /** A node keeps these libraries in memory only if it has the option that uses them. */
+    private static final Map<String, String> NEEDED_BY_OPTION = Map.of("catalogue", "org/postgresql/", "web", "org/eclipse/jetty/");
 
     private GavelNode() { }
 
     public static void main(String[] args) {
-        boolean database = isNode(args) && usesDatabase(args);
-        if (!ProgramInMemory.run(GavelNode.class, args, entry -> isNeeded(entry, isNode(args)) || database && entry.startsWith(DRIVER))) {
+        List<String> optional = NEEDED_BY_OPTION.keySet().stream().filter(option -> isNode(args) && hasOption(option, args)).map(NEEDED_BY_OPTION::get).toList();
+        if (!ProgramInMemory.run(GavelNode.class, args, entry -> isNeeded(entry, isNode(args)) || optional.stream().anyMatch(entry::startsWith))) {
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), System.getProperty("os.name")).ifPresent(context.lines()::err);
             System.exit(run(context, RepeatedCommand.decode(SystemText.arguments(args))));
@@ -107,11 +108,11 @@ public final class GavelNode {
         return NEEDED.stream().anyMatch(entry::startsWith) || !byNode && NEEDED_BY_CLIENTS.stream().anyMatch(entry::startsWith);
     }
 
-    /** Returns whether a node has a catalogue, from its command line or its settings. Only then is the driver kept in memory. */
-    private static boolean usesDatabase(String... args) {
+    /** Returns whether a node has the option, from its command line or its settings. */
+    private static boolean hasOption(String name, String... args) {
         try {
-            return Arrays.stream(args).anyMatch(word -> word.matches("(?i)--catalogue(=.*)?"))
-                    || new Settings(System.getenv(), System.getProperty("os.name"), SystemText.home(), args).all().containsKey("catalogue");
+            return Arrays.stream(args).anyMatch(word -> word.matches("(?i)--" + name + "(=.*)?"))
+                    || new Settings(System.getenv(), System.getProperty("os.name"), SystemText.home(), args).all().containsKey(name);
         } catch (CliException e) {
             return false; // the run itself reports the unusable settings
         }

@@ -68,12 +68,12 @@ final class Cluster {
     private static Problem problem(GuestRefusal refusal) {
         String detail = refusal.getMessage();
         return switch (refusal.kind()) {
-            case UNKNOWN_SALE -> new Problem(404, "no-such-sale", detail);
-            case UNKNOWN_LOT -> new Problem(404, "no-such-lot", detail);
-            case SALE_OVER -> new Problem(409, "sale-over", detail);
-            case BLOCKED -> new Problem(403, "blocked", detail);
-            case KEY_REUSED -> new Problem(422, "key-reused", detail);
-            case CHECK_IN_REFUSED -> new Problem(409, "check-in-refused", detail);
+            case UNKNOWN_SALE -> Problem.ofMessage(404, "no-such-sale", detail);
+            case UNKNOWN_LOT -> Problem.ofMessage(404, "no-such-lot", detail);
+            case SALE_OVER -> Problem.ofMessage(409, "sale-over", detail);
+            case BLOCKED -> Problem.ofMessage(403, "blocked", detail);
+            case KEY_REUSED -> Problem.ofMessage(422, "key-reused", detail);
+            case CHECK_IN_REFUSED -> Problem.ofMessage(409, "check-in-refused", detail);
         };
     }
 }

@@ -1,6 +1,8 @@
 package org.gavel.node.web.api;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.node.web.http.Call;
@@ -39,16 +41,29 @@ final class Credentials {
 
     /** Returns the guest whose token the call carries. A valid token is never slowed down by others' mistakes. */
     CompletableFuture<GuestView> guest(Call call) {
+        return cluster.await(call, model.guest(token(call)))
+                .thenApply(guest -> guest.orElseThrow(() -> {
+                    mistakes.take(call.address());
+                    return unauthorized("unknown-token", "This token is not known here. Check in again.");
+                }));
+    }
+
+    /** Returns a check that fails once the call's token has been revoked, for a stream that outlasts the token. */
+    BooleanSupplier staysValid(Call call) {
+        String token = token(call);
+        return () -> model.guest(token)
+                .exceptionally(failure -> Optional.empty())
+                .getNow(Optional.empty())
+                .isPresent();
+    }
+
+    private static String token(Call call) {
         String header = call.header(AUTHORIZATION);
         Matcher bearer = BEARER.matcher(header == null ? "" : header);
         if (!bearer.matches()) {
             throw unauthorized("token-required", "Check in first, and send the header 'Authorization: Bearer TOKEN'.");
         }
-        return cluster.await(call, model.guest(bearer.group(1)))
-                .thenApply(guest -> guest.orElseThrow(() -> {
-                    mistakes.take(call.address());
-                    return unauthorized("unknown-token", "This token is not known here. Check in again.");
-                }));
+        return bearer.group(1);
     }
 
     /** Admits a call to what all guests may see. It returns the guest, or null if the call carries no token. */

@@ -62,8 +62,7 @@ final class GuestRoutes {
         try {
             return Names.parse(typed == null ? "" : typed);
         } catch (IllegalArgumentException e) {
-            String mistake = e.getMessage();
-            throw new Problem(400, "bad-name", Character.toUpperCase(mistake.charAt(0)) + mistake.substring(1) + ".");
+            throw Problem.ofMessage(400, "bad-name", e.getMessage());
         }
     }
 

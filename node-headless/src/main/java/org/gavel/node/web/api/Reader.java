@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.gavel.node.web.http.Event;
 import org.gavel.node.web.http.EventSink;
 import org.gavel.node.web.view.Account;
@@ -20,7 +21,7 @@ final class Reader {
 
     private final EventSink sink;
     private final InetAddress address;
-    private final GuestView guest;
+    private final Owner owner;
     private final String onlySale;
     private final Map<String, SaleView> sentSales = new HashMap<>();
     private final Map<String, Long> resumeAfter;
@@ -31,20 +32,23 @@ final class Reader {
     /** Says where {@link #catchUp} goes on after a wait, so that one busy sale cannot crowd out the rest. */
     private int step;
 
+    /** Is the guest whose token opened a stream. */
+    record Owner(GuestView guest, BooleanSupplier isSignedIn) {}
+
     /**
      * Creates a reader.
      *
-     * @param guest the owner of the stream's token, or null
+     * @param owner the owner of the stream's token, or null
      * @param onlySale the ID of the one sale to follow, or null for all
      * @param resumeAfter the seq up to which the client knows each sale
      */
-    Reader(EventSink sink, InetAddress address, GuestView guest, String onlySale, Map<String, Long> resumeAfter) {
+    Reader(EventSink sink, InetAddress address, Owner owner, String onlySale, Map<String, Long> resumeAfter) {
         this.sink = sink;
         this.address = address;
-        this.guest = guest;
+        this.owner = owner;
         this.onlySale = onlySale;
         this.resumeAfter = new HashMap<>(resumeAfter);
-        accountDue = guest != null;
+        accountDue = owner != null;
     }
 
     EventSink sink() {
@@ -57,9 +61,10 @@ final class Reader {
 
     /** Sends what is new, for as long as the client takes it without a wait. */
     void catchUp(Round round) {
-        accountDue |= guest != null && round.hasAccountChanged(guest);
+        accountDue |= owner != null && round.hasAccountChanged(owner.guest());
         beatDue |= round.isBeatDue();
-        if (onlySale != null && !round.saleIds().contains(onlySale)) {
+        boolean saleIsGone = onlySale != null && !round.saleIds().contains(onlySale);
+        if (saleIsGone || accountDue && !owner.isSignedIn().getAsBoolean()) {
             sink.close();
             return;
         }
@@ -116,7 +121,7 @@ final class Reader {
         if (!accountDue) {
             return true;
         }
-        Account account = round.account(guest);
+        Account account = round.account(owner.guest());
         if (!account.equals(sentAccount)
                 && !sink.send(new Event("me", null, Responses.account(account).toString()))) {
             return false;

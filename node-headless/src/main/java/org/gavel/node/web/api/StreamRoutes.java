@@ -58,6 +58,7 @@ final class StreamRoutes {
     }
 
     private Reply open(Call call, GuestView guest, String onlySale, Map<String, Long> positions) {
-        return Reply.events(sink -> streams.add(new Reader(sink, call.address(), guest, onlySale, positions)));
+        Reader.Owner owner = guest == null ? null : new Reader.Owner(guest, credentials.staysValid(call));
+        return Reply.events(sink -> streams.add(new Reader(sink, call.address(), owner, onlySale, positions)));
     }
 }

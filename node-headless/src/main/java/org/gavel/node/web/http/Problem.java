@@ -1,6 +1,7 @@
 package org.gavel.node.web.http;
 
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.eclipse.jetty.http.HttpStatus;
 import org.gavel.protocol.wire.Json;
@@ -23,6 +24,12 @@ public final class Problem extends RuntimeException {
         super(detail, null, false, false);
         this.status = status;
         this.code = code;
+    }
+
+    /** Creates a problem from a message that was written for a terminal, without a capital or a full stop. */
+    public static Problem ofMessage(int status, String code, String message) {
+        String sentence = message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1);
+        return new Problem(status, code, sentence.endsWith(".") ? sentence : sentence + ".");
     }
 
     /** Refuses a request that is malformed. */
