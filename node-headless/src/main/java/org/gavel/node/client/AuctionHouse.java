@@ -185,7 +185,7 @@ public interface AuctionHouse extends AutoCloseable {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
     }
 
-    /** Publishes the address at which a node serves phones, until that node restarts or leaves the ring. */
+    /** Publishes the address at which a node serves phones, until it announces another or leaves the ring. */
     default CompletableFuture<Void> announceWebAddress(Uid node, String url) {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
     }

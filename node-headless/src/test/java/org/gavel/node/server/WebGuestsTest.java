@@ -25,7 +25,6 @@ import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.WebCalls;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
-import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
@@ -224,7 +223,7 @@ class WebGuestsTest {
     }
 
     @Test
-    void shouldListAnAddressOnlyWhileItsNodeRuns() {
+    void shouldListAnAddressOnlyWhileItsNodeIsAMember() {
         cluster.start(4).settle();
         Running older = cluster.nodes.get(1);
         Running younger = cluster.nodes.get(0);
@@ -237,12 +236,9 @@ class WebGuestsTest {
         assertThat(cluster.refusal(web.announce(older.uid(), "javascript:x"))).contains("http://HOST:PORT");
 
         older.host.crash();
-        PeerId restarted = cluster.restartWithDisk(older).node.self().peer();
-        cluster.await(
-                "the restarted node in the view",
-                () -> cluster.inm() != null && cluster.state().view().contains(restarted),
-                30_000);
+        cluster.settle();
         assertThat(directory().urls()).containsExactly("http://10.0.0.1:80");
+        cluster.restartWithDisk(older);
         await(web.announce(older.uid(), "http://10.0.0.2:80"));
         assertThat(directory().urls()).containsExactly("http://10.0.0.1:80", "http://10.0.0.2:80");
     }

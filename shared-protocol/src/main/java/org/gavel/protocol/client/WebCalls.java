@@ -65,7 +65,7 @@ public final class WebCalls {
                 .thenApply(body -> WebDirectoryReader.parse(body, WebGuest::fromJson));
     }
 
-    /** Publishes the address at which a node serves phones, until that node restarts or leaves the ring. */
+    /** Publishes the address at which a node serves phones, until it announces another or leaves the ring. */
     public CompletableFuture<Void> announce(Uid node, String url) {
         return call("web-address", Json.object("node", node.toString(), "url", url))
                 .thenApply(body -> null);

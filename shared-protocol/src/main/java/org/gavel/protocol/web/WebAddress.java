@@ -10,7 +10,7 @@ import org.gavel.protocol.wire.MalformedException;
 /**
  * Where a member of the ring serves phones.
  *
- * @param incarnation the start of the node that serves there; a restarted node has to announce its address again
+ * @param incarnation the incarnation that serves there; a later one has to announce its address again
  * @param url the address without a path, such as {@code http://192.168.1.20:8080}
  */
 public record WebAddress(Uid node, long incarnation, String url) {

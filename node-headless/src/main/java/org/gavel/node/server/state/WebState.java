@@ -87,7 +87,7 @@ public final class WebState {
         return new PeerId(address.node(), address.incarnation());
     }
 
-    /** Drops the addresses of the nodes that have left the ring or were restarted. */
+    /** Drops the addresses of the incarnations that have left the ring. */
     void onView(RingView view) {
         if (addresses.keySet().removeIf(node -> !view.contains(node))) {
             nextVersion();
