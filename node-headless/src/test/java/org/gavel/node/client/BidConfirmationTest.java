@@ -2,7 +2,9 @@ package org.gavel.node.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.client.Quote;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +27,30 @@ class BidConfirmationTest {
                 .contains(Money.format(minimumCents))
                 .doesNotContain("lead");
         assertThat(caution.question()).contains(Money.format(amountCents)).endsWith("?");
+    }
+
+    @Test
+    void shouldAskAboutAMaximumOnlyAboveTheStatedAmount() {
+        Quote winning = new Quote(12_500, 13_000, true, 20_000L, null);
+        long limitCents = BidConfirmation.confirmAboveCents(13_000);
+
+        assertThat(BidConfirmation.before(BidKind.MAXIMUM, limitCents, winning)).isEmpty();
+        assertThat(BidConfirmation.before(BidKind.MAXIMUM, limitCents + 1, winning))
+                .contains(new BidConfirmation(
+                        "1300.01 is more than ten times the asking price of 130.00.", "Bid up to 1300.01 anyway?"));
+    }
+
+    @Test
+    void shouldNotAskBeforeAMaximumIsLowered() {
+        assertThat(BidConfirmation.before(BidKind.MAXIMUM, 50_000, new Quote(100, 200, true, 90_000L, null)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldAlwaysAskBeforeBuyingNow() {
+        assertThat(BidConfirmation.before(BidKind.BUY_NOW, 900, new Quote(500, 500, false, null, 900L)))
+                .map(BidConfirmation::question)
+                .contains("Buy it now for 9.00?");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.Participant;
@@ -33,7 +34,10 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         LotInfo lot = command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot());
         boolean open = lot != null && lot.isOpen();
         return switch (command.type()) {
-            case "bid" -> open && command.paddle() != 0 ? beforeBid(command, lot, sale, guests) : Optional.empty();
+            case "bid", "maximum", "buy-now" -> {
+                boolean possible = open && (command.bidKind() == BidKind.BID || sale.takesMaximums());
+                yield possible && command.paddle() != 0 ? beforeBid(command, lot, sale, guests) : Optional.empty();
+            }
             case "sold" -> open && sale.way().equals(SaleWay.LIVE.word()) ? beforeHammer(lot) : Optional.empty();
             case "end" -> beforeEnd(command, sale);
             default -> Optional.empty();
@@ -44,7 +48,12 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
             SaleWord bid, LotInfo lot, SaleInfo sale, Map<Integer, String> guests) {
         List<String> doubts = new ArrayList<>();
         boolean hasAskingPrice = lot.priceCents() > 0;
-        if (hasAskingPrice && bid.amountCents() >= ASKING_PRICE_FACTOR * lot.minimumCents()) {
+        if (bid.bidKind() == BidKind.BUY_NOW) {
+            if (!Long.valueOf(bid.amountCents()).equals(lot.buyNowCents())) {
+                return Optional.empty(); // The sale rejects it and says why.
+            }
+            doubts.add("This sells the lot at once, and 'undo' cannot take it back.");
+        } else if (hasAskingPrice && bid.amountCents() >= ASKING_PRICE_FACTOR * lot.minimumCents()) {
             doubts.add(Money.format(bid.amountCents()) + " is at least ten times the asking price of "
                     + Money.format(lot.minimumCents()) + ".");
         }
@@ -57,9 +66,15 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         if (isStranger(bid.paddle(), sale, guests.keySet())) {
             doubts.add("Paddle " + bid.paddle() + " was never handed out.");
         }
-        String text = String.join(" ", doubts) + " Record " + Money.format(bid.amountCents()) + " by paddle "
-                + bid.paddle() + " on lot " + lot.lot() + "?";
-        return doubts.isEmpty() ? Optional.empty() : Optional.of(new ClerkQuestion(text, "Record the bid", bid));
+        String noun =
+                switch (bid.bidKind()) {
+                    case BID -> "bid";
+                    case MAXIMUM -> "maximum";
+                    case BUY_NOW -> "purchase";
+                };
+        String text = String.join(" ", doubts) + " Record " + (bid.bidKind() == BidKind.BID ? "" : "a " + noun + " of ")
+                + Money.format(bid.amountCents()) + " by paddle " + bid.paddle() + " on lot " + lot.lot() + "?";
+        return doubts.isEmpty() ? Optional.empty() : Optional.of(new ClerkQuestion(text, "Record the " + noun, bid));
     }
 
     /**

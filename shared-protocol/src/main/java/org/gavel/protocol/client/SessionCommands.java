@@ -44,7 +44,7 @@ final class SessionCommands {
         this.auctionId = auctionId;
         session = context.host().random();
         this.attachment = attachment;
-        unansweredBids = new UnansweredBids(auctionId, context.settings().bidder(), session);
+        unansweredBids = new UnansweredBids(auctionId, session);
         timers = new Timers<>(context.host(), timer -> onSweep());
         resends = new ResendPace(context.host(), session, this::resendFrom);
     }

@@ -3,7 +3,6 @@ package org.gavel.protocol.client;
 import org.gavel.protocol.auction.BidDetails;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.ReasonCode;
-import org.gavel.protocol.identity.Uid;
 
 /**
  * What became of a session's bids whose answers can come no more, since the auction's group is gone: its result tells most of it. It names the command that made
@@ -11,7 +10,6 @@ import org.gavel.protocol.identity.Uid;
  */
 final class UnansweredBids {
     private final String auctionId;
-    private final Uid bidder;
     private final long session;
     /** The highest that is known to be accepted: a later one of this session that offers no more was rejected. */
     private long acceptedCents;
@@ -19,9 +17,8 @@ final class UnansweredBids {
     private long acceptedSequence;
 
     /** @param session its number, as in the auction's log */
-    UnansweredBids(String auctionId, Uid bidder, long session) {
+    UnansweredBids(String auctionId, long session) {
         this.auctionId = auctionId;
-        this.bidder = bidder;
         this.session = session;
     }
 
@@ -56,8 +53,7 @@ final class UnansweredBids {
         boolean wouldHaveWon = amountCents > result.priceCents() || amountCents == result.priceCents() && !result.isTied();
         boolean notTaken = switch (kind) {
             case BID -> wouldHaveWon || amountCents <= acceptedCents && sequence > acceptedSequence;
-            // The winner may have changed a maximum without a trace.
-            case MAXIMUM -> wouldHaveWon && !result.leader().equals(bidder.toString());
+            case MAXIMUM -> result.bids() == 0; // It may have been set and lowered again, which leaves no trace.
             case BUY_NOW -> true;
         };
         return notTaken ? Outcome.tooLate(ReasonCode.BID_NOT_TAKEN.with(auctionId), result.priceCents()) : null;

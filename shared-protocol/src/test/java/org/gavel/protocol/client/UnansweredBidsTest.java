@@ -2,6 +2,8 @@ package org.gavel.protocol.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.protocol.auction.BidKind.BID;
+import static org.gavel.protocol.auction.BidKind.BUY_NOW;
+import static org.gavel.protocol.auction.BidKind.MAXIMUM;
 
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
@@ -10,8 +12,7 @@ class UnansweredBidsTest {
     private static final long SESSION = 0x77;
     private static final long OTHER = 0x88;
 
-    private static final Uid BIDDER = new Uid(0xb);
-    private final UnansweredBids bids = new UnansweredBids("lamp-1", BIDDER, SESSION);
+    private final UnansweredBids bids = new UnansweredBids("lamp-1", SESSION);
 
     @Test
     void shouldKnowTheWinningBid() {
@@ -57,6 +58,29 @@ class UnansweredBidsTest {
     @Test
     void shouldLeaveOtherCommandsAlone() {
         assertThat(bids.judge(1, null, 0, closed(SESSION, 1, 500))).isNull();
+    }
+
+    @Test
+    void shouldKnowOfAMaximumOnlyThatItWon() {
+        Outcome told = bids.judge(1, MAXIMUM, 900, closed(SESSION, 1, 500));
+        assertThat(new BidResult(0, told).winning()).isTrue();
+        assertThat(told.json()).doesNotContain("900");
+        assertThat(bids.judge(2, MAXIMUM, 900, closed(OTHER, 1, 500))).as("it may have been lowered again").isNull();
+        assertThat(bids.judge(3, BID, 400, closed(OTHER, 1, 500))).as("a maximum is no accepted bid of its amount").isNull();
+    }
+
+    @Test
+    void shouldAlwaysKnowWhatBecameOfABuyNow() {
+        assertThat(bids.judge(1, BUY_NOW, 400, closed(OTHER, 1, 500)).isRejected()).isTrue();
+        assertThat(bids.judge(2, BUY_NOW, 500, closed(SESSION, 2, 500)).isRejected()).isFalse();
+    }
+
+    @Test
+    void shouldNotRejectABidThatMayHaveTiedWithAMaximum() {
+        Outcome tied = Outcome.closedBy(Outcome.of("{\"state\":\"closed\",\"priceCents\":500,\"bids\":3,\"tied\":true}"));
+        AuctionEvent closed = new AuctionEvent("lamp-1", 9, 0, tied, false, "closed");
+        assertThat(bids.judge(1, BID, 500, closed)).isNull();
+        assertThat(bids.judge(2, BID, 501, closed).isRejected()).isTrue();
     }
 
     private static AuctionEvent closed(long session, long sequence, long priceCents) {

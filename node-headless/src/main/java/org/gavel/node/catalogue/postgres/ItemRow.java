@@ -29,7 +29,9 @@ record ItemRow(Item item, String owner, List<String> unreadable) {
                 row.getString("description"),
                 Objects.requireNonNullElse(cents(row, "start_price_cents", unreadable), 0L),
                 Objects.requireNonNullElse(cents(row, "increment_cents", unreadable), DEFAULT_INCREMENT_CENTS),
-                cents(row, "reserve_cents", unreadable));
+                cents(row, "reserve_cents", unreadable),
+                null,
+                cents(row, ItemTable.BUY_NOW, unreadable));
         return new ItemRow(item, Objects.requireNonNullElse(row.getString("owner"), ""), unreadable);
     }
 

@@ -8,6 +8,9 @@ import java.util.Set;
 
 /** The shape of {@code gavel_items}, which may be somebody else's table or view, with other column types. */
 final class ItemTable {
+    /** A table may lack this column and still be written, as long as no item has a buy-now price. */
+    static final String BUY_NOW = "buy_now_cents";
+
     private static final Set<String> INTEGERS = Set.of("smallint", "integer", "bigint");
     private static final Set<String> TEXTS = Set.of("text", "character varying");
     private static final List<String> AMOUNTS = List.of("start_price_cents", "increment_cents", "reserve_cents");
@@ -44,11 +47,16 @@ final class ItemTable {
         return types.containsKey("owner");
     }
 
+    boolean hasBuyNow() {
+        return types.containsKey(BUY_NOW);
+    }
+
     /** Returns a subquery named {@code item} with every column, as text or as a number. No value makes it fail. */
     String source() {
         return "(SELECT " + text("id") + " COLLATE \"C\" AS id, " + text("title") + " AS title, " + text("description")
                 + " AS description, " + text("owner") + " AS owner, "
-                + String.join(", ", AMOUNTS.stream().map(this::amount).toList()) + " FROM gavel_items) item";
+                + String.join(", ", AMOUNTS.stream().map(this::amount).toList()) + ", " + amount(BUY_NOW)
+                + " FROM gavel_items) item";
     }
 
     private String text(String column) {

@@ -19,6 +19,11 @@ import org.gavel.protocol.auction.Item;
  * the item's ID, because the rows of a view cannot always be locked.
  */
 public final class PostgresStore implements ItemStore, AutoCloseable {
+    private static final String DETAILS = "title, description, start_price_cents, increment_cents, reserve_cents";
+    /** One row of parameters, from which a statement selects the columns that the table has. */
+    private static final String GIVEN = "(VALUES (?, ?, ?, ?, ?::bigint, ?::bigint, ?, nullif(?, ''))) item (" + DETAILS
+            + ", " + ItemTable.BUY_NOW + ", id, owner)";
+
     private final Transactions transactions;
     private final RowScanner scanner;
     /** Is the shape of the items if all calls share one transaction, and null otherwise. */
@@ -151,47 +156,68 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     @Override
     public Status add(Item item, String owner) throws StoreException {
         return write((sql, items) -> {
-            String columns = "title, description, start_price_cents, increment_cents, reserve_cents, id";
-            String stored = items.hasOwner() ? columns + ", owner" : columns;
+            if (lacksColumn(items, item)) {
+                sql.rollBack(); // An import adds all of its items or none.
+                return Status.NO_BUY_NOW_COLUMN;
+            }
+            String stored = "id, " + written(items) + (items.hasOwner() ? ", owner" : "");
             int added = sql.update(
-                    "INSERT INTO gavel_items (" + stored + ") SELECT " + stored
-                            + " FROM (VALUES (?, ?, ?, ?, ?::bigint, ?, nullif(?, ''))) item (" + columns + ", owner)"
+                    "INSERT INTO gavel_items (" + stored + ") SELECT " + stored + " FROM " + GIVEN
                             + " WHERE NOT EXISTS (SELECT FROM gavel_items WHERE id = item.id)"
                             + " AND NOT EXISTS (SELECT FROM gavel_results WHERE item_id = item.id)"
                             + " ON CONFLICT DO NOTHING",
-                    Stream.concat(Arrays.stream(values(item)), Stream.of(owner)).toArray());
+                    values(item, owner));
             return added > 0 ? Status.DONE : Status.EXISTS;
         });
     }
 
     @Override
     public Status edit(Item item, String requiredOwner) throws StoreException {
-        return change(
-                item.id(),
-                requiredOwner,
-                "UPDATE gavel_items SET title = ?, description = ?, start_price_cents = ?, increment_cents = ?,"
-                        + " reserve_cents = ? WHERE id = ?",
-                values(item));
+        return change(item.id(), requiredOwner, (sql, items) -> {
+            if (lacksColumn(items, item)) {
+                return Status.NO_BUY_NOW_COLUMN;
+            }
+            sql.update(
+                    "UPDATE gavel_items SET (" + written(items) + ") = (SELECT " + written(items) + " FROM " + GIVEN
+                            + ") WHERE id = ?",
+                    Stream.concat(Arrays.stream(values(item, "")), Stream.of(item.id()))
+                            .toArray());
+            return Status.DONE;
+        });
     }
 
     @Override
     public Status remove(String itemId, String requiredOwner) throws StoreException {
-        return change(itemId, requiredOwner, "DELETE FROM gavel_items WHERE id = ?", itemId);
+        return change(itemId, requiredOwner, (sql, items) -> {
+            sql.update("DELETE FROM gavel_items WHERE id = ?", itemId);
+            return Status.DONE;
+        });
     }
 
-    private static Object[] values(Item item) {
+    private static boolean lacksColumn(ItemTable items, Item item) {
+        return item.buyNowCents() != null && !items.hasBuyNow();
+    }
+
+    /** Returns the columns that an edit may change. */
+    private static String written(ItemTable items) {
+        return items.hasBuyNow() ? DETAILS + ", " + ItemTable.BUY_NOW : DETAILS;
+    }
+
+    /** Returns the parameters of {@link #GIVEN}. */
+    private static Object[] values(Item item, String owner) {
         return new Object[] {
             item.title(),
             item.description(),
             item.startPriceCents(),
             item.incrementCents(),
             item.reserveCents(),
-            item.id()
+            item.buyNowCents(),
+            item.id(),
+            owner
         };
     }
 
-    private Status change(String itemId, String requiredOwner, String statement, Object... parameters)
-            throws StoreException {
+    private Status change(String itemId, String requiredOwner, Write change) throws StoreException {
         return write((sql, items) -> {
             sql.lock(itemId);
             List<ItemRow> rows = rows(sql, items, itemId);
@@ -205,11 +231,11 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
             if (requiredOwner != null && !rows.stream().map(ItemRow::owner).allMatch(requiredOwner::equals)) {
                 return Status.NOT_OWNER;
             }
-            sql.update(statement, parameters);
+            Status status = change.run(sql, items);
             if (scanner.latest().ids().contains(itemId)) {
                 scanner.scan(sql); // A repaired row is listed at once.
             }
-            return Status.DONE;
+            return status;
         });
     }
 

@@ -18,7 +18,8 @@ public final class Schema {
               start_price_cents bigint NOT NULL,
               increment_cents bigint,
               reserve_cents bigint,
-              owner text)""";
+              owner text,
+              buy_now_cents bigint)""";
     private static final String RESULTS =
             """
             CREATE TABLE gavel_results (

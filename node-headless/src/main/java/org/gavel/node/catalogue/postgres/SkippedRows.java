@@ -30,7 +30,9 @@ public final class SkippedRows {
             "start_price_cents IS NULL",
             isNoAmount("start_price_cents", 0),
             isNoAmount("increment_cents", 1),
-            isNoAmount("reserve_cents", 0));
+            isNoAmount("reserve_cents", 0),
+            isNoAmount(ItemTable.BUY_NOW, 1),
+            ItemTable.BUY_NOW + " < greatest(start_price_cents, reserve_cents)");
 
     /** One invalid row and what is wrong with it. */
     public record Skipped(String id, String reason) {}

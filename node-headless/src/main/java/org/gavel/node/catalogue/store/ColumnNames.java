@@ -8,6 +8,7 @@ public final class ColumnNames {
     public static String in(String complaint) {
         return complaint
                 .replaceFirst("^startPriceCents", "start_price_cents")
+                .replaceFirst("^buyNowCents", "buy_now_cents")
                 .replaceFirst("^(increment|reserve)Cents", "$1_cents");
     }
 }

@@ -30,7 +30,9 @@ public interface ItemStore {
         /** The item belongs to another user. */
         NOT_OWNER,
         /** The items cannot be written, for example because they are a view. */
-        READ_ONLY
+        READ_ONLY,
+        /** The item has a buy-now price, but the table has no column for it. */
+        NO_BUY_NOW_COLUMN
     }
 
     /**
@@ -72,11 +74,12 @@ public interface ItemStore {
      */
     String once(String requestId, StoreExecutor.Call<String> work) throws StoreException;
 
-    /** Adds an item. Returns DONE, EXISTS (also if only a result with this ID is left) or READ_ONLY. */
+    /** Adds an item. Returns DONE, EXISTS (also if only a result with this ID is left), or why it cannot be stored. */
     Status add(Item item, String owner) throws StoreException;
 
     /**
-     * Replaces the item with the same ID. Returns DONE, MISSING, CLAIMED, SOLD, NOT_OWNER or READ_ONLY.
+     * Replaces the item with the same ID. Returns DONE, MISSING, CLAIMED, SOLD, NOT_OWNER, or why it cannot be
+     * stored.
      *
      * @param requiredOwner the user who must own the item, or null if anybody's item may be changed
      */

@@ -10,6 +10,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
@@ -153,7 +154,17 @@ final class ClusterReporter {
 
     AuctionInfo auction(DirectoryEntry auction) {
         SaleTerms sale = auction.assignment().item().sale();
-        return sale == null ? info(auction) : info(auction).withWay(sale.way().word());
+        return sale == null
+                ? withBuyNow(info(auction), auction)
+                : info(auction).withWay(sale.way().word());
+    }
+
+    /** Adds the buy-now price, once the auction's nodes have reported bids that leave it on offer. */
+    private static AuctionInfo withBuyNow(AuctionInfo info, DirectoryEntry auction) {
+        return auction.stage().isOver() || !info.isReported()
+                ? info
+                : info.withBuyNow(
+                        PriceRules.of(auction.assignment().item()).buyNowOffer(info.bids(), info.priceCents()));
     }
 
     private AuctionInfo info(DirectoryEntry auction) {

@@ -124,6 +124,9 @@ final class StoreChanges {
             case SOLD -> REFUSED + item + " was sold and cannot be changed";
             case NOT_OWNER -> REFUSED + item + " is not yours; only its owner or an operator can change it";
             case READ_ONLY -> REFUSED + "the database's items are read-only; change them where they come from";
+            case NO_BUY_NOW_COLUMN ->
+                REFUSED + item + " has a buy-now price, but the database has no column for it; add one with "
+                        + "'ALTER TABLE gavel_items ADD buy_now_cents bigint'";
         };
     }
 }

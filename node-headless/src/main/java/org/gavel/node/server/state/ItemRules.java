@@ -26,7 +26,7 @@ final class ItemRules {
             return importAll(list.items(), owner);
         }
         if (change instanceof ItemChange.Edit edit) {
-            stock.replace(edit.edit().applyTo(changeable(edit.itemId(), owner)));
+            stock.replace(valid(edit.edit().applyTo(changeable(edit.itemId(), owner))));
         } else {
             stock.withdraw(
                     changeable(((ItemChange.Remove) change).itemId(), owner).id());
@@ -39,10 +39,7 @@ final class ItemRules {
         for (int attempt = 2; add.derivedId() && isTaken(item); attempt++) {
             item = NewItem.numbered(add.item(), attempt);
         }
-        if (item.complaint().isPresent()) {
-            throw new IllegalArgumentException(item.complaint().get());
-        }
-        if (isTaken(item)) {
+        if (isTaken(valid(item))) {
             throw new IllegalArgumentException("an item '" + item.id() + "' already exists; choose another ID");
         }
         addAll(List.of(item), owner);
@@ -70,6 +67,13 @@ final class ItemRules {
                     + "; sell or remove some, or keep the items in a database");
         }
         stock.addAll(items, owner);
+    }
+
+    private static Item valid(Item item) {
+        if (item.complaint().isPresent()) {
+            throw new IllegalArgumentException(item.complaint().get());
+        }
+        return item;
     }
 
     private boolean isTaken(Item item) {

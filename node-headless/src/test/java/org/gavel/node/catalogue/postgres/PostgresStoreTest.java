@@ -101,6 +101,32 @@ class PostgresStoreTest {
     }
 
     @Test
+    void shouldSkipARowWhoseBuyNowPriceIsTooLow() throws Exception {
+        postgres.execute(
+                """
+                INSERT INTO gavel_items (id, title, start_price_cents, reserve_cents, buy_now_cents) VALUES
+                  ('a', 'Good', 5, 9, 9), ('b', 'Below start', 5, null, 4), ('c', 'Below reserve', 5, 9, 8),
+                  ('d', 'Free', 0, null, 0)""");
+
+        assertThat(store.skippedRows().reported())
+                .hasSize(3)
+                .contains(new SkippedRows.Skipped("d", "buy_now_cents is 0; write cents, 1 or more"));
+        assertThat(search("")).containsExactly("a");
+    }
+
+    @Test
+    void shouldWriteATableWithoutTheBuyNowColumnButNeverDropAPrice() throws Exception {
+        postgres.execute("ALTER TABLE gavel_items DROP buy_now_cents");
+        Item dearer = LAMP.withPrices(5_000L, null);
+
+        assertThat(store.add(LAMP.withBuyNow(9_000L), "")).isEqualTo(Status.NO_BUY_NOW_COLUMN);
+        assertThat(store.add(LAMP, "")).isEqualTo(Status.DONE);
+        assertThat(store.edit(dearer, null)).isEqualTo(Status.DONE);
+        assertThat(store.edit(LAMP.withBuyNow(9_000L), null)).isEqualTo(Status.NO_BUY_NOW_COLUMN);
+        assertThat(store.find("lamp").orElseThrow().item()).isEqualTo(dearer);
+    }
+
+    @Test
     void shouldReadAViewWithOtherTypesAndNeverWriteThroughIt() throws Exception {
         postgres.execute(
                 """

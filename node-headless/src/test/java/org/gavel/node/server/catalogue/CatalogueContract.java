@@ -84,6 +84,23 @@ public abstract class CatalogueContract {
     }
 
     @Test
+    protected void shouldKeepTheBuyNowPriceAtOrAboveTheOtherPrices() {
+        NewItem item = new NewItem("vase", "Vase", null, 10_00, 1_00, 20_00L, 30_00L);
+        await(catalogue().add(operator(), item));
+        await(catalogue().edit(operator(), "vase", new ItemEdit(null, null, 30_00L, null, null, false)));
+        assertThat(find("vase").buyNowCents()).isEqualTo(30_00);
+
+        assertThat(refusal(catalogue().edit(operator(), "vase", new ItemEdit(null, null, null, null, 30_01L, false))))
+                .contains("the buy-now price of 30.00 is below the reserve of 30.01");
+        assertThat(find("vase").reserveCents()).isEqualTo(20_00);
+
+        await(catalogue().edit(operator(), "vase", new ItemEdit(null, null, null, null, null, false, 45_00L, false)));
+        assertThat(find("vase").buyNowCents()).isEqualTo(45_00);
+        await(catalogue().edit(operator(), "vase", new ItemEdit(null, null, null, null, null, false, null, true)));
+        assertThat(find("vase").buyNowCents()).isNull();
+    }
+
+    @Test
     protected void shouldDeriveAnUnusedIdFromTheTitle() {
         assertThat(await(catalogue().add(operator(), titled("Zoë's oak table!"))))
                 .isEqualTo("zoes-oak-table");
