@@ -17,15 +17,15 @@ import org.gavel.node.text.FileTrouble;
 
 /** Decodes a picture file in bounded memory, by skipping rows and columns of a large one. */
 final class PictureDecoder {
-    /** This leaves more than the large size to average from, and takes at most 41 MB at four bytes per pixel. */
-    static final int SIDE_PIXELS_MAX = 3_200;
+    /** An ordinary phone photo is decoded whole, because skipping pixels distorts fine patterns. It takes 52 MB. */
+    private static final int DECODED_PIXELS_MAX = 13_000_000;
 
     /** The largest phone cameras have 200 megapixels. The limit bounds the time that one file can take. */
     private static final long PIXELS_MAX = 250_000_000;
     /** A progressive JPEG is held in full while it is decoded, at up to 8 bytes per pixel outside the heap. */
     private static final long PROGRESSIVE_PIXELS_MAX = 64_000_000;
     /** The limit of the JPEG format. It bounds the decoder's row buffers. */
-    private static final int SOURCE_SIDE_PIXELS_MAX = 65_535;
+    private static final int SIDE_PIXELS_MAX = 65_535;
 
     private static final long MEGAPIXEL = 1_000_000;
     /** The JPEG decoder fills what is missing with grey, and only warns. Its other warnings are harmless. */
@@ -93,12 +93,11 @@ final class PictureDecoder {
         reader.setInput(in, true, true);
         int width = reader.getWidth(0);
         int height = reader.getHeight(0);
-        int side = Math.max(width, height);
-        if ((long) width * height > pixelsMax || side > SOURCE_SIDE_PIXELS_MAX) {
+        if ((long) width * height > pixelsMax || Math.max(width, height) > SIDE_PIXELS_MAX) {
             throw new PictureException("the picture is too large (" + width + " x " + height
                     + " pixels); export it with at most " + pixelsMax / MEGAPIXEL + " megapixels");
         }
-        int step = (side + SIDE_PIXELS_MAX - 1) / SIDE_PIXELS_MAX;
+        int step = (int) Math.ceil(Math.sqrt((double) width * height / DECODED_PIXELS_MAX));
         ImageReadParam param = reader.getDefaultReadParam();
         param.setSourceSubsampling(step, step, 0, 0);
         return param;

@@ -27,7 +27,7 @@ record PictureMatches(Map<Path, List<String>> lotsByFile, List<String> problems)
                 lotsByFile.computeIfAbsent(file.get(), first -> new ArrayList<>()).add(lot.number());
                 fileByNumber.put(PictureFolder.plainNumber(lot.number()), file.get());
             } else if (target.isItem()) {
-                problems.add("the folder has no picture named " + lot.photo() + "; give the file instead of its folder");
+                problems.add("the folder has no picture named " + lot.photo() + "; give the file itself");
             } else if (lot.photo() != null) {
                 problems.add("lot " + lot.number() + ": the list names '" + lot.photo()
                         + "', which is not in the folder; add that file, or one named " + lot.number() + ".jpg");

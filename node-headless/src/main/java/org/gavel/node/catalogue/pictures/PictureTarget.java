@@ -40,7 +40,8 @@ record PictureTarget(String subject, List<Lot> lots, boolean isItem) {
 
     private static boolean isAvailable(AuctionHouse house, AuctionList firstPage, String id)
             throws InterruptedException {
-        AuctionList list = firstPage.hasMore() ? Waiting.on(house.list(ItemQuery.of(id, ItemQuery.LIMIT_MAX))) : firstPage;
+        AuctionList list =
+                firstPage.hasMore() ? Waiting.on(house.list(ItemQuery.of(id, ItemQuery.LIMIT_MAX))) : firstPage;
         return list.items().stream().map(ItemInfo::id).anyMatch(id::equals);
     }
 

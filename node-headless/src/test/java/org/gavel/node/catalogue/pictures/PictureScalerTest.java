@@ -131,9 +131,9 @@ class PictureScalerTest {
 
     @Test
     void shouldDecodeOnlySomePixelsOfALargePhoto() throws Exception {
-        BufferedImage decoded = PictureDecoder.decode(file(encode(quarters(9_000, 90), "jpeg")))
+        BufferedImage decoded = PictureDecoder.decode(file(encode(quarters(4_400, 3_000), "jpeg")))
                 .image();
-        assertThat(decoded.getWidth()).isBetween(PictureSize.LARGE.sidePixels(), PictureDecoder.SIDE_PIXELS_MAX);
+        assertThat(decoded.getWidth()).isEqualTo(2_200);
         assertQuarters(decoded, "RGBK");
     }
 
