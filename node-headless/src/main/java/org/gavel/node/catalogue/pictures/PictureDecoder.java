@@ -17,8 +17,10 @@ import org.gavel.node.text.FileTrouble;
 
 /** Decodes a picture file in bounded memory, by skipping rows and columns of a large one. */
 final class PictureDecoder {
-    /** An ordinary phone photo is decoded whole, because skipping pixels distorts fine patterns. It takes 52 MB. */
-    private static final int DECODED_PIXELS_MAX = 13_000_000;
+    /** An ordinary phone photo is decoded whole, because skipping pixels distorts fine patterns. It takes 39 MB. */
+    private static final int PHOTO_PIXELS_KEPT = 13_000_000;
+    /** Other pictures take up to 12 bytes per pixel to convert. A quarter of this still fills the large size. */
+    private static final int OTHER_PIXELS_KEPT = 6_600_000;
 
     /** The largest phone cameras have 200 megapixels. The limit bounds the time that one file can take. */
     private static final long PIXELS_MAX = 250_000_000;
@@ -76,19 +78,20 @@ final class PictureDecoder {
 
     private static Decoded decodeJpeg(ImageReader reader, ImageInputStream in) throws IOException, PictureException {
         JpegHeader header = JpegHeader.read(in);
-        ImageReadParam subsampling = open(reader, in, header.isProgressive() ? PROGRESSIVE_PIXELS_MAX : PIXELS_MAX);
+        open(reader, in, header.isProgressive() ? PROGRESSIVE_PIXELS_MAX : PIXELS_MAX);
         BufferedImage image = header.isCmyk()
-                ? Rgb.ofCmyk(reader.readRaster(0, subsampling), header)
-                : Rgb.onWhite(reader.read(0, subsampling));
+                ? Rgb.ofCmyk(reader.readRaster(0, subsampling(reader, OTHER_PIXELS_KEPT)), header)
+                : Rgb.onWhite(reader.read(0, subsampling(reader, PHOTO_PIXELS_KEPT)));
         return new Decoded(image, header.orientation());
     }
 
     private static Decoded decodeOther(ImageReader reader, ImageInputStream in) throws IOException, PictureException {
-        return new Decoded(Rgb.onWhite(reader.read(0, open(reader, in, PIXELS_MAX))), Orientation.TOP_LEFT);
+        open(reader, in, PIXELS_MAX);
+        return new Decoded(Rgb.onWhite(reader.read(0, subsampling(reader, OTHER_PIXELS_KEPT))), Orientation.TOP_LEFT);
     }
 
-    /** Checks the picture's dimensions, and returns the subsampling that they need. */
-    private static ImageReadParam open(ImageReader reader, ImageInputStream in, long pixelsMax)
+    /** Reads the picture's dimensions, and refuses excessive ones. */
+    private static void open(ImageReader reader, ImageInputStream in, long pixelsMax)
             throws IOException, PictureException {
         reader.setInput(in, true, true);
         int width = reader.getWidth(0);
@@ -97,7 +100,10 @@ final class PictureDecoder {
             throw new PictureException("the picture is too large (" + width + " x " + height
                     + " pixels); export it with at most " + pixelsMax / MEGAPIXEL + " megapixels");
         }
-        int step = (int) Math.ceil(Math.sqrt((double) width * height / DECODED_PIXELS_MAX));
+    }
+
+    private static ImageReadParam subsampling(ImageReader reader, int pixelsKept) throws IOException {
+        int step = (int) Math.ceil(Math.sqrt((double) reader.getWidth(0) * reader.getHeight(0) / pixelsKept));
         ImageReadParam param = reader.getDefaultReadParam();
         param.setSourceSubsampling(step, step, 0, 0);
         return param;

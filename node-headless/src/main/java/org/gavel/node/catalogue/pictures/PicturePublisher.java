@@ -21,8 +21,8 @@ import org.gavel.protocol.client.RefusedException;
 public final class PicturePublisher {
     /** This many scaled pictures are held in memory, and share one entry of the ring's log. */
     private static final int BATCH_FILES = 16;
-    /** Scaling one picture needs up to this much of the heap. */
-    private static final long HEAP_BYTES_PER_THREAD = 256L << 20;
+    /** Scaling one picture needs up to half of this, and the rest of the program needs room too. */
+    private static final long HEAP_BYTES_PER_THREAD = 200L << 20;
     /** More threads would not be faster than the Wi-Fi. */
     private static final int THREADS_MAX = 4;
 

@@ -27,7 +27,15 @@ public final class PictureScaler {
 
     /** Scales a file down. A small picture keeps its size. */
     public static Picture scale(Path file) throws PictureException {
-        PictureDecoder.Decoded decoded = PictureDecoder.decode(file);
+        try {
+            return scale(PictureDecoder.decode(file));
+        } catch (OutOfMemoryError e) {
+            // What failed is the allocation of one large image, and the desktop app has a small heap.
+            throw new PictureException("there is not enough memory to scale it; export it at a smaller size", e);
+        }
+    }
+
+    private static Picture scale(PictureDecoder.Decoded decoded) {
         try {
             BufferedImage large = ExifFilterUtils.getFilterForOrientation(decoded.orientation())
                     .apply(fit(decoded.image(), PictureSize.LARGE));

@@ -16,15 +16,24 @@ final class Rgb {
     private static final int FULL = 255;
     private static final int NEUTRAL = 128;
     private static final int INKS = 4;
+    /** Java copies what it draws, so a picture is drawn in strips to save memory. */
+    private static final int STRIP_ROWS = 48;
 
     private Rgb() {}
 
     /** Puts a picture on a white background, because JPEG has no transparency. */
     static BufferedImage onWhite(BufferedImage source) {
+        if (source.getType() == BufferedImage.TYPE_3BYTE_BGR) {
+            return source;
+        }
         BufferedImage rgb = new BufferedImage(source.getWidth(), source.getHeight(), BufferedImage.TYPE_INT_RGB);
         Graphics2D graphics = rgb.createGraphics();
         try {
-            graphics.drawImage(withGreyAsRgb(source), 0, 0, Color.WHITE, null);
+            for (int y = 0; y < source.getHeight(); y += STRIP_ROWS) {
+                int rows = Math.min(STRIP_ROWS, source.getHeight() - y);
+                BufferedImage strip = source.getSubimage(0, y, source.getWidth(), rows);
+                graphics.drawImage(withGreyAsRgb(strip), 0, y, Color.WHITE, null);
+            }
         } finally {
             graphics.dispose();
         }
@@ -63,7 +72,7 @@ final class Rgb {
         } catch (IllegalArgumentException | CMMException noProfile) {
             mixIdealInks(inks, rgb.getRaster());
         }
-        return onWhite(rgb);
+        return rgb;
     }
 
     /** Returns the amounts of cyan, magenta, yellow and black, where 0 means no ink. */
