@@ -1,0 +1,217 @@
+package org.gavel.node.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.web.Phone.API;
+import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.node.web.WebCluster.until;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.gavel.node.client.web.NewTokens;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.wire.Json;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Uses the API of a real cluster. The tests share one sale, and each has lots and guests of its own. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class WebApiTest {
+    private static final long RESERVE_CENTS = 7_654_321;
+    private static final long MAXIMUM_CENTS = 1_357_913;
+
+    private WebCluster cluster;
+    private String sale;
+    private Phone first;
+    private Phone second;
+
+    @BeforeAll
+    void startSale() throws Exception {
+        cluster = new WebCluster(8, 2);
+        sale = cluster.startSale(IntStream.rangeClosed(1, 12)
+                .mapToObj(n -> new SaleLot(
+                        "" + n, "Lot <b>" + n, "", 10_00, 1_00, n == 4 ? RESERVE_CENTS : 0, "", "", n == 4 ? 0 : 500_00))
+                .toList());
+        first = cluster.phone(0);
+        second = cluster.phone(1);
+        for (Phone phone : List.of(first, second)) {
+            until("the sale runs", () -> phone.get(API + "/sales/" + sale).text().contains("\"running\""));
+        }
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        cluster.close();
+    }
+
+    private JsonObject lot(Phone phone, int number) throws Exception {
+        return phone.get(API + "/sales/" + sale)
+                .ok()
+                .getAsJsonArray("lots")
+                .get(number - 1)
+                .getAsJsonObject();
+    }
+
+    private static boolean hasLot(JsonObject event, String lot, long priceCents) {
+        return event.getAsJsonArray("lots").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .anyMatch(one -> one.get("lot").getAsString().equals(lot)
+                        && one.get("priceCents").getAsLong() == priceCents);
+    }
+
+    @Test
+    void shouldCountABidOnceWhenItIsRepeatedThroughAnotherNode() throws Exception {
+        Phone anna = first.checkIn("Anna").with("Idempotency-Key", "one");
+        JsonObject answer = anna.bid(sale, "1", "amountCents", 15_00).ok();
+        Phone moved = anna.at(cluster.node(1).url());
+        JsonObject repeat = moved.bid(sale, "1", "amountCents", 15_00).ok();
+
+        assertThat(answer.get("result").getAsString()).isEqualTo("accepted");
+        assertThat(repeat.get("result")).isEqualTo(answer.get("result"));
+        assertThat(repeat.get("seq")).isEqualTo(answer.get("seq"));
+        assertThat(repeat.get("repeated").getAsBoolean()).isTrue();
+        assertThat(lot(second, 1).get("bids").getAsInt()).isOne();
+        assertThat(moved.bid(sale, "1", "amountCents", 20_00).problem()).isEqualTo("422 key-reused");
+    }
+
+    @Test
+    void shouldCheckInOneGuestForOneToken() throws Exception {
+        String body = Json.object("name", " Ben ", "token", new NewTokens().get()).toString();
+        Phone.Answer answer = first.post(API + "/sales/" + sale + "/bidders", body);
+
+        assertThat(answer.status()).isEqualTo(201);
+        assertThat(answer.json().get("name").getAsString()).isEqualTo("Ben");
+        assertThat(second.post(API + "/bidders", body).ok()).isEqualTo(answer.json());
+    }
+
+    @Test
+    void shouldLetATokenBidOnlyForItsOwnPaddle() throws Exception {
+        Phone one = first.checkIn("Chris").with("Idempotency-Key", "same");
+        Phone namesake = first.checkIn("Chris").with("Idempotency-Key", "same");
+
+        assertThat(one.bid(sale, "2", "{\"amountCents\":1500,\"paddle\":" + namesake.paddle() + "}").problem())
+                .isEqualTo("400 bad-request");
+        assertThat(first.bid(sale, "2", "amountCents", 15_00).problem()).isEqualTo("401 token-required");
+        assertThat(first.withToken(new NewTokens().get()).bid(sale, "2", "amountCents", 15_00).problem())
+                .isEqualTo("401 unknown-token");
+        one.bid(sale, "2", "amountCents", 15_00).ok();
+        assertThat(lot(first, 2).get("paddle").getAsInt()).isEqualTo(one.paddle());
+        assertThat(namesake.me().getAsJsonArray("lots")).isEmpty();
+
+        namesake.bid(sale, "2", "amountCents", 20_00).ok();
+        assertThat(lot(first, 2).get("paddle").getAsInt()).isEqualTo(namesake.paddle()).isNotEqualTo(one.paddle());
+    }
+
+    @Test
+    void shouldShowNobodyAReserveAndOnlyItsOwnerAMaximumOrABill() throws Exception {
+        Phone owner = first.checkIn("Dana");
+        Phone rival = first.checkIn("Emil");
+        try (EventStream stream = rival.events(API + "/events")) {
+            stream.await("me");
+            owner.bid(sale, "3", "buyNowCents", 500_00).ok();
+            owner.bid(sale, "4", "maximumCents", MAXIMUM_CENTS).ok();
+            int paddle = owner.paddle();
+            until("the ledger lists the guest", () -> !await(cluster.clerk().ledger()).find("" + paddle).isEmpty());
+            var ledger = await(cluster.clerk().ledger());
+            await(cluster.clerk().record(ledger.changes().charge(ledger.guest("" + paddle), "Raffle", 4_321, "EUR"), ""));
+            until("the bill has the charge", () -> owner.me().toString().contains("Raffle"));
+            Phone.Answer outbid = rival.bid(sale, "4", "amountCents", 30_00);
+            stream.await("sale", event -> hasLot(event, "4", 31_00));
+
+            assertThat(outbid.ok().get("winning").getAsBoolean()).isFalse();
+            assertThat(owner.me().toString()).contains("" + MAXIMUM_CENTS, "54321").doesNotContain("" + RESERVE_CENTS);
+            assertThat(List.of(
+                            outbid.text(),
+                            rival.bid(sale, "4", "amountCents", 1).text(),
+                            rival.bid(sale, "4", "maximumCents", 40_00).text(),
+                            rival.me().toString(),
+                            rival.get(API + "/sales").text(),
+                            rival.get(API + "/sales/" + sale).text(),
+                            rival.get(API + "/sales/" + sale + "/lots/4/bids").text(),
+                            stream.received()))
+                    .allSatisfy(text -> assertThat(text)
+                            .doesNotContain("" + RESERVE_CENTS, "76543.21", "76,543.21")
+                            .doesNotContain("" + MAXIMUM_CENTS, "13579.13", "13,579.13")
+                            .doesNotContain("Raffle", "balanceCents"));
+        }
+    }
+
+    @Test
+    void shouldStreamABidToTheReadersOfAnotherNodeAndResumeAfterIt() throws Exception {
+        Phone guest = first.checkIn("Finn");
+        String path = API + "/sales/" + sale + "/events";
+        long seq;
+        try (EventStream stream = second.with("Accept-Encoding", "gzip").events(path)) {
+            assertThat(stream.await("sale").getAsJsonArray("lots")).hasSize(12);
+            guest.bid(sale, "5", "amountCents", 15_00).ok();
+            seq = stream.await("sale", event -> hasLot(event, "5", 15_00)).get("seq").getAsLong();
+        }
+        guest.at(cluster.node(1).url()).bid(sale, "6", "amountCents", 16_00).ok();
+        try (EventStream stream = second.with("Last-Event-ID", "" + seq).events(path)) {
+            JsonObject missed = stream.await("sale");
+
+            assertThat(missed.getAsJsonArray("lots")).hasSize(1);
+            assertThat(hasLot(missed, "6", 16_00)).isTrue();
+        }
+    }
+
+    @Test
+    void shouldRefuseABlockedGuestAndEndTheStreamOfARevokedToken() throws Exception {
+        Phone guest = first.checkIn("Gus");
+        int paddle = guest.paddle();
+        try (EventStream stream = guest.events(API + "/events")) {
+            await(cluster.clerk().block(paddle, true));
+            stream.await("me", me -> me.get("blocked").getAsBoolean());
+            assertThat(guest.bid(sale, "7", "amountCents", 15_00).problem()).isEqualTo("403 blocked");
+
+            await(cluster.clerk().signOut(paddle));
+            until("the stream ends", () -> stream.next() == null);
+            assertThat(guest.get(API + "/me").problem()).isEqualTo("401 unknown-token");
+        }
+    }
+
+    @Test
+    void shouldAnswerARejectedBidWithItsReason() throws Exception {
+        Phone guest = second.checkIn("Hana");
+        JsonObject low = guest.bid(sale, "8", "amountCents", 9_99).ok();
+        cluster.command(sale, SaleWord.withdraw("9", "broken"));
+
+        assertThat(low.get("reasonCode").getAsString()).isEqualTo("below-start-price");
+        assertThat(low.get("minimumCents").getAsLong()).isEqualTo(10_00);
+        assertThat(guest.bid(sale, "9", "amountCents", 15_00).ok().get("result").getAsString())
+                .isEqualTo("rejected");
+        assertThat(guest.bid(sale, "99", "amountCents", 15_00).problem()).isEqualTo("404 no-such-lot");
+        assertThat(guest.bid("other-9", "1", "amountCents", 15_00).problem()).isEqualTo("404 no-such-sale");
+    }
+
+    @Test
+    void shouldOfferASingleAuctionAsASaleOfOneLot() throws Exception {
+        var item = await(cluster.clerk().list()).items().get(0);
+        String auction = await(cluster.clerk().start(StartRequest.of(item.id(), 3_600_000))).auctionId();
+        Phone guest = first.checkIn("Ines");
+
+        JsonObject answer = guest.bid(auction, "1", "amountCents", item.startPriceCents()).ok();
+        JsonObject single = guest.get(API + "/sales/" + auction).ok();
+
+        assertThat(answer.get("winning").getAsBoolean()).isTrue();
+        assertThat(single.get("way").getAsString()).isEqualTo("single");
+        assertThat(single.getAsJsonArray("lots").get(0).getAsJsonObject().get("paddle").getAsInt())
+                .isEqualTo(guest.paddle());
+    }
+
+    @Test
+    void shouldListAWebNodeForAsLongAsItLives() throws Exception {
+        WebCluster.Node late = cluster.add(true);
+        String url = late.url();
+        until("the new node is listed last", () -> first.servers().indexOf(url) == 2);
+        late.stop();
+        until("the node is not listed", () -> !first.servers().contains(url));
+
+        assertThat(first.servers()).containsExactlyInAnyOrder(cluster.node(0).url(), cluster.node(1).url());
+    }
+}
