@@ -136,11 +136,11 @@ record StoredChanges(Path file, Consumer<JsonObject> out) {
         }
     }
 
-    /** Parses the body as JSON, or returns it as a string if it is not JSON. */
+    /** Parses the body as JSON without its secrets, or returns it as a string if it is not JSON. */
     private static JsonElement parsed(byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8);
         try {
-            return JsonParser.parseString(text);
+            return StoredSecrets.removeFrom(JsonParser.parseString(text));
         } catch (JsonSyntaxException e) {
             return new JsonPrimitive(text);
         }

@@ -9,7 +9,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.text.PlainText;
 
 /** Prints one log file of a node as text, with one line for each change from {@link StoredChanges}. */
@@ -93,14 +95,37 @@ final class StoredText {
             return describeInternal(entry);
         }
         JsonObject body = entry.getAsJsonObject("body");
+        if (text(body, "type").equals(RelayedBid.TYPE)) {
+            return describeRelayed(body);
+        }
         if (body.has("name")) {
             names.put(text(entry, "client"), text(body, "name"));
         }
-        return text(body, "type")
-                + (body.has("amountCents")
-                        ? " " + Money.format(body.get("amountCents").getAsLong())
-                        : "") + " by " + names.getOrDefault(text(entry, "client"), text(entry, "client"))
+        return command(text(body, "type"), text(body, "amountCents"), text(body, "lot"))
+                + (body.has("paddle") && BidKind.ofType(text(body, "type")) != null
+                        ? " for paddle " + text(body, "paddle")
+                        : "")
+                + " by " + names.getOrDefault(text(entry, "client"), text(entry, "client"))
                 + (body.has("note") ? ": " + text(body, "note") : "");
+    }
+
+    private String describeRelayed(JsonObject body) {
+        String guest = text(body, "guest");
+        if (body.has("refused")) {
+            return "refusal of a bid by " + names.getOrDefault(guest, guest) + ", from a phone: " + text(body, "refused");
+        }
+        String name = text(body, "name");
+        String who = name.isEmpty() ? "paddle " + text(body, "paddle") : name;
+        names.put(guest, who);
+        return command(text(body, "kind"), text(body, "cents"), text(body, "lot")) + " by " + who
+                + (name.isEmpty() ? "" : " (" + text(body, "paddle") + ")") + ", from a phone";
+    }
+
+    private static String command(String type, String cents, String lot) {
+        return type
+                + (cents.matches("-?\\d{1,18}") ? " " + Money.format(Long.parseLong(cents)) : "")
+                + (type.equals(BidKind.MAXIMUM.type()) ? " (secret)" : "")
+                + (lot.isEmpty() ? "" : " on lot " + lot);
     }
 
     /** Describes an entry that the leader appended by itself, without a client's request. */
@@ -118,11 +143,14 @@ final class StoredText {
             return "acceptors: " + names(nodes);
         }
         String type = text(body, "type");
+        if (type.equals("web") && body.get("change") instanceof JsonObject change) {
+            return WebEntryText.of(change);
+        }
         body.remove("type");
         return type + (body.size() == 0 ? "" : " " + body);
     }
 
-    private static String text(JsonObject json, String field) {
+    static String text(JsonObject json, String field) {
         return json.has(field) && json.get(field).isJsonPrimitive()
                 ? json.get(field).getAsString()
                 : "";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Writes random lists with random headers, layouts, number formats and file formats, and reads them back. */
 class RandomListsTest {
     private static final int SEEDS = Integer.getInteger("gavel.lists", 100);
+    private static final long ABOVE_ALL_AMOUNTS_CENTS = 500_100;
     private static final List<String> THINGS = List.of(
             "Crème brûlée set",
             "Kite, red",
@@ -87,7 +88,8 @@ class RandomListsTest {
                     "Retail price",
                     "Price",
                     "Wert");
-            maybe(lot -> amount(), "Buy now", "Buy It Now Price", "Winning bid", "Last year's price");
+            boolean buyNow = maybe(Lot::buyNowCents, "Buy now", "Buy It Now Price", "Guaranteed bid", "Sofortkauf");
+            maybe(lot -> amount(), "Winning bid", "Last year's price");
             maybe(lot -> pick("Toys", "Food"), "Category", "Item type", "Winner name", "Notes");
             maybe(lot -> String.valueOf(1 + random.nextInt(3)), "Qty", "Table #", "Paddle number");
             Collections.shuffle(columns, random);
@@ -115,7 +117,8 @@ class RandomListsTest {
                         reserved ? pick(amount(), null) : null,
                         sellers ? pick("Class 4", "Bäckerei am Markt", null) : null,
                         null,
-                        rows.size() + 1);
+                        rows.size() + 1,
+                        buyNow ? pick(ABOVE_ALL_AMOUNTS_CENTS + amount(), null) : null);
                 lots.add(lot);
                 rows.add(
                         columns.stream().map(column -> column.cell().apply(lot)).toList());

@@ -1,0 +1,46 @@
+package org.gavel.node.cli.admin;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import java.util.List;
+import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.HighBid;
+import org.gavel.protocol.auction.RelayedBid;
+
+/** Removes from a stored command or snapshot what {@code log print} must not show: maxima and the hashes of tokens. */
+final class StoredSecrets {
+    /** An auction's memory of relayed bids holds hashes of requests, from which a maximum could be guessed. */
+    private static final List<String> FIELDS =
+            List.of(HighBid.MAXIMUM_FIELD, AuctionSnapshot.GUESTS_FIELD, "tokenHash");
+
+    private static final JsonPrimitive MAXIMUM = new JsonPrimitive(BidKind.MAXIMUM.type());
+    private static final JsonPrimitive RELAY = new JsonPrimitive(RelayedBid.TYPE);
+
+    private StoredSecrets() {}
+
+    /** Removes the secrets at every depth, and returns the same element. */
+    static JsonElement removeFrom(JsonElement json) {
+        if (json.isJsonArray()) {
+            json.getAsJsonArray().forEach(StoredSecrets::removeFrom);
+        } else if (json.isJsonObject()) {
+            removeOwn(json.getAsJsonObject());
+            json.getAsJsonObject().asMap().values().forEach(StoredSecrets::removeFrom);
+        }
+        return json;
+    }
+
+    private static void removeOwn(JsonObject json) {
+        FIELDS.forEach(json::remove);
+        if (MAXIMUM.equals(json.get("type"))) {
+            json.remove("amountCents");
+        }
+        if (RELAY.equals(json.get("type")) && MAXIMUM.equals(json.get("kind"))) {
+            json.remove("cents");
+        }
+        if (json.has("uid")) { // A guest's tokens are bare hashes.
+            json.remove("tokens");
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package org.gavel.node.cli.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.gavel.node.catalogue.results.ScanPoster;
+import org.gavel.node.cli.Terminal;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.NewTokens;
+import org.gavel.protocol.web.WebGuest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands for phones against simulated nodes. Small HTTP servers on loopback stand for their web ports. */
+class PhoneCommandsTest {
+    @TempDir
+    Path folder;
+
+    private final List<HttpServer> servers = new ArrayList<>();
+    private Terminal terminal;
+    private AuctionHouse house;
+
+    @BeforeEach
+    void startASale() throws IOException {
+        terminal = new Terminal(5, folder);
+        Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,buy now\n1,Lamp,40,90\n2 A,Sofa,100,\n");
+        terminal.run("sell @lots.csv --way silent --each 1h --name eve --as clara");
+        terminal.run("guests 47 Anna Berger --as clara");
+        house = terminal.program.opener.open(terminal.program.opened);
+    }
+
+    @AfterEach
+    void stopTheServers() {
+        servers.forEach(server -> server.stop(0));
+    }
+
+    /** Lets a further node serve phones, and returns its address. */
+    private String serve() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        server.createContext("/api/v1/event", exchange -> {
+            byte[] event = "{\"cluster\":\"gavel\"}".getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, event.length);
+            exchange.getResponseBody().write(event);
+            exchange.close();
+        });
+        server.start();
+        String url = "http://127.0.0.1:" + server.getAddress().getPort();
+        house.announceWebAddress(terminal.world.nodes().get(servers.size()).uid(), url)
+                .join();
+        servers.add(server);
+        terminal.world.run(3_000);
+        return url;
+    }
+
+    private List<String> codesIn(String file) throws IOException {
+        return QrScanner.inPage(Files.readString(folder.resolve(file)));
+    }
+
+    private Optional<Integer> paddleOf(String link) {
+        return house.currentWebDirectory()
+                .join()
+                .guestOfToken(link.substring(link.indexOf("token=") + 6))
+                .map(WebGuest::paddle);
+    }
+
+    @Test
+    void shouldSayWhatToDoWithoutAWebNode() throws IOException {
+        assertThat(terminal.run(4, "web-address")).contains("no node serves", "--web 8080");
+        assertThat(terminal.run("cards --lots @lots.html --paddles @paddles.html"))
+                .containsOnlyOnce("the cards have no QR codes, because no node serves phones");
+        assertThat(codesIn("lots.html")).isEmpty();
+        assertThat(folder.resolve("lots.html")).content().containsSubsequence("Lamp", "Buy now", "90.00", "Sofa");
+        assertThat(folder.resolve("paddles.html")).content().doesNotContain("PRIVATE");
+        assertThat(terminal.run("status --json")).doesNotContain("\"web\"");
+    }
+
+    @Test
+    void shouldShowALivingAddress() throws IOException {
+        String first = serve();
+        String second = serve();
+
+        assertThat(terminal.run("web-address"))
+                .startsWith(first + "/\n")
+                .contains("also served at " + second, "no phone can open " + first);
+        servers.get(0).stop(0);
+        assertThat(terminal.run("web-address eve --json"))
+                .startsWith("{\"url\":\"" + second + "/#sale=eve-1\",\"address\":\"" + second + "\",\"addresses\":[\""
+                        + second + "\"]}");
+        assertThat(terminal.run("status")).contains("phones bid at " + first + " (not responding), " + second + ";");
+        assertThat(terminal.run("status --json")).containsSubsequence(first, "\"reachable\":false", second, "true");
+        servers.get(1).stop(0);
+        assertThat(terminal.run(4, "web-address")).contains("does not answer at " + first + " or " + second);
+    }
+
+    @Test
+    void shouldDrawACodeThatScansWithAndWithoutColours() throws IOException {
+        String link = serve() + "/#sale=eve-1&lot=1";
+
+        assertThat(QrScanner.inTerminal(terminal.run("web-address eve-1/1"), false)).isEqualTo(link);
+        terminal.program.interactive = true;
+        terminal.program.environment = Map.of("GAVEL_CONFIG", "none", "TERM", "xterm-256color");
+        String blackOnWhite = terminal.run("web-address eve-1/1");
+        assertThat(blackOnWhite).contains("\u001b[38;5;16;48;5;231m");
+        assertThat(QrScanner.inTerminal(blackOnWhite, true)).isEqualTo(link);
+        assertThat(terminal.run(4, "web-address eve-1/9")).contains("there is no lot '9' in eve-1");
+        assertThat(terminal.run(4, "web-address nothing")).contains("there is no auction");
+    }
+
+    @Test
+    void shouldPrintCodesForLotsAndPaddles() throws IOException {
+        String url = serve();
+
+        assertThat(terminal.run("cards --lots @lots.html --paddles @paddles.html --numbers 47..48"))
+                .contains("2 lot cards with 2 QR codes", "delete the file after printing");
+        assertThat(codesIn("lots.html")).containsExactly(url + "/#sale=eve-1&lot=1", url + "/#sale=eve-1&lot=2%20A");
+        assertThat(codesIn("paddles.html")).map(link -> paddleOf(link).orElse(0)).containsExactly(47, 48);
+        assertThat(terminal.run("cards --paddles @paddles.html --numbers 500..501"))
+                .contains("2 paddle cards with 1 QR code;", "has no code: 501");
+        assertThat(terminal.run("cards --paddles @paddles.html --no-codes")).doesNotContain("QR");
+        assertThat(codesIn("paddles.html")).isEmpty();
+    }
+
+    @Test
+    void shouldSaveAPosterWithoutASignInCode() throws IOException {
+        String url = serve();
+
+        terminal.run("web-address --save @poster.html");
+        assertThat(codesIn("poster.html")).containsExactly(url + "/");
+        assertThat(terminal.run(2, "web-address --save @poster.html --paddle 47")).contains("a poster is public");
+        assertThat(terminal.run(2, "web-address --save @poster.pdf")).contains("must end in .html");
+        assertThat(ScanPoster.html("<i>Gala", url, url, "K7PQ2"))
+                .contains("&lt;i&gt;Gala", "join code", "K7PQ2");
+    }
+
+    @Test
+    void shouldGiveSignInCodesOnlyToClerks() throws IOException {
+        serve();
+        terminal.run("clerk eve-1 desk close --as clara");
+
+        assertThat(terminal.run(4, "web-address --paddle 47 --as bo")).contains("the desk is closed");
+        assertThat(terminal.run(4, "guests --block 47 --as bo")).contains("the desk is closed");
+        assertThat(terminal.run("cards --paddles @paddles.html --as bo")).contains("no QR codes: the desk is closed");
+        String shown = terminal.run("web-address --paddle 47 --as clara");
+        assertThat(shown).contains("signs in paddle 47 (Anna Berger)");
+        String link = QrScanner.inTerminal(shown, false);
+        assertThat(paddleOf(link)).contains(47);
+        assertThat(terminal.run("guests")).containsPattern("Anna Berger +code issued");
+        terminal.run("guests --sign-out 47 --as clara");
+        assertThat(paddleOf(link)).isEmpty();
+    }
+
+    @Test
+    void shouldBlockAndUnblockAGuest() {
+        int paddle = house.checkIn("Zoë", new NewTokens().get()).join().paddle();
+
+        assertThat(terminal.run("guests")).containsPattern(paddle + " +Zoë +yes");
+        assertThat(terminal.run("guests --block " + paddle)).startsWith("paddle " + paddle + " (Zoë) is blocked");
+        assertThat(terminal.run("guests")).containsPattern("Zoë +blocked");
+        assertThat(terminal.run("guests --json")).contains("\"signIn\":true,\"blocked\":true");
+        assertThat(terminal.run("guests --json --unblock " + paddle)).endsWith("\"blocked\":false}");
+        assertThat(terminal.run("guests")).doesNotContain("blocked");
+        assertThat(terminal.run(4, "guests --block 999")).contains("no guest has checked in with paddle 999");
+        terminal.run(2, "guests --block 47 --unblock 48");
+        terminal.run(2, "guests --block 0");
+    }
+}
