@@ -5,28 +5,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.Terminal;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
+import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs maximum bids and buy now against simulated nodes. The maximum of 735.19 is never beaten, so it stays secret. */
 class MaximumAndBuyNowTest {
+    private static final Pattern SECRET = Pattern.compile("maximumCents|\\b735\\.?19\\b");
     private static final String LOTS = "lot,title,start price,step,Buy it now\n1,Sofa,100,10,\n2,Kite,8,1,30\n";
 
     @TempDir
     Path folder;
 
     private Terminal terminal;
+    /** What the nodes remember, which is all that {@code explain} can print. */
+    private final List<TraceEvent> traces = new ArrayList<>();
 
     @BeforeEach
     void startACluster() throws IOException {
         terminal = new Terminal(5, folder);
+        terminal.world.traces(traces::add);
         Files.writeString(folder.resolve("lots.csv"), LOTS);
     }
 
@@ -166,16 +173,16 @@ class MaximumAndBuyNowTest {
     /** Runs the commands that read the event, and then these, as a rival and as the clerk, in both formats. */
     private void assertSecret(String... more) {
         for (List<String> reads :
-                List.of(List.of("list", "status", "results", "ledger", "guests", "explain --events"), List.of(more))) {
+                List.of(List.of("list", "status", "results", "ledger", "guests"), List.of(more))) {
             for (String read : reads) {
                 for (String how : List.of(" --as bo --json", " --as bo", " --as clara --json", " --as clara")) {
                     assertThat(terminal.run(read + how))
                             .as(read + how)
-                            .doesNotContain("maximumCents", "735.19")
-                            .doesNotContainPattern("\\b73519\\b");
+                            .doesNotContainPattern(SECRET);
                 }
             }
         }
+        assertThat(traces).isNotEmpty().map(TraceEvent::toString).noneMatch(SECRET.asPredicate());
     }
 
     @Test
