@@ -88,7 +88,7 @@ public final class GavelNode {
 
     /** How the names of the jar's entries begin that any run needs: our own, then the libraries'. */
     private static final List<String> NEEDED = List.of("org/gavel/protocol/", "org/gavel/node/", "logback.xml", "META-INF/", "ch/qos/logback/", "org/slf4j/", "com/google/", "picocli/");
-    private static final List<String> NEEDED_BY_CLIENTS = List.of("org/jline/", "org/HdrHistogram/", "org/apache/commons/", "org/dhatim/", "com/fasterxml/", "org/codehaus/", "com/github/rzymek/", "net/coobird/");
+    private static final List<String> NEEDED_BY_CLIENTS = List.of("org/jline/", "org/HdrHistogram/", "org/apache/commons/", "org/dhatim/", "com/fasterxml/", "org/codehaus/", "com/github/rzymek/", "net/coobird/", "io/nayuki/");
     /** A node keeps these libraries in memory only if it has the option that uses them. */
     private static final Map<String, String> NEEDED_BY_OPTION = Map.of("catalogue", "org/postgresql/", "web", "org/eclipse/jetty/");
 
