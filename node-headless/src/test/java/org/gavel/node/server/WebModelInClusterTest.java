@@ -1,0 +1,264 @@
+package org.gavel.node.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.gavel.node.server.WebEvening.SALE;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.server.SimulatedCluster.Bidder;
+import org.gavel.node.web.view.Account;
+import org.gavel.node.web.view.BidAnswer;
+import org.gavel.node.web.view.GuestRefusal;
+import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.LotView;
+import org.gavel.node.web.view.Offer;
+import org.gavel.node.web.view.SaleView;
+import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.RecentAuctions;
+import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.PaymentMethod;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests what a web node's model shows and does, on a simulated cluster. */
+class WebModelInClusterTest {
+    private static final String PICTURE = "ab".repeat(16);
+
+    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final WebEvening evening = new WebEvening(cluster);
+    private WebModel web;
+    private GuestView anna;
+    private GuestView ben;
+
+    @BeforeEach
+    void checkIn() {
+        cluster.start(7).settle();
+        web = evening.webNode();
+        anna = evening.checkIn(web, "Anna");
+        ben = evening.checkIn(web, "Ben");
+    }
+
+    private void beginSale(int lots) {
+        evening.beginSale(lots);
+        cluster.await("the sale", () -> web.sale(SALE).isPresent() && sale().state().equals("running"), 1_000);
+    }
+
+    private SaleView sale() {
+        return web.sale(SALE).orElseThrow();
+    }
+
+    private LotView lot(String number) {
+        return sale().lots().find(number).orElseThrow();
+    }
+
+    private BidAnswer maximum(GuestView guest, String saleId, String lot, long cents) {
+        return evening.await(web.bid(guest, saleId, lot, new Offer(Offer.Kind.MAXIMUM, cents), "max-" + cents));
+    }
+
+    private void assertRefused(GuestRefusal.Kind kind, CompletableFuture<?> answer) {
+        assertThatThrownBy(() -> evening.await(answer))
+                .cause()
+                .isInstanceOfSatisfying(GuestRefusal.class, refusal -> assertThat(refusal.kind()).isEqualTo(kind));
+    }
+
+    private String startLamp(long durationMs, Long reserveCents) {
+        return evening.await(evening.clerk.client.start(
+                        new StartRequest("lamp", durationMs, null, 10_00L, reserveCents, false)))
+                .auctionId();
+    }
+
+    @Test
+    void shouldReportOnlyWhatABidChangesBeforeItAnswers() {
+        beginSale(800);
+        cluster.run(5_000);
+        evening.bid(web, anna, "400", 10_00, "a");
+        SaleView earlier = sale();
+        List<LotView> changed = new ArrayList<>();
+        List<Integer> accounts = new ArrayList<>();
+        web.addListener(new WebModel.Listener() {
+            @Override
+            public void onSale(SaleView before, SaleView after) {
+                changed.addAll(after.lots().changedSince(before.lots()));
+            }
+
+            @Override
+            public void onAccount(int paddle) {
+                accounts.add(paddle);
+            }
+        });
+        List<LotView> changedAtAnswer = new ArrayList<>();
+        BidAnswer answer = evening.await(web.bid(ben, SALE, "400", new Offer(Offer.Kind.AMOUNT, 15_00), "b")
+                .whenComplete((done, failure) -> changedAtAnswer.addAll(changed)));
+
+        assertThat(answer).isEqualTo(new BidAnswer("accepted", sale().seq(), 15_00, 16_00, null, null, true, 0, false));
+        assertThat(changedAtAnswer).containsExactly(lot("400")).isEqualTo(sale().lots().changedAfter(earlier.seq()));
+        assertThat(lot("400").stateSeq()).isEqualTo(answer.seq());
+        assertThat(lot("400").textSeq()).isLessThan(earlier.seq());
+        assertThat(lot("400").recentBids())
+                .extracting(LotView.Bid::name, LotView.Bid::paddle, LotView.Bid::amountCents)
+                .containsExactly(tuple("Ben", ben.paddle(), 15_00L), tuple("Anna", anna.paddle(), 10_00L));
+        assertThat(lot("401")).isSameAs(earlier.lots().get(400));
+        assertThat(accounts).containsExactly(ben.paddle());
+    }
+
+    @Test
+    void shouldShowAMaximumOnlyToItsOwnerAndAReserveToNobody() {
+        beginSale(3);
+        assertThat(maximum(anna, SALE, "2", 61_47).maximumCents()).isEqualTo(61_47);
+        BidAnswer outbid = evening.bid(web, ben, "2", 20_00, "b");
+        WebModel late = evening.webNode();
+
+        assertThat(outbid).extracting(BidAnswer::result, BidAnswer::winning, BidAnswer::priceCents)
+                .containsExactly("accepted", false, 21_00L);
+        assertThat(lot("2").status().reserveMet()).isFalse();
+        assertThat(lot("2").recentBids()).extracting(LotView.Bid::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
+        for (WebModel node : List.of(web, late)) {
+            assertThat(node.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47));
+            assertThat(node.account(ben).lots()).containsExactly(new Account.OwnLot(SALE, "2", 0));
+            assertThat("" + node.sales() + node.account(ben).lots() + outbid).doesNotContain("=6147", "=7731");
+        }
+
+        evening.bid(web, ben, "2", 70_00, "c");
+        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 0));
+        evening.say(SaleWord.undo("2", "a slip"));
+        cluster.run(100);
+        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47));
+        assertThat(lot("2").recentBids()).extracting(LotView.Bid::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
+    }
+
+    @Test
+    void shouldAnswerARepeatOnAnotherNodeAndAfterTheSale() {
+        beginSale(1);
+        WebModel other = evening.webNode();
+        BidAnswer first = evening.bid(web, anna, "1", 10_00, "a");
+        GuestView there = evening.await(other.guest(WebEvening.token("Anna"))).orElseThrow();
+        cluster.run(WebEvening.LOT_MS + 20_000);
+        BidAnswer repeat = evening.bid(other, there, "1", 10_00, "a");
+
+        assertThat(repeat).isEqualTo(new BidAnswer("accepted", first.seq(), 10_00, 11_00, null, null, true, 0, true));
+        Offer more = new Offer(Offer.Kind.AMOUNT, 12_00);
+        assertRefused(GuestRefusal.Kind.KEY_REUSED, other.bid(anna, SALE, "1", more, "a"));
+        assertRefused(GuestRefusal.Kind.SALE_OVER, other.bid(anna, SALE, "1", more, "b"));
+        assertRefused(GuestRefusal.Kind.UNKNOWN_LOT, other.bid(anna, SALE, "9", more, "b"));
+        assertRefused(GuestRefusal.Kind.UNKNOWN_SALE, other.bid(anna, "none-1", "1", more, "b"));
+        assertRefused(GuestRefusal.Kind.CHECK_IN_REFUSED, other.checkIn("\n", WebEvening.token("x")));
+        assertThat(evening.await(other.guest(WebEvening.token("x")))).isEmpty();
+    }
+
+    @Test
+    void shouldShowTheResultAndTheBillOnANodeThatStartsAfterTheEnd() {
+        beginSale(3);
+        evening.bid(web, anna, "1", 50_00, "a");
+        evening.bid(web, ben, "2", 20_00, "b");
+        cluster.run(WebEvening.LOT_MS + 60_000);
+        WebModel late = evening.webNode();
+        cluster.run(2_000);
+
+        for (WebModel node : List.of(web, late)) {
+            SaleView sale = node.sale(SALE).orElseThrow();
+            assertThat(sale).extracting(SaleView::state, SaleView::clockRunning, SaleView::connected)
+                    .containsExactly("finished", false, true);
+            assertThat(sale.lots()).extracting(lot -> lot.status().state()).containsExactly("sold", "passed", "passed");
+            assertThat(node.account(anna).bills()).singleElement().satisfies(bill -> {
+                assertThat(bill.purchases()).containsExactly(new Account.Purchase(SALE, "1", "Lot 1", 50_00, 5_00, null));
+                assertThat(bill.balanceCents()).isEqualTo(55_00);
+            });
+            assertThat(node.account(ben).bills()).isEmpty();
+            assertThat(node.account(ben).billsKnown()).isTrue();
+        }
+        Ledger ledger = evening.await(evening.clerk.client.ledger());
+        evening.await(evening.clerk.client.record(ledger.changes().pay(ledger.guest("Anna"), PaymentMethod.CASH), ""));
+        cluster.await("the payment", () -> web.account(anna).bills().get(0).balanceCents() == 0, 2_000);
+
+        evening.await(evening.clerk.client.eraseNames());
+        cluster.run(3_000);
+        assertThat(lot("1").status().paddle()).isEqualTo(anna.paddle());
+        assertThat("" + web.sales() + web.account(anna)).doesNotContain("Anna");
+    }
+
+    @Test
+    void shouldShowASingleAuctionAsASaleOfOneLot() {
+        String lamp = startLamp(30_000, 77_31L);
+        evening.await(evening.clerk.client.web().setPictures("lamp", Map.of("1", PICTURE)));
+        assertThat(maximum(anna, lamp, "1", 61_47).winning()).isTrue();
+        Bidder mika = cluster.bidder("mika");
+        cluster.join(mika, lamp);
+        assertThat(mika.events.get(lamp).toString()).doesNotContain("relayed", "6147");
+        cluster.bid(mika, lamp, 30_00);
+        cluster.run(1_000);
+        SaleView running = web.sale(lamp).orElseThrow();
+        assertThat(running.way()).isEqualTo("single");
+        assertThat(running.lots().get(0).recentBids())
+                .extracting(LotView.Bid::name, LotView.Bid::paddle)
+                .containsExactly(tuple("Anna", anna.paddle()), tuple("mika", 0), tuple("Anna", anna.paddle()));
+        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(lamp, "1", 61_47));
+
+        cluster.run(90_000);
+        for (WebModel node : List.of(web, evening.webNode())) {
+            LotView lot = node.sale(lamp).orElseThrow().lots().get(0);
+            assertThat(lot.text().title()).isEqualTo(running.title());
+            assertThat(lot.text().picture()).isEqualTo(PICTURE);
+            assertThat(lot.status())
+                    .extracting(LotView.Status::state, LotView.Status::reserveMet, LotView.Status::paddle)
+                    .containsExactly("passed", false, anna.paddle());
+            assertThat(node.sales().toString()).doesNotContain("=7731", "77.31", "=6147");
+        }
+    }
+
+    @Test
+    void shouldKeepOnlyTheLatestFinishedAuctions() {
+        List<String> started = new ArrayList<>();
+        for (int i = 0; i < RecentAuctions.FINISHED_MAX + 2; i++) {
+            started.add(startLamp(2_000, null));
+            cluster.run(15_000);
+        }
+        assertThat(web.sales()).extracting(SaleView::saleId).isEqualTo(started.subList(2, started.size()));
+    }
+
+    @Test
+    void shouldFollowTheListThePicturesAndThePause() {
+        beginSale(2);
+        SaleView before = sale();
+        evening.await(evening.clerk.client.web().setPictures(SALE, Map.of("2", PICTURE)));
+        cluster.await("the picture", () -> lot("2").text().picture() != null, 1_000);
+        assertThat(sale().lots().changedAfter(before.seq())).containsExactly(lot("2"));
+        assertThat(web.event().pictures()).containsExactly(PICTURE);
+
+        evening.say(SaleWord.lots(List.of(WebEvening.lot(1), WebEvening.lot(7))));
+        evening.say(SaleWord.pause());
+        cluster.run(100);
+        long pausedAtMs = web.timeMs(sale());
+        cluster.run(10_000);
+        assertThat(sale().lots()).extracting(LotView::lot).containsExactly("1", "7", "2");
+        assertThat(sale().listSeq()).isGreaterThan(before.seq());
+        assertThat(sale().state()).isEqualTo("paused");
+        assertThat(web.timeMs(sale())).isEqualTo(pausedAtMs);
+
+        evening.say(SaleWord.resume());
+        cluster.run(5_000);
+        assertThat(lot("1").status().endsAtMs() - web.timeMs(sale()))
+                .isBetween(WebEvening.LOT_MS - 7_000, WebEvening.LOT_MS - 5_000);
+    }
+
+    @Test
+    void shouldSayWhenItHearsNothingAndRecover() {
+        beginSale(1);
+        cluster.await("a whole group", () -> cluster.isWhole(SALE), 10_000);
+        cluster.alive().forEach(node -> node.host.pause(20_000));
+        cluster.run(10_000);
+        assertThat(web.event().connected()).isFalse();
+        assertThat(sale()).extracting(SaleView::connected, SaleView::clockRunning).containsExactly(false, false);
+
+        cluster.await("the cluster", () -> web.event().connected() && sale().clockRunning(), 40_000);
+        cluster.active(SALE).host.crash();
+        assertThat(evening.bid(web, anna, "1", 10_00, "a").winning()).isTrue();
+        assertThat(sale().connected()).isTrue();
+    }
+}
