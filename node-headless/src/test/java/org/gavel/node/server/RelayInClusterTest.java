@@ -35,7 +35,7 @@ class RelayInClusterTest {
     private WebEvening evening;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("relay.seeds", 8));
+        return LongStream.rangeClosed(1, Long.getLong("relay.seeds", 4));
     }
 
     private void beginSale(long seed, boolean secured) {

@@ -18,6 +18,7 @@ import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.Offer;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.RecentAuctions;
 import org.gavel.protocol.client.StartRequest;
@@ -173,6 +174,8 @@ class WebModelInClusterTest {
             assertThat(node.account(ben).bills()).isEmpty();
             assertThat(node.account(ben).billsKnown()).isTrue();
         }
+        SaleView stored = late.sale(SALE).orElseThrow();
+        assertThat(stored.listSeq()).as("every reader gets all lots").isGreaterThan(stored.seq());
         Ledger ledger = evening.await(evening.clerk.client.ledger());
         evening.await(evening.clerk.client.record(ledger.changes().pay(ledger.guest("Anna"), PaymentMethod.CASH), ""));
         cluster.await("the payment", () -> web.account(anna).bills().get(0).balanceCents() == 0, 2_000);
@@ -210,6 +213,27 @@ class WebModelInClusterTest {
                     .containsExactly("passed", false, anna.paddle());
             assertThat(node.sales().toString()).doesNotContain("=7731", "77.31", "=6147");
         }
+    }
+
+    @Test
+    void shouldBillAPaddleOfTheRoomForPaperPhoneAndBuyNow() {
+        beginSale(1);
+        evening.say(SaleWord.bid("1", 20_00, 13));
+        evening.await(evening.clerk.client.web().addTokens(List.of(13), () -> WebEvening.token("card")));
+        GuestView card = evening.await(web.guest(WebEvening.token("card"))).orElseThrow();
+        assertThat(web.account(card).lots()).containsExactly(new Account.OwnLot(SALE, "1", 0));
+        SaleLot vase = new SaleLot("2", "Vase", "", 10_00, 0, 0, "", "", 40_00);
+        evening.say(SaleWord.lots(List.of(vase)));
+        cluster.run(100);
+        assertThat(lot("2").status().buyNowCents()).isEqualTo(40_00);
+
+        assertThat(evening.await(web.bid(card, SALE, "2", new Offer(Offer.Kind.BUY_NOW, 40_00), "a")).winning())
+                .isTrue();
+        assertThat(lot("2").status())
+                .extracting(LotView.Status::state, LotView.Status::paddle, LotView.Status::buyNowCents)
+                .containsExactly("sold", 13, 0L);
+        cluster.run(WebEvening.LOT_MS + 5_000);
+        assertThat(web.account(card).bills()).extracting(Account.OwnBill::priceCents).containsExactly(60_00L);
     }
 
     @Test

@@ -284,6 +284,10 @@ public final class AuctionClient {
         return calls.call("release", Json.object("itemId", itemId).toString()).thenApply(body -> null);
     }
 
+    public boolean isClosed() {
+        return closed;
+    }
+
     /** Ends all sessions without a word to the auctions; whatever is under way fails. */
     public void close() {
         closed = true;

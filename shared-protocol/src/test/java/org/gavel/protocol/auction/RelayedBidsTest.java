@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.MessageCodec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -255,6 +256,7 @@ class RelayedBidsTest {
 
     /** The list is as large as it may be, every lot has a full undo history, and all tables of guests are full. */
     @Test
+    @Tag("full")
     void shouldFitTheSnapshotOfAFullSaleIntoAMessage() throws MalformedException {
         openSale(IntStream.range(0, SaleWord.LOTS_MAX)
                 .mapToObj(i -> lot("lot-no-" + (10_000 + i), "d".repeat(1_070)))
@@ -273,7 +275,6 @@ class RelayedBidsTest {
 
         assertThat(guests.stream().mapToInt(guest -> guest.lots().size()).sum()).isEqualTo(RelayedBids.LOTS_MAX);
         assertThat(guests).allSatisfy(guest -> assertThat(guest.answers()).hasSize(1));
-        System.out.println("SIZES " + GuestMemoryCodec.encode(guests).length() + " " + state.snapshot().toBytes().length);
         assertThat(GuestMemoryCodec.encode(guests).length()).isLessThan(300_000);
         assertThat(state.snapshot().toBytes().length).isLessThan(MessageCodec.MESSAGE_BYTES_MAX - 1_000);
         restoreFromBytes();

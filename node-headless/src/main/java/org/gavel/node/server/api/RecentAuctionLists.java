@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.client.AuctionInfo;
@@ -24,6 +25,9 @@ final class RecentAuctionLists {
         for (int i = all.size() - 1; i >= 0; i--) {
             DirectoryEntry auction = all.get(i);
             boolean isSale = auction.assignment().item().sale() != null;
+            if (auction.stage() == AuctionStage.LAPSED) {
+                continue; // It never began.
+            }
             if (!auction.freed() || (isSale ? sales++ : singles++) < RecentAuctions.FINISHED_MAX) {
                 recent.addFirst(reporter.auction(auction));
             }

@@ -67,21 +67,19 @@ final class ClusterFollower {
         });
     }
 
-    /** Sales and bills are read once the directory is there, because it has their pictures and paddles. */
     void start() {
-        new Poll<>(host, POLL_MS, client.web()::directory, latest -> {
-                    onDirectory(latest);
-                    if (!started) {
-                        started = true;
-                        host.schedule(LOADING_MS, () -> {
-                            loaded = true;
-                            publishSoon();
-                        });
-                        new Poll<>(host, POLL_MS, client::recentAuctions, this::onAuctions).start();
-                        new Poll<>(host, LEDGER_POLL_MS, client::ledger, this::onLedger).start();
-                    }
-                })
-                .start();
+        new Poll<>(client, POLL_MS, client.web()::directory, this::onDirectory).start();
+    }
+
+    /** Sales and bills are read once the directory is there, because it has their pictures and paddles. */
+    private void startOtherPolls() {
+        started = true;
+        new Poll<>(client, POLL_MS, client::recentAuctions, this::onAuctions).start();
+        new Poll<>(client, LEDGER_POLL_MS, client::ledger, this::onLedger).start();
+        host.schedule(LOADING_MS, () -> {
+            loaded = true;
+            publishSoon();
+        });
     }
 
     WebDirectory directory() {
@@ -116,7 +114,7 @@ final class ClusterFollower {
         }
         if (listing == null || listing.isDone()) {
             CompletableFuture<WebDirectory> read =
-                    directory == WebDirectory.EMPTY ? refreshDirectory() : CompletableFuture.completedFuture(directory);
+                    started ? CompletableFuture.completedFuture(directory) : refreshDirectory();
             listing = read.thenCompose(latest -> client.recentAuctions()).thenApply(recent -> {
                 onAuctions(recent);
                 return recent;
@@ -147,12 +145,15 @@ final class ClusterFollower {
             publishSoon();
         });
         WebDirectory before = directory;
-        if (latest != before) {
+        if (latest.position().supersedes(before.position())) {
             directory = latest;
             sales.setDirectory(latest);
             latest.guests().stream()
                     .filter(guest -> !before.guest(guest.uid()).equals(Optional.of(guest)))
                     .forEach(guest -> changedAccounts.add(guest.uid()));
+        }
+        if (!started) {
+            startOtherPolls();
         }
         publishSoon();
     }

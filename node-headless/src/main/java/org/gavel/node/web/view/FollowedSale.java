@@ -37,6 +37,7 @@ final class FollowedSale implements RelayListener {
     /** Whether the present relay has reported the lots, and so knows the sale. */
     private boolean known;
 
+    private long listSeq;
     private WebDirectory directory = WebDirectory.EMPTY;
     private volatile SaleView view;
 
@@ -92,6 +93,8 @@ final class FollowedSale implements RelayListener {
         }
         known = true;
         table.replace(lots.stream().map(this::complete).toList(), relay.seq(), restored);
+        // A stored result has no seq, so a reader who has reached this node's seq may still be missing the end.
+        listSeq = restored && relay.isOver() ? relay.seq() + 1 : relay.seq();
         relay.lotsOfGuests().forEach((guest, numbers) -> numbers.forEach(lot -> ownLots.add(guest, lot)));
         lots.forEach(this::noteHighBidder);
     }
@@ -182,7 +185,7 @@ final class FollowedSale implements RelayListener {
                 currency,
                 Amount.decimals(currency),
                 terms.map(sale -> sale.way() != SaleWay.LIVE).orElse(true),
-                table.listSeq(),
+                listSeq,
                 table.lots());
         return true;
     }

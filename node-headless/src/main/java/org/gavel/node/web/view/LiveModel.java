@@ -25,7 +25,7 @@ public final class LiveModel implements WebModel {
         follower = new ClusterFollower(client, listeners);
     }
 
-    /** Starts to follow the client's cluster, for as long as the client's thread runs. */
+    /** Starts to follow the client's cluster, until the client is closed. */
     public static LiveModel start(ConfinedClient house) {
         LiveModel model = new LiveModel(house);
         house.onClientThread(client -> model.follower.start());

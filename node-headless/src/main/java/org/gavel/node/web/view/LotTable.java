@@ -17,14 +17,9 @@ final class LotTable {
 
     private LotViews lots = LotViews.of(List.of());
     private Map<String, String> pictures = Map.of();
-    private long listSeq;
 
     LotViews lots() {
         return lots;
-    }
-
-    long listSeq() {
-        return listSeq;
     }
 
     /**
@@ -39,7 +34,6 @@ final class LotTable {
             views.add(restored ? new LotView(lot.lot(), view.text(), view.status(), seq, seq, view.recentBids()) : view);
         }
         lots = LotViews.of(views);
-        listSeq = seq;
     }
 
     void addBid(String lot, LotView.Bid bid) {

@@ -5,7 +5,8 @@ package org.gavel.node.web.view;
  *
  * @param way live, timed, silent or single
  * @param state prepared, running, paused or finished
- * @param seq the latest place in the auction's order that this view includes
+ * @param seq the latest place in the auction's order that this view includes; it is too low for a finished sale that
+ *     this node has read from its stored result
  * @param clock the sale's clock, which {@link WebModel#timeMs} reads
  * @param connected whether this node hears the auctioneer, or the sale is finished
  * @param listSeq the seq at which lots were last added, removed or reordered, or a later one if this node cannot tell;
