@@ -22,7 +22,7 @@ public final class PictureClient {
     /** A node that stores an upload may have to ask the ring and wait for its disk. */
     private static final int READ_TIMEOUT_MS = 8_000;
 
-    /** Returns the picture from the first server that has it, and passes over servers that fail. */
+    /** Returns the picture from the first server that has it, and skips servers that fail. */
     public Optional<Picture> download(List<String> servers, String id) {
         for (String server : servers) {
             try {

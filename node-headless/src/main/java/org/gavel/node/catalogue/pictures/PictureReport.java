@@ -16,7 +16,7 @@ import org.gavel.protocol.wire.Json;
  * @param lotsWithout the other lots
  * @param unchanged the lots that were given the picture which they already had
  * @param uploads the copies that were sent to web nodes
- * @param problems a line with cause and remedy for each file, lot or web node that was passed over
+ * @param problems a line with cause and remedy for each file, lot or web node that was skipped
  */
 public record PictureReport(
         String subject,
