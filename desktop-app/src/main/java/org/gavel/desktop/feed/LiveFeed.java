@@ -136,7 +136,7 @@ public final class LiveFeed implements ClusterFeed {
             return;
         }
         try {
-            house.switchTo(client(next, admission));
+            house.switchTo(client(next, admission), !bidder.equals(settings.bidder()));
         } catch (IOException e) {
             throw new UncheckedIOException("the new name could not be used: " + e.getMessage(), e);
         }

@@ -1,7 +1,7 @@
 package org.gavel.desktop.feed;
 
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,28 +39,41 @@ import org.gavel.protocol.web.WebGuest;
  * The client of a bidder who may change their name. Watched auctions stay watched, and requests in flight still get
  * their answers.
  *
- * <p>A client keeps one name for life, so this class holds up to three: the first one for queries, the newest one for
- * commands, and the previous one for answers that are still due.
+ * <p>A client keeps one name for life, so this class holds up to four: the first one for queries, the current
+ * bidder's first one for following auctions, the newest one for commands, and the previous one for answers that are
+ * still due. A client shows the maxima of its own bidder, so no bidder follows an auction through another's client.
  */
 final class RenamableClient implements AuctionHouse {
     private final AuctionHouse queryClient;
     private volatile AuctionHouse commandClient;
     private AuctionHouse previousClient;
-    private final Set<String> watched = Collections.synchronizedSet(new HashSet<>());
+    private volatile AuctionHouse watchClient;
 
     RenamableClient(AuctionHouse first) {
         queryClient = first;
         commandClient = first;
         previousClient = first;
+        watchClient = first;
     }
 
-    /** Sends all further commands through this client. */
-    synchronized void switchTo(AuctionHouse next) {
-        if (previousClient != queryClient) {
-            previousClient.close();
-        }
+    /**
+     * Sends all further commands through this client.
+     *
+     * @param otherBidder true if the client has another bidder ID, and false if only the name has changed
+     */
+    synchronized void switchTo(AuctionHouse next, boolean otherBidder) {
+        Set<AuctionHouse> unused = clients();
         previousClient = commandClient;
         commandClient = next;
+        watchClient = otherBidder ? next : watchClient;
+        unused.removeAll(clients());
+        unused.forEach(AuctionHouse::close);
+    }
+
+    private Set<AuctionHouse> clients() {
+        Set<AuctionHouse> all = Collections.newSetFromMap(new IdentityHashMap<>());
+        Collections.addAll(all, queryClient, watchClient, previousClient, commandClient);
+        return all;
     }
 
     @Override
@@ -100,15 +113,12 @@ final class RenamableClient implements AuctionHouse {
 
     @Override
     public void watch(String auctionId, AuctionListener listener) {
-        // A client gives a snapshot, which names the seller, only to its first listener of an auction. After a change
-        // of
-        // bidder the auction is watched again, and only the new bidder's client has no listener yet.
-        (watched.add(auctionId) ? queryClient : commandClient).watch(auctionId, listener);
+        watchClient.watch(auctionId, listener);
     }
 
     @Override
     public CompletableFuture<Quote> quote(String auctionId) {
-        return queryClient.quote(auctionId);
+        return watchClient.quote(auctionId);
     }
 
     @Override
@@ -133,7 +143,7 @@ final class RenamableClient implements AuctionHouse {
 
     @Override
     public CompletableFuture<SaleInfo> sale(String saleId) {
-        return queryClient.sale(saleId);
+        return watchClient.sale(saleId);
     }
 
     @Override
@@ -244,12 +254,6 @@ final class RenamableClient implements AuctionHouse {
 
     @Override
     public synchronized void close() {
-        queryClient.close();
-        if (previousClient != queryClient) {
-            previousClient.close();
-        }
-        if (commandClient != queryClient) {
-            commandClient.close();
-        }
+        clients().forEach(AuctionHouse::close);
     }
 }

@@ -139,9 +139,10 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     @Override
     public synchronized void introduce(Uid bidder, String name) {
         if (!bidder.equals(speaker) || !name.equals(speakerName)) {
+            boolean otherBidder = !bidder.equals(speaker);
             speaker = bidder;
             speakerName = name;
-            post(() -> house.switchTo(new ConfinedClient(this::post, world.newClient(name, bidder).client(), ENDED)));
+            post(() -> house.switchTo(new ConfinedClient(this::post, world.newClient(name, bidder).client(), ENDED), otherBidder));
         }
     }
 

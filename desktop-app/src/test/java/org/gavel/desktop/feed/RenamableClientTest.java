@@ -25,14 +25,14 @@ class RenamableClientTest {
     void shouldKeepWatchingAndBidUnderTheNewestName() {
         RenamableClient house = new RenamableClient(client("anna"));
         house.watch("lamp-1", event -> {});
-        house.switchTo(client("anna b."));
+        house.switchTo(client("anna b."), false);
         house.bid("lamp-1", 500, null);
         house.watch("cake-1", event -> {});
-        house.switchTo(client("berg"));
+        house.switchTo(client("berg"), false);
         assertThat(calls)
                 .as("a bid in flight still awaits its answer")
                 .containsExactly("anna watch", "anna b. bid", "anna watch");
-        house.switchTo(client("anna berg"));
+        house.switchTo(client("anna berg"), false);
         house.close();
         assertThat(calls.subList(3, calls.size()))
                 .containsExactlyInAnyOrder("anna b. close", "anna close", "berg close", "anna berg close");
@@ -42,9 +42,23 @@ class RenamableClientTest {
     void shouldWatchAgainThroughTheNewBiddersClientToGetASnapshot() {
         RenamableClient house = new RenamableClient(client("seller"));
         house.watch("lamp-1", event -> {});
-        house.switchTo(client("zed"));
+        house.switchTo(client("zed"), true);
         house.watch("lamp-1", event -> {});
         assertThat(calls).containsExactly("seller watch", "zed watch");
+    }
+
+    @Test
+    void shouldNotShowANewBidderTheMaximaOfTheFormerOne() {
+        RenamableClient house = new RenamableClient(client("anna"));
+        house.switchTo(client("zed"), true);
+        house.switchTo(client("zed b."), false);
+        house.switchTo(client("zed berg"), false);
+
+        house.watch("evening-1", event -> {});
+        house.sale("evening-1");
+        house.quote("lamp-1");
+
+        assertThat(calls).containsExactly("zed watch", "zed sale", "zed quote");
     }
 
     /** The interface's default methods refuse the call, so every one must be overridden. */
