@@ -25,18 +25,20 @@ public final class LotCards {
             .event,.seller{-webkit-line-clamp:2}
             h1{font-size:26pt;line-height:1.2;margin:6mm 0 3mm;flex:none;-webkit-line-clamp:4}
             h1.long{font-size:16pt}
-            .description{font-size:12pt;min-height:0;-webkit-line-clamp:6}
+            .description{font-size:12pt;-webkit-line-clamp:6}
             .long+.description{-webkit-line-clamp:5}
             footer{display:flex;justify-content:space-between;align-items:flex-end;gap:8mm;margin-top:auto}
             .prices{margin-left:auto;text-align:right;flex:none}
             .amount+.label{margin-top:2mm}
             .amount{font-size:24pt;font-weight:700;line-height:1.15}
+            .from{margin-right:auto}
             .seller{font-size:13pt}
             .scan{flex:none;width:38mm;margin:0 -3mm -3mm;text-align:center}
-            .with-code{padding-bottom:8mm}
-            .with-code footer{gap:7mm}
-            .with-code h1{margin:4mm 0 2mm;-webkit-line-clamp:2}
-            .with-code h1.long{-webkit-line-clamp:3}
+            .tall-footer{padding-bottom:8mm}
+            .tall-footer footer{gap:7mm}
+            .tall-footer h1{margin:4mm 0 2mm;-webkit-line-clamp:2}
+            .tall-footer h1.long{-webkit-line-clamp:3}
+            .tall-footer .description{-webkit-line-clamp:4}
             """;
 
     private LotCards() {}
@@ -65,7 +67,7 @@ public final class LotCards {
         String event = eventTitle.isEmpty() || eventTitle.equals(sale.title())
                 ? sale.title()
                 : eventTitle + " · " + sale.title();
-        return "<section class=\"card" + (link == null ? "" : " with-code")
+        return "<section class=\"card" + (link == null && lot.buyNowCents() == null ? "" : " tall-footer")
                 + "\"><header><p class=\"number\"><span>Lot</span> "
                 + PrintedPage.isolated(lot.lot()) + "</p>" + text("p", "event quiet", event) + "</header>"
                 + text("h1", lot.title().length() > LARGE_TITLE_CHARS_MAX ? "long" : "", lot.title())
@@ -82,7 +84,7 @@ public final class LotCards {
     private static String seller(LotInfo lot) {
         return lot.seller() == null
                 ? ""
-                : "<div><p class=\"label\">From</p>" + text("p", "seller", lot.seller()) + "</div>";
+                : "<div class=\"from\"><p class=\"label\">From</p>" + text("p", "seller", lot.seller()) + "</div>";
     }
 
     /** Clients know a lot's start price only until its first bid, and its buy-now price while it is offered. */
