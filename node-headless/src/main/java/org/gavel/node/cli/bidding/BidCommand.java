@@ -107,7 +107,7 @@ public final class BidCommand extends BidderCommand {
             throw CliException.usage("give either --max or --buy-now");
         }
         if (amountCents == null && !buyNow) {
-            throw CliException.usage("the AMOUNT is missing; write it like 'bid " + Tables.plain(auction)
+            throw CliException.usage("AMOUNT is missing; write it like 'bid " + Tables.plain(auction)
                     + (maximum ? " --max" : "") + " 125'");
         }
         return buyNow ? BidKind.BUY_NOW : maximum ? BidKind.MAXIMUM : BidKind.BID;

@@ -59,6 +59,15 @@ class MaximumAndBuyNowTest {
     }
 
     @Test
+    void shouldNotCarryAnOptionOverToTheShellsNextBid() {
+        sell("silent");
+        terminal.program.input = "bid eve-1/1 --max 200\nbid eve-1/2 9\nbid eve-1/1 --buy-now\n";
+
+        assertThat(terminal.run(4, "client --as ada"))
+                .containsSubsequence("maximum of 200.00", "9.00 is the high bid", "there is no buy-now price");
+    }
+
+    @Test
     void shouldSellALotToItsFirstBuyer() {
         sell("silent");
 
