@@ -125,6 +125,13 @@ public final class Phone {
         return send("GET", path, new byte[0]);
     }
 
+    /** Returns the status without reading the body, which may be endless. */
+    public int status(String path) throws Exception {
+        HttpResponse<InputStream> response = request("GET", path, new byte[0]);
+        response.body().close();
+        return response.statusCode();
+    }
+
     public Answer post(String path, String body) throws Exception {
         return send("POST", path, body.getBytes(StandardCharsets.UTF_8));
     }

@@ -18,6 +18,12 @@ public final class Event {
         plain = text.getBytes(StandardCharsets.UTF_8);
     }
 
+    /** Returns the event as a client receives it. */
+    @Override
+    public String toString() {
+        return new String(plain, StandardCharsets.UTF_8);
+    }
+
     byte[] plain() {
         return plain;
     }

@@ -66,6 +66,10 @@ class MachinePlanTest {
         "--nodes 2 --listen 45453, 45453 to 45454",
         "--nodes 2 --listen 65535, choose another --listen",
         "--nodes 2 --metrics 65535, lower port for --metrics",
+        "--nodes 2 --web 65535, lower port for --web",
+        "--web 65536, write it like 8080",
+        "--web :8080, write it like 8080",
+        "--web http://hall:8080, write it like 8080",
         "--nodes 2 --name aaaaaaaaaabbbbbbbbbbccccccccccddddddddd, --name is too long for 2 nodes"
     })
     void shouldExplainOptionsThatDoNotFitBeforeAnyNodeStarts(String options, String message) {

@@ -1,0 +1,146 @@
+package org.gavel.node.web.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.gavel.node.web.view.Account;
+import org.gavel.node.web.view.BidAnswer;
+import org.gavel.node.web.view.EventView;
+import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.LotView;
+import org.gavel.node.web.view.LotViews;
+import org.gavel.node.web.view.Offer;
+import org.gavel.node.web.view.SaleView;
+import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.identity.Uid;
+
+/** Stands in for a cluster with one guest, and with a value in every optional field. */
+final class FakeModel implements WebModel {
+    static final String SALE = "evening-1";
+    static final String TOKEN = "a".repeat(43);
+    static final GuestView GUEST = new GuestView(new Uid(7), 501, "Anna", false);
+    /** The seq at which the lots were listed. */
+    static final long LIST_SEQ = 10;
+
+    final List<Offer> offers = new CopyOnWriteArrayList<>();
+    volatile EventView event = new EventView("first", true, List.of("http://127.0.0.1:8080"), Set.of());
+    volatile List<SaleView> sales = List.of(sale(SALE, 3));
+    volatile long maximumCents = 50_00;
+    /** If this is set, bids, check-ins and unknown tokens fail with it. */
+    volatile RuntimeException failure;
+    /** If this is set, they get no answer at all. */
+    volatile boolean silent;
+
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+
+    static SaleView sale(String saleId, int lotCount) {
+        List<LotView> lots = IntStream.rangeClosed(1, lotCount)
+                .mapToObj(number -> lot("" + number, 10_00, LIST_SEQ))
+                .toList();
+        return sale(saleId, LIST_SEQ, LotViews.of(lots));
+    }
+
+    static SaleView sale(String saleId, long seq, LotViews lots) {
+        SaleView.Clock clock = new SaleView.Clock(0, true, 0);
+        return new SaleView(saleId, "Evening", "silent", "running", seq, clock, true, 0, "EUR", 2, true, LIST_SEQ, lots);
+    }
+
+    static LotView lot(String number, long priceCents, long seq) {
+        return new LotView(
+                number,
+                new LotView.Text("Lamp <b>\n" + number, "Brass", "Ben", "f".repeat(32)),
+                new LotView.Status("open", true, priceCents, priceCents + 1_00, 1, "Anna", 501, 0, 9, 0, 90_00, 99_00),
+                seq,
+                LIST_SEQ,
+                List.of(new LotView.Bid("Anna", 501, priceCents, 5)));
+    }
+
+    /** Sets a lot's price in one of the sales, at the next seq. */
+    void raise(int saleIndex, String lot, long priceCents) {
+        SaleView before = sales.get(saleIndex);
+        long seq = before.seq() + 1;
+        List<SaleView> changed = new ArrayList<>(sales);
+        changed.set(saleIndex, sale(before.saleId(), seq, before.lots().with(lot(lot, priceCents, seq))));
+        sales = changed;
+        listeners.forEach(listener -> listener.onSale(before, changed.get(saleIndex)));
+    }
+
+    void setEvent(EventView changed) {
+        event = changed;
+        listeners.forEach(Listener::onEvent);
+    }
+
+    private <T> CompletableFuture<T> answer(T value) {
+        if (silent) {
+            return new CompletableFuture<>();
+        }
+        return failure == null ? CompletableFuture.completedFuture(value) : CompletableFuture.failedFuture(failure);
+    }
+
+    @Override
+    public void addListener(Listener listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public EventView event() {
+        return event;
+    }
+
+    @Override
+    public List<SaleView> sales() {
+        return sales;
+    }
+
+    @Override
+    public Optional<SaleView> sale(String saleId) {
+        return sales.stream().filter(sale -> sale.saleId().equals(saleId)).findFirst();
+    }
+
+    @Override
+    public CompletableFuture<Optional<SaleView>> findSale(String saleId) {
+        return CompletableFuture.completedFuture(sale(saleId));
+    }
+
+    @Override
+    public long timeMs(SaleView sale) {
+        return sale.clock().timeMs();
+    }
+
+    @Override
+    public CompletableFuture<Optional<GuestView>> guest(String token) {
+        return token.equals(TOKEN) ? CompletableFuture.completedFuture(Optional.of(GUEST)) : answer(Optional.empty());
+    }
+
+    @Override
+    public CompletableFuture<GuestView> checkIn(String name, String token) {
+        return answer(GUEST);
+    }
+
+    @Override
+    public CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, Offer offer, String key) {
+        offers.add(offer);
+        return answer(new BidAnswer("rejected", 11, 10_00, 11_00, "too low", "bid-too-low", true, 50_00, false));
+    }
+
+    @Override
+    public Account account(GuestView guest) {
+        Account.OwnBill bill = new Account.OwnBill(
+                "EUR",
+                2,
+                List.of(new Account.Purchase(SALE, "2", "Lamp", 10_00, 1_00, "f".repeat(32))),
+                List.of(new Account.Extra("Raffle", 5_00)),
+                10_00,
+                1_00,
+                5_00,
+                16_00,
+                0,
+                16_00);
+        List<Account.OwnLot> lots = List.of(new Account.OwnLot(SALE, "1", maximumCents));
+        return new Account(guest.paddle(), guest.name(), false, lots, List.of(bill), true);
+    }
+}

@@ -1,0 +1,189 @@
+package org.gavel.node.web.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.web.Phone.API;
+import static org.gavel.node.web.api.FakeModel.SALE;
+
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.gavel.node.catalogue.pictures.Picture;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.web.EventStream;
+import org.gavel.node.web.OpenApi;
+import org.gavel.node.web.Phone;
+import org.gavel.node.web.http.Limits;
+import org.gavel.node.web.pictures.WebPictures;
+import org.gavel.node.web.view.EventView;
+import org.gavel.node.web.view.GuestRefusal;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.WebDirectory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares {@code openapi.json} with the server in both directions. {@link Phone} fails on a response that the file
+ * does not describe, and this test provokes every response that it does describe.
+ */
+class OpenApiTest {
+    private static final String NAME = "{\"name\":\"Anna\"}";
+    private static final String TOO_LARGE = " ".repeat(Limits.JSON_BYTES + 1);
+    private static final List<String> CHECK_INS = List.of(API + "/bidders", API + "/sales/" + SALE + "/bidders");
+    private static final List<String> READS = Stream.of("", "/" + SALE, "/" + SALE + "/lots/1/bids")
+            .map(path -> API + "/sales" + path)
+            .toList();
+    private static final List<String> STREAMS = List.of(API + "/events", API + "/sales/" + SALE + "/events");
+
+    private final Picture lamp = picture(1);
+    private final Picture vase = picture(2);
+    private final WebDirectory directory = WebDirectory.of(
+            "",
+            List.of(),
+            List.of(new LotPicture(SALE, "1", lamp.id()), new LotPicture(SALE, "2", vase.id())),
+            List.of());
+
+    @TempDir
+    Path folder;
+
+    private volatile CompletableFuture<WebDirectory> currentDirectory = CompletableFuture.completedFuture(directory);
+    private WebPictures pictures;
+    private ApiServer server;
+    private Phone visitor;
+
+    private static Picture picture(int shade) {
+        byte[] jpeg = {(byte) 0xff, (byte) 0xd8, (byte) 0xff, (byte) shade, (byte) 0xff, (byte) 0xd9};
+        return Picture.of(jpeg, jpeg);
+    }
+
+    @BeforeEach
+    void serve() throws Exception {
+        AuctionHouse house = (AuctionHouse) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {AuctionHouse.class},
+                (proxy, method, arguments) -> currentDirectory);
+        pictures = WebPictures.open(folder, house, () -> directory, () -> "");
+        server = new ApiServer(ApiServer.JOIN_CODE, Limits.STANDARD, pictures.routes());
+        visitor = server.stranger.with("Gavel-Join-Code", ApiServer.JOIN_CODE);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+        pictures.close();
+    }
+
+    @Test
+    void shouldDescribeExactlyTheServersRoutes() {
+        assertThat(server.routes.stream().map(route -> route.method() + " " + route.pattern().replace("...", "")))
+                .containsExactlyInAnyOrderElementsOf(OpenApi.operations().keySet());
+    }
+
+    @Test
+    void shouldDescribeExactlyTheServersStatusesAndFields() throws Exception {
+        succeed();
+        sendMistakes();
+        sendWithoutCredentials();
+        usePictures();
+        beRefusedByTheCluster();
+        loseTheCluster();
+
+        assertThat(server.openApi.unseenStatuses()).isEmpty();
+        assertThat(server.openApi.unseenFields()).isEmpty();
+    }
+
+    private void succeed() throws Exception {
+        for (String path : List.of("/", "/assets/1/index.html", API + "/openapi.json", API + "/event")) {
+            assertThat(server.stranger.get(path).status()).as(path).isEqualTo(200);
+        }
+        for (String path : READS) {
+            visitor.get(path).ok();
+        }
+        for (String path : CHECK_INS) {
+            visitor.post(path, NAME).ok();
+        }
+        for (String path : STREAMS) {
+            try (EventStream stream = server.guest.events(path)) {
+                stream.await("beat");
+            }
+        }
+        server.guest.bid(SALE, "1", "amountCents", 1).ok();
+        server.guest.me();
+    }
+
+    private void sendMistakes() throws Exception {
+        for (String path : CHECK_INS) {
+            visitor.post(path, "{}");
+            visitor.post(path, TOO_LARGE);
+        }
+        for (String path : STREAMS) {
+            visitor.get(path + "?after=x");
+        }
+        for (String path : List.of("", "/events", "/lots/1/bids")) {
+            visitor.get(API + "/sales/other-1" + path);
+        }
+        visitor.post(API + "/sales/other-1/bidders", NAME);
+        visitor.get("/assets/1/other.js");
+        server.guest.bid(SALE, "1", "{}");
+        server.guest.bid(SALE, "1", TOO_LARGE);
+    }
+
+    private void sendWithoutCredentials() throws Exception {
+        callEverythingThatNeedsTheCluster(server.stranger, 401);
+    }
+
+    private void usePictures() throws Exception {
+        String path = API + "/pictures/" + lamp.id();
+        String unknown = API + "/pictures/" + "0".repeat(32);
+        visitor.send("PUT", path, vase.bytes());
+        visitor.send("PUT", path, lamp.bytes());
+        visitor.send("PUT", path, lamp.bytes());
+        visitor.send("PUT", unknown, lamp.bytes());
+        visitor.send("PUT", unknown, new byte[Picture.BYTES_MAX + 1]);
+        for (String size : List.of("/small", "/large")) {
+            visitor.get(path + size);
+            visitor.get(unknown + size);
+        }
+        currentDirectory = CompletableFuture.failedFuture(new RefusedException("no manager"));
+        visitor.send("PUT", unknown, lamp.bytes());
+        Files.move(folder.resolve("web-pictures"), folder.resolve("moved"));
+        Files.createFile(folder.resolve("web-pictures"));
+        visitor.send("PUT", API + "/pictures/" + vase.id(), vase.bytes());
+    }
+
+    private void beRefusedByTheCluster() throws Exception {
+        for (GuestRefusal.Kind kind : GuestRefusal.Kind.values()) {
+            server.model.failure = new GuestRefusal(kind, "no");
+            if (kind == GuestRefusal.Kind.CHECK_IN_REFUSED) {
+                for (String path : CHECK_INS) {
+                    visitor.post(path, NAME);
+                }
+            } else {
+                server.guest.bid(SALE, "1", "amountCents", 1);
+            }
+        }
+    }
+
+    private void loseTheCluster() throws Exception {
+        server.model.failure = new RefusedException("the client is closed");
+        server.model.event = EventView.UNKNOWN;
+        callEverythingThatNeedsTheCluster(visitor.withToken("b".repeat(43)), 503);
+    }
+
+    private void callEverythingThatNeedsTheCluster(Phone phone, int status) throws Exception {
+        for (List<String> paths : List.of(READS, STREAMS, List.of(API + "/me"))) {
+            for (String path : paths) {
+                assertThat(phone.get(path).status()).as(path).isEqualTo(status);
+            }
+        }
+        for (String path : CHECK_INS) {
+            assertThat(phone.post(path, NAME).status()).as(path).isEqualTo(status);
+        }
+        assertThat(phone.bid(SALE, "1", "amountCents", 1).status()).isEqualTo(status);
+    }
+}

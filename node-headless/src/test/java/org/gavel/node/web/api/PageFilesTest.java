@@ -1,0 +1,41 @@
+package org.gavel.node.web.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.gavel.node.web.Phone;
+import org.gavel.node.web.http.Limits;
+import org.junit.jupiter.api.Test;
+
+/** Checks how the page's files reach a phone. */
+class PageFilesTest {
+    private final PageFiles page = new PageFiles();
+
+    @Test
+    void shouldFindEveryFileOfThePage() throws Exception {
+        Path folder = Path.of("src/main/resources/org/gavel/node/web/page");
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files.filter(Files::isRegularFile)
+                            .map(file -> folder.relativize(file).toString().replace('\\', '/'))
+                            .filter(name -> !name.endsWith(".ts")))
+                    .containsExactlyInAnyOrderElementsOf(page.names());
+        }
+    }
+
+    @Test
+    void shouldLetPhonesKeepOnlyTheFilesOfThePresentVersion() throws Exception {
+        try (ApiServer server = new ApiServer("", Limits.STANDARD)) {
+            Phone.Answer index = server.stranger.get("/");
+            assertThat(index.text()).contains("/assets/" + page.version() + "/").doesNotContain("{{version}}");
+            assertThat(index.header("Cache-Control")).isEqualTo("max-age=86400");
+            for (String name : page.names()) {
+                assertThat(server.stranger.get("/assets/" + page.version() + "/" + name).header("Cache-Control"))
+                        .contains("immutable");
+                assertThat(server.stranger.get("/assets/older/" + name).header("Cache-Control"))
+                        .isEqualTo("no-store");
+            }
+        }
+    }
+}

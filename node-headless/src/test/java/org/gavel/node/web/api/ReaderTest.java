@@ -1,0 +1,190 @@
+package org.gavel.node.web.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.web.api.FakeModel.GUEST;
+import static org.gavel.node.web.api.FakeModel.LIST_SEQ;
+import static org.gavel.node.web.api.FakeModel.SALE;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.gavel.node.web.http.Event;
+import org.gavel.node.web.http.EventSink;
+import org.junit.jupiter.api.Test;
+
+/** Checks what an event stream carries, without sockets or threads. */
+class ReaderTest {
+    private final FakeModel model = new FakeModel();
+    private final Sink sink = new Sink();
+
+    /** Takes as many events as it has room for. */
+    private static final class Sink implements EventSink {
+        private final List<Event> events = new ArrayList<>();
+        private int room = Integer.MAX_VALUE;
+        private boolean refuses;
+        private boolean closed;
+
+        /** Returns and forgets the events. A sale is written with its lots, and a star marks a lot's text. */
+        List<String> take() {
+            List<String> summaries = events.stream().map(Sink::summary).toList();
+            events.clear();
+            return summaries;
+        }
+
+        private static String summary(Event event) {
+            List<String> lines = event.toString().strip().lines().toList();
+            String name = lines.get(0).replace("event: ", "");
+            if (!name.equals("sale")) {
+                return name;
+            }
+            JsonObject sale =
+                    JsonParser.parseString(lines.get(2).replaceFirst("data: ", "")).getAsJsonObject();
+            String lots = sale.getAsJsonArray("lots").asList().stream()
+                    .map(lot -> lot.getAsJsonObject())
+                    .map(lot -> " " + lot.get("lot").getAsString() + (lot.has("title") ? "*" : ""))
+                    .collect(Collectors.joining());
+            return sale.get("saleId").getAsString() + (sale.get("complete").getAsBoolean() ? " whole" : "") + lots;
+        }
+
+        @Override
+        public boolean isReady() {
+            return room > 0;
+        }
+
+        @Override
+        public boolean send(Event event) {
+            room--;
+            return !refuses && events.add(event);
+        }
+
+        @Override
+        public void onChange(Runnable listener) {}
+
+        @Override
+        public boolean isClosed() {
+            return closed;
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+        }
+    }
+
+    private static Reader reader(Sink to, String onlySale, Map<String, Long> after) {
+        return new Reader(to, InetAddress.getLoopbackAddress(), new Reader.Owner(GUEST, () -> true), onlySale, after);
+    }
+
+    private Reader upToDate(Sink to) {
+        Reader reader = reader(to, null, Map.of());
+        round(reader);
+        to.take();
+        return reader;
+    }
+
+    private void round(Reader... readers) {
+        Round round = new Round(model, Set.of(GUEST.paddle()), false);
+        List.of(readers).forEach(reader -> reader.catchUp(round));
+    }
+
+    @Test
+    void shouldSendEverythingFirstAndThenOnlyChanges() {
+        Reader reader = reader(sink, null, Map.of());
+        round(reader);
+        assertThat(sink.take()).containsExactly("sales", "evening-1 whole 1* 2* 3*", "me", "beat");
+
+        round(reader);
+        assertThat(sink.take()).isEmpty();
+
+        model.raise(0, "2", 20_00);
+        model.maximumCents = 60_00;
+        round(reader);
+        assertThat(sink.take()).containsExactly("evening-1 2", "me");
+    }
+
+    @Test
+    void shouldResumeOnlyFromASeqThatItCanTellTheChangesSince() {
+        model.raise(0, "1", 20_00);
+        model.raise(0, "3", 20_00);
+        Map<Long, String> expected = Map.of(
+                LIST_SEQ - 1, "evening-1 whole 1* 2* 3*",
+                LIST_SEQ, "evening-1 1 3",
+                LIST_SEQ + 1, "evening-1 3",
+                LIST_SEQ + 2, "evening-1",
+                LIST_SEQ + 3, "evening-1 whole 1* 2* 3*");
+
+        expected.forEach((seq, event) -> {
+            round(reader(sink, SALE, Map.of(SALE, seq)));
+            assertThat(sink.take()).as("after %d", seq).containsExactly(event, "me", "beat");
+        });
+    }
+
+    @Test
+    void shouldMergeTheChangesThatASlowReaderMissed() {
+        Reader reader = upToDate(sink);
+        sink.room = 0;
+        for (int i = 1; i <= 100; i++) {
+            model.raise(0, i % 2 == 0 ? "1" : "3", 10_00 + i);
+            round(reader);
+        }
+        sink.room = 100;
+        round(reader);
+
+        assertThat(sink.take()).containsExactly("evening-1 1 3");
+    }
+
+    @Test
+    void shouldNotLetABusySaleCrowdOutTheRestForASlowReader() {
+        model.sales = List.of(FakeModel.sale(SALE, 1), FakeModel.sale("lamp-2", 1));
+        Reader reader = upToDate(sink);
+        model.raise(1, "1", 20_00);
+        model.maximumCents = 60_00;
+        for (int i = 1; i <= 4; i++) {
+            model.raise(0, "1", 10_00 + i);
+            sink.room = 1;
+            round(reader);
+        }
+
+        assertThat(sink.take()).containsExactly("evening-1 1", "lamp-2 1", "me", "evening-1 1");
+    }
+
+    @Test
+    void shouldSendARefusedEventLater() {
+        Reader reader = upToDate(sink);
+        model.raise(0, "2", 20_00);
+        sink.refuses = true;
+        round(reader);
+        sink.refuses = false;
+        round(reader);
+
+        assertThat(sink.take()).containsExactly("evening-1 2");
+    }
+
+    @Test
+    void shouldEncodeAChangeOnceForAllReaders() {
+        Sink other = new Sink();
+        Reader[] readers = {upToDate(sink), upToDate(other)};
+        model.raise(0, "2", 20_00);
+        round(readers);
+
+        assertThat(sink.events).singleElement().isSameAs(other.events.get(0));
+    }
+
+    @Test
+    void shouldSendASaleWholeWhenItsListChangesAndTellWhenItIsGone() {
+        Sink ofOneSale = new Sink();
+        Reader reader = upToDate(sink);
+        model.sales = List.of(FakeModel.sale(SALE, 2));
+        round(reader);
+        model.sales = List.of();
+        round(reader, reader(ofOneSale, SALE, Map.of()));
+
+        assertThat(sink.take()).containsExactly("evening-1 whole 1* 2*", "sales");
+        assertThat(ofOneSale.closed).isTrue();
+    }
+}
