@@ -30,7 +30,7 @@ final class WebService implements AutoCloseable {
                 config.web().address(),
                 config.web().port(),
                 config.cluster(),
-                network.admission().key(),
+                network.admission(),
                 network.bind(),
                 network.discoveryPort(),
                 network.peers(),

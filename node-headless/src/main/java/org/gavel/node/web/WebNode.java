@@ -107,7 +107,7 @@ public final class WebNode implements AutoCloseable {
             throw new IOException("its connection to the cluster has failed");
         }
         if (addressing.isForPhones()) {
-            session.announce();
+            session.announce().ifPresent(onNotice);
         }
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,6 @@ import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.JoinCode;
 
 /** Holds the parts that serve phones: a client of the cluster, its model, and the routes. They end together. */
@@ -31,7 +31,6 @@ final class WebSession implements AutoCloseable {
     private final ScheduledThreadPoolExecutor streamThread = singleThread("web-streams");
     private final List<Route> routes = new ArrayList<>();
 
-    /** The client has the cluster's key but no operator's, so a flaw in the web server gives nobody those rights. */
     WebSession(WebSettings settings, Uid node, Address nodeAddress, Path dataFolder, HttpPort port, String url)
             throws IOException {
         Uid uid = new Uid(new SecureRandom().nextLong() | 1);
@@ -44,13 +43,13 @@ final class WebSession implements AutoCloseable {
                 ClientSettings.DISCOVERY_MS);
         List<Address> peers = new ArrayList<>(settings.peers());
         peers.add(nodeAddress);
-        Admission admission = Admission.to(settings.cluster(), settings.key(), () -> {});
         BindAddress bind = presentAddress(settings.bind(), nodeAddress);
         // The node itself reports whatever the client would.
-        client = GavelClient.open(bind, settings.discoveryPort(), peers, clientSettings, admission, news -> {});
+        client = GavelClient.open(
+                bind, settings.discoveryPort(), peers, clientSettings, settings.admission(), news -> {});
         model = LiveModel.start(client);
         announcer = new Announcer(url, () -> client.announceWebAddress(node, url));
-        String joinCode = JoinCode.of(settings.key());
+        String joinCode = JoinCode.of(settings.admission().key());
         routes.addAll(
                 new WebApi(model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused).routes());
         pictures = WebPictures.open(dataFolder, client, model::directory, () -> url);
@@ -86,8 +85,9 @@ final class WebSession implements AutoCloseable {
         return client;
     }
 
-    void announce() {
-        announcer.check(model.event(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    /** Returns a warning for the node's user, if there is a new one. */
+    Optional<String> announce() {
+        return announcer.check(model.event(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.web.view.EventView;
+import org.gavel.protocol.client.RefusedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,5 +65,17 @@ class WebAddressingTest {
         assertThat(sent).hasSize(1);
         announcer.check(without, Announcer.RETRY_MS);
         assertThat(sent).hasSize(2);
+    }
+
+    @Test
+    void shouldWarnOnceWhenTheRingKeepsRefusingTheAddress() {
+        Announcer announcer = new Announcer(URL, () -> CompletableFuture.failedFuture(new RefusedException("full")));
+        EventView without = new EventView("a", true, List.of(), Set.of());
+        List<String> warnings = new ArrayList<>();
+        for (int i = 0; i < 3 * Announcer.REFUSALS_BEFORE_WARNING; i++) {
+            announcer.check(without, i * Announcer.RETRY_MS).ifPresent(warnings::add);
+        }
+
+        assertThat(warnings).singleElement().asString().contains(URL, "full");
     }
 }
