@@ -27,7 +27,7 @@ class DesktopArchitectureTest {
     private static final List<String> LAYERS = List.of(
         "feed", "model.election", "model", "model.preferences", "model.replay",
         "ui", "ui.glossary", "export",
-        "screens.bidform", "screens.ledger", "screens.sale", "screens.auctions", "screens.checkout",
+        "screens.bidform", "screens.ledger", "screens.phones", "screens.sale", "screens.auctions", "screens.checkout",
         "screens.ring", "screens.election",
         "screens.power", "screens.cluster", "screens.timeline", "screens.charts",
         "screens.settings", "screens.learn.lesson", "screens.learn",

@@ -9,6 +9,9 @@ public final class DemoCluster {
     public static final String CLUSTER = "demo";
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
+    /** So many nodes serve the bidding page. They are the last to start, so that they do not delay the manager. */
+    private static final int WEB_NODES = 3;
+
     private record Part(String name, String firstDigits) { }
 
     /** The highest uid first: it is the first to start, so that it need not take the lead from another INM in the middle of the show. */
@@ -22,7 +25,11 @@ public final class DemoCluster {
         long number = 0;
         for (Part part : PARTS) {
             long low = ++number * MIX & 0xFFFFFFFFFFFFL;
-            nodes.plan(new Uid((long) HexFormat.fromHexDigits(part.firstDigits()) << 48 | low), part.name());
+            Uid uid = new Uid((long) HexFormat.fromHexDigits(part.firstDigits()) << 48 | low);
+            nodes.plan(uid, part.name());
+            if (number > PARTS.size() - WEB_NODES) {
+                nodes.serveWeb(uid);
+            }
         }
     }
 }

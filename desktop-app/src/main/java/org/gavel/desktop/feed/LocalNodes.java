@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,6 +45,7 @@ public final class LocalNodes implements AutoCloseable {
     private final Map<Uid, LocalNode> nodes = new LinkedHashMap<>();
     /** Names by uid. */
     private final Map<Uid, String> planned = new LinkedHashMap<>();
+    private final Set<Uid> webNodes = ConcurrentHashMap.newKeySet();
     private final ExecutorService waiting = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "local-node-ready");
         thread.setDaemon(true);
@@ -97,7 +100,16 @@ public final class LocalNodes implements AutoCloseable {
     private List<String> options(Uid uid) {
         List<String> options = new ArrayList<>(List.of("--allow-faults"));
         options.addAll(folders.options(uid));
+        if (webNodes.contains(uid)) {
+            // The node takes any free port, also after a restart, when another program may have its former one.
+            options.addAll(List.of("--web", "0"));
+        }
         return options;
+    }
+
+    /** Makes this node serve the bidding page when it is started. */
+    public void serveWeb(Uid uid) {
+        webNodes.add(uid);
     }
 
     /** Remembers a node that {@link #startPlanned} starts. */

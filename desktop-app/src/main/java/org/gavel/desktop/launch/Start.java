@@ -33,6 +33,7 @@ import org.gavel.desktop.ui.NotesPart;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.identity.AccountFolders;
 import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.text.Durations;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
@@ -175,6 +176,13 @@ public final class Start {
         MainWindow window = new MainWindow(stage, feed, settings, source, store, options.readOnly);
         openScreen(window);
         warnings.showIn(window);
+        if (options.demo) {
+            window.phones().map(status -> status.links().map(WebLinks::event).orElse("")).addListener((property, before, link) -> {
+                if (!link.isEmpty()) {
+                    System.out.println("Bidding page: " + link);
+                }
+            });
+        }
         if (options.size != null) {
             stage.setMaximized(false);
             stage.setWidth(options.size.width());

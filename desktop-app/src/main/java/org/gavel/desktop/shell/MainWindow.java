@@ -6,6 +6,8 @@ import java.util.function.IntUnaryOperator;
 import javafx.application.Platform;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -16,6 +18,8 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.model.PhoneWatcher;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.preferences.PreferencesStore;
@@ -31,6 +35,7 @@ import org.gavel.desktop.ui.Overlays;
 import org.gavel.desktop.ui.Rewind;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.node.client.web.WebAddresses;
 import org.gavel.protocol.identity.Uid;
 
 /** The window: rail, bars, and the screens of which one is in front. Lives on the FX thread. */
@@ -48,6 +53,8 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     private final Scene scene;
     private final Overlays overlays;
     private final FontSize letters;
+    private final ReadOnlyObjectWrapper<PhoneStatus> phones = new ReadOnlyObjectWrapper<>(PhoneStatus.SEARCHING);
+    private PhoneWatcher phoneWatcher;
     private Runnable afterTick = () -> { };
     private boolean closed;
 
@@ -121,6 +128,10 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
             selectedAuction().set("");
         }
         setView(tick.view());
+        if (phoneWatcher == null || !phoneWatcher.watches(feed())) {
+            phoneWatcher = new PhoneWatcher(feed(), WebAddresses::links, pump);
+        }
+        phones.set(phoneWatcher.update(!tick.view().nodes().isEmpty(), tick.view().nowMs()));
         lookBack.record(tick);
         showTitle();
         dispatch(tick);
@@ -174,6 +185,11 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     @Override
     public ObjectProperty<Preferences> preferences() {
         return preferences;
+    }
+
+    @Override
+    public ReadOnlyObjectProperty<PhoneStatus> phones() {
+        return phones.getReadOnlyProperty();
     }
 
     @Override

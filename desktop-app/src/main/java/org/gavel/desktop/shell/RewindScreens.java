@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.input.KeyCode;
@@ -14,6 +15,7 @@ import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FailedFeed;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.replay.ReplayControls;
@@ -134,6 +136,11 @@ final class RewindScreens extends ScreenHost {
     @Override
     public ObjectProperty<Preferences> preferences() {
         return live.preferences();
+    }
+
+    @Override
+    public ReadOnlyObjectProperty<PhoneStatus> phones() {
+        return live.phones();
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.node.client.AuctionHouse;
@@ -34,6 +35,9 @@ public interface Desk {
 
     /** The newest picture. */
     ReadOnlyObjectProperty<ClusterView> view();
+
+    /** Tells whether and where guests can bid from their phones. */
+    ReadOnlyObjectProperty<PhoneStatus> phones();
 
     /** The node that the inspector shows; NOBODY for none. Shared by all screens. */
     ObjectProperty<Uid> selectedNode();

@@ -9,6 +9,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidHistory;
 import org.gavel.desktop.screens.bidform.ItemSummary;
+import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
@@ -20,6 +21,7 @@ final class AuctionDetail extends VBox {
     private static final double LARGE_FROM_EM = 64;
 
     private final Desk desk;
+    private final PublishedPhotos photos;
     private final ItemSummary summary = new ItemSummary("auction");
     private final PriceChart chart = new PriceChart();
     private final Tooltip protocol = new Tooltip();
@@ -42,6 +44,7 @@ final class AuctionDetail extends VBox {
 
     AuctionDetail(Desk desk, BidForm form) {
         this.desk = desk;
+        photos = new PublishedPhotos(desk);
         this.form = form;
         Fxml.loadInto(this, "auction-detail.fxml");
         release = new ReleaseButton(desk);
@@ -62,7 +65,7 @@ final class AuctionDetail extends VBox {
      * @param timeMs the auction time
      */
     void show(AuctionRow row, AuctionBook book, String notice, long timeMs) {
-        summary.show(AuctionViews.item(row), !desk.preferences().get().reducedMotion());
+        summary.show(AuctionViews.item(row, photos), !desk.preferences().get().reducedMotion());
         Visibility.show(!row.isOver(), form);
         release.show(row.isOver() ? "" : row.auctionId());
         state.setText(row.isOver() ? "ended" : row.state());

@@ -26,10 +26,11 @@ public record AuctionRow(String auctionId, String title, String state, long pric
     /**
      * The fixed facts of an auction.
      *
+     * @param itemId the ID of the item, or an empty string for a sale
      * @param sale whether it is a sale of many lots
      * @param buyNowCents the buy-now price, or null once it is withdrawn
      */
-    public record Terms(String description, MoneyFormat money, boolean sale, Long buyNowCents) { }
+    public record Terms(String itemId, String description, MoneyFormat money, boolean sale, Long buyNowCents) { }
 
     static final String OVER = "finished";
     /** It waits for machines. */

@@ -5,19 +5,21 @@ import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
+import org.gavel.desktop.screens.bidform.Photo;
+import org.gavel.desktop.screens.bidform.PublishedPhotos;
 
 /** Turns the board's rows and books into what the cards and the detail panels show. */
 final class AuctionViews {
     private AuctionViews() {}
 
-    static ItemView item(AuctionRow row) {
+    static ItemView item(AuctionRow row, PublishedPhotos photos) {
         return new ItemView(
                 row.auctionId(),
                 new ItemView.About(
                         row.terms().sale() ? "Sale" : row.auctionId(),
                         row.title(),
                         row.terms().description(),
-                        ""),
+                        photos.ofItem(row.terms().itemId())),
                 new ItemView.Price(priceCaption(row), row.price(), row.bids(), row.buyNow()),
                 clock(row),
                 badge(row),
@@ -28,7 +30,7 @@ final class AuctionViews {
     static ItemView recorded(String auctionId) {
         return new ItemView(
                 auctionId,
-                new ItemView.About("Replay", auctionId, "", ""),
+                new ItemView.About("Replay", auctionId, "", Photo.NONE),
                 ItemView.Price.UNKNOWN,
                 new ItemView.Clock(ItemView.Section.OPEN, -1, false),
                 Badge.NONE,

@@ -12,6 +12,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.ItemBrowser;
+import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
@@ -24,6 +25,7 @@ final class Board extends HBox {
     private static final double SIDE_SHARE = 0.29;
 
     private final Desk desk;
+    private final PublishedPhotos photos;
     private final BoardTable table;
     private final ItemBrowser<BoardTable.Choice> browser;
     private final EmptyBoard empty;
@@ -55,6 +57,7 @@ final class Board extends HBox {
 
     Board(Desk desk, AuctionDetail detail, Actions actions) {
         this.desk = desk;
+        photos = new PublishedPhotos(desk);
         Fxml.loadInto(this, "auctions-board.fxml");
         table = new BoardTable(actions.select());
         browser = new ItemBrowser<>(
@@ -112,7 +115,7 @@ final class Board extends HBox {
                 .toList();
         if (browser.arrange(
                 rows.size(), choice -> rows.stream().filter(choice::takes).count())) {
-            browser.showCards(matching.stream().map(AuctionViews::item).toList(), selected);
+            browser.showCards(matching.stream().map(row -> AuctionViews.item(row, photos)).toList(), selected);
         } else {
             table.show(matching, selected);
         }

@@ -81,7 +81,7 @@ final class BoardRows {
                 !over && belowReserve,
                 mine(info, book, newer, over),
                 over ? result(info, book, iLead, money) : "",
-                new AuctionRow.Terms(description(info, book, listed), money, false, info.buyNowCents()));
+                new AuctionRow.Terms(info.itemId(), description(info, book, listed), money, false, info.buyNowCents()));
     }
 
     private static String description(AuctionInfo info, AuctionBook book, ItemInfo listed) {
@@ -128,9 +128,9 @@ final class BoardRows {
                 mine,
                 !over ? "" : sale == null ? "ended" : sale.soldSummary(),
                 sale == null
-                        ? new AuctionRow.Terms("", MoneyFormat.PLAIN, true, null)
+                        ? new AuctionRow.Terms("", "", MoneyFormat.PLAIN, true, null)
                         : new AuctionRow.Terms(
-                                "A " + sale.info().way() + " sale: " + sale.soldSummary(), sale.money(), true, null));
+                                "", "A " + sale.info().way() + " sale: " + sale.soldSummary(), sale.money(), true, null));
     }
 
     /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */

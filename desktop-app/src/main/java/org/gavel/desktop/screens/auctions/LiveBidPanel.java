@@ -6,6 +6,7 @@ import javafx.scene.Node;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidForm;
+import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Visibility;
@@ -18,6 +19,7 @@ final class LiveBidPanel implements BidPanel {
     private final Consumer<String> onOpenSale;
     private final Consumer<String> onStarted;
     private Desk desk;
+    private PublishedPhotos photos;
     private BidCard card;
     private BidForm form;
     private StartController starting;
@@ -37,6 +39,7 @@ final class LiveBidPanel implements BidPanel {
     @Override
     public Node build(Desk window) {
         desk = window;
+        photos = new PublishedPhotos(desk);
         form = bidding.newForm();
         card = new BidCard(form);
         return card;
@@ -66,7 +69,7 @@ final class LiveBidPanel implements BidPanel {
                             : "Start one to see nodes leave the idle pool and store its bids.");
         } else {
             card.show(
-                    AuctionViews.item(row),
+                    AuctionViews.item(row, photos),
                     !row.isOver() && !row.terms().sale(),
                     !desk.preferences().get().reducedMotion());
         }

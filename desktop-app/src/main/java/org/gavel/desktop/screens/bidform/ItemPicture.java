@@ -3,16 +3,15 @@ package org.gavel.desktop.screens.bidform;
 import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.scene.Group;
-import javafx.scene.image.Image;
 import javafx.scene.image.ImageView;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import javafx.scene.shape.Rectangle;
 import javafx.scene.transform.Scale;
+import org.gavel.node.catalogue.pictures.PictureSize;
 
 /** Shows an item's photo, or else its drawing, or else a parcel on a colour that depends on the title. */
 public final class ItemPicture extends Region {
-    private static final double PHOTO_PX = 480;
     private static final double CORNER_PX = 14;
     private static final int HUES = 12;
 
@@ -21,7 +20,7 @@ public final class ItemPicture extends Region {
     private final Scale scale = new Scale();
     private final ImageView photo = new ImageView();
     private String title;
-    private String photoUrl;
+    private Photo source;
 
     public ItemPicture() {
         getStyleClass().add("item-picture");
@@ -34,19 +33,23 @@ public final class ItemPicture extends Region {
     }
 
     void show(ItemView.About item) {
-        if (item.title().equals(title) && item.photoUrl().equals(photoUrl)) {
+        if (item.title().equals(title) && item.photo().equals(source)) {
             return;
         }
         title = item.title();
-        photoUrl = item.photoUrl();
+        source = item.photo();
         Optional<Drawing> own = Drawing.of(title);
         ground.setFill(own.map(Drawing::background)
                 .orElseGet(() -> Color.hsb(Math.floorMod(title.hashCode(), HUES) * 360.0 / HUES, 0.08, 0.94)));
         drawing.getChildren().setAll(own.orElseGet(Drawing::placeholder).shapes());
-        photo.setImage(photoUrl.isEmpty() ? null : new Image(photoUrl, PHOTO_PX, PHOTO_PX, true, true, true));
-        if (photo.getImage() != null) {
-            photo.getImage().widthProperty().addListener((property, was, now) -> requestLayout());
-        }
+        photo.setImage(null);
+        source.load(PictureSize.SMALL).thenAccept(image -> {
+            if (image != null && item.photo().equals(source)) {
+                photo.setImage(image);
+                image.widthProperty().addListener((property, was, now) -> requestLayout());
+                requestLayout();
+            }
+        });
         requestLayout();
     }
 

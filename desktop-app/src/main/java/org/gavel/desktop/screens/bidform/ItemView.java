@@ -23,9 +23,8 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      * What is being sold.
      *
      * @param label a lot number or an auction ID
-     * @param photoUrl the address of a local photo, or empty
      */
-    public record About(String label, String title, String description, String photoUrl) {}
+    public record About(String label, String title, String description, Photo photo) {}
 
     /**
      * The price.

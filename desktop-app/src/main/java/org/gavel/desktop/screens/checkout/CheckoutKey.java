@@ -15,6 +15,7 @@ enum CheckoutKey {
     COLLECTED("Collected", KeyCode.F9),
     NAME("Name…", KeyCode.F2),
     EXTRA("Extra line…", KeyCode.F3),
+    PHONE("Phone…", KeyCode.F4),
     PRINT("Print…", KeyCode.P, KeyCombination.SHORTCUT_DOWN),
     UNDO("Undo", KeyCode.Z, KeyCombination.SHORTCUT_DOWN);
 

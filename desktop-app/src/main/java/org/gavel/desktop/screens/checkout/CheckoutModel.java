@@ -162,6 +162,11 @@ final class CheckoutModel {
         return guest == null ? null : BillView.of(guest, ledger().bills(guest));
     }
 
+    /** Returns whether the guest at the counter is barred from bidding by phone. */
+    boolean isBlocked() {
+        return guest() != null && ledger().isBlocked(guest());
+    }
+
     /** Returns the bills of the guest at the counter, one for each currency. */
     List<Bill> bills() {
         Guest guest = guest();
@@ -237,6 +242,7 @@ final class CheckoutModel {
                 canWrite() && bills.stream().anyMatch(bill -> !bill.purchases().isEmpty() && !bill.isCollected());
             case NAME -> canWrite() && (guest() != null || unknownPaddle().isPresent());
             case EXTRA -> canWrite() && guest() != null;
+            case PHONE -> canWrite() && guest() != null && !guest().paddles().isEmpty();
             case PRINT -> !bills.isEmpty();
             case UNDO -> canWrite() && pending.isEmpty() && lastOwnEntry().isPresent();
         };

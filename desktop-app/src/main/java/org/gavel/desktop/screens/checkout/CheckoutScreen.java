@@ -104,6 +104,9 @@ public final class CheckoutScreen implements Screen {
     private Label guest;
 
     @FXML
+    private Label blocked;
+
+    @FXML
     private Label collected;
 
     @FXML
@@ -188,6 +191,7 @@ public final class CheckoutScreen implements Screen {
         addItem(print, "All bills…", () -> files.allBills(source.ledger()));
         addItem(print, "Paddle cards…", () -> files.paddleCards(source.ledger()));
         addItem(print, "Lot cards…", () -> files.lotCards(source.ledger()));
+        addItem(print, "Poster for phones…", files::poster);
         addItem(print, "Results as a spreadsheet…", () -> files.results(source.ledger()));
         addItem(event, "Set the title…", dialogs::title);
         addItem(event, "Import a guest list…", guests::choose);
@@ -281,6 +285,7 @@ public final class CheckoutScreen implements Screen {
             case COLLECTED -> model.collect();
             case NAME -> dialogs.name();
             case EXTRA -> dialogs.extra();
+            case PHONE -> new GuestPhone(desk, source, model.guest()).show();
             case PRINT -> files.bills(source.ledger(), model.bills(), "bill");
             default -> model.undo();
         }
@@ -360,6 +365,7 @@ public final class CheckoutScreen implements Screen {
 
     private void showBill(BillView shown) {
         guest.setText(ReadingOrder.leftToRight(shown.guest()));
+        Visibility.show(model.isBlocked(), blocked);
         collected.setText(shown.collection().text());
         collected.getStyleClass().setAll("label", "chip", shown.collection().style());
         Visibility.show(!shown.collection().text().isEmpty(), collected);

@@ -125,7 +125,7 @@ final class Inspector {
         duty.setText(ReadingOrder.leftToRight(model.duty(desk.board().get())));
         GlossaryTerm.attach(duty, node.role() == Role.FORMER ? "" : node.role().word());
         showStatus(model.status());
-        summary.show(model.rows());
+        summary.show(model.rows(desk.phones().get()));
         for (SectionPane section : sections.values()) {
             Visibility.show(model.hasReported(), section);
             section.show(model);

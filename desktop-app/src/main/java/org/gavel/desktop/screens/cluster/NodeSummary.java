@@ -5,6 +5,7 @@ import java.util.List;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.ui.BoardLine;
@@ -53,6 +54,15 @@ record NodeSummary(NodeView node, ClusterView view) {
     /** Returns false for a machine that the app has never seen running, which has no values to show. */
     boolean hasReported() {
         return view.power().of(node.uid()) != NodePower.ABSENT;
+    }
+
+    /** Returns the rows, followed by the node's web address if it is alive and serves phones. */
+    List<InspectorRow> rows(PhoneStatus phones) {
+        List<InspectorRow> rows = rows();
+        phones.addressOf(node.uid())
+                .filter(url -> node.health().isLiving())
+                .ifPresent(url -> rows.add(new InspectorRow("Web address", url, "The node serves phones here.")));
+        return rows;
     }
 
     List<InspectorRow> rows() {

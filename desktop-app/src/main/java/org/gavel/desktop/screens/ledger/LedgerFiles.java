@@ -5,23 +5,29 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import javafx.stage.FileChooser;
 import javafx.stage.FileChooser.ExtensionFilter;
+import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.node.catalogue.results.BillsPage;
+import org.gavel.node.catalogue.results.CardPage;
 import org.gavel.node.catalogue.results.ExportFile;
-import org.gavel.node.catalogue.results.LotCards;
 import org.gavel.node.catalogue.results.PaddleCards;
 import org.gavel.node.catalogue.results.ResultsFile;
+import org.gavel.node.catalogue.results.ScanPoster;
+import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
 
-/** Saves bills and cards as pages to print, and the results as a spreadsheet. */
+/** Saves bills, cards and the poster as pages to print, and the results as a spreadsheet. */
 public final class LedgerFiles {
     private static final String REPLACE_QUESTION = "replace-file";
     private static final String NOT_SAVED = "Not saved";
@@ -49,7 +55,19 @@ public final class LedgerFiles {
         if (ledger.guests().stream().allMatch(guest -> guest.paddles().isEmpty())) {
             desk.notify(Notice.warning("No paddles", "Import a guest list first, or name a paddle."));
         } else {
-            page("Save the paddle cards", "paddle-cards", PaddleCards.html(title(ledger), PaddleCards.of(ledger)));
+            // Each card adds a token to the cluster, so the file is chosen first.
+            choose("Save the paddle cards", "paddle-cards.html", file -> paddleCards(ledger, file), pageFilter());
+        }
+    }
+
+    private void paddleCards(Ledger ledger, Path file) {
+        Optional<WebLinks> links = desk.phones().get().links();
+        if (desk.readOnly() || links.isEmpty()) {
+            writeCards(file, CardPage.ofPaddles(desk.house(), title(ledger), PaddleCards.of(ledger), Optional.empty()));
+        } else {
+            desk.feeds()
+                    .withName(() -> writeCards(
+                            file, CardPage.ofPaddles(desk.house(), title(ledger), PaddleCards.of(ledger), links)));
         }
     }
 
@@ -63,23 +81,47 @@ public final class LedgerFiles {
             desk.notify(Notice.warning("No lots", "Open a sale on the Auctions screen first."));
             return;
         }
+        Optional<WebLinks> links = desk.phones().get().links();
+        CompletableFuture<CardPage> cards = CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
+                .thenApplyAsync(all -> CardPage.ofLots(
+                        title(ledger),
+                        sales.stream().map(CompletableFuture::join).toList(),
+                        links));
+        choose("Save the lot cards", "lot-cards.html", file -> writeCards(file, cards), pageFilter());
+    }
+
+    private void writeCards(Path file, CompletableFuture<CardPage> cards) {
         desk.notifyFailure(
-                CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
-                        .thenApply(all -> LotCards.html(
-                                title(ledger),
-                                sales.stream().map(CompletableFuture::join).toList()))
-                        .thenAcceptAsync(html -> page("Save the lot cards", "lot-cards", html), desk.ui()),
-                NOT_SAVED);
+                cards.thenAcceptAsync(page -> writePage(file, page.html(), page.notes()), desk.ui()), NOT_SAVED);
+    }
+
+    /** Saves the poster that invites guests to bid from their phones, if a node serves them. */
+    public void poster() {
+        PhoneStatus phones = desk.phones().get();
+        if (phones.links().isEmpty()) {
+            desk.notify(Notice.warning("No poster", "No node serves phones. Start one with --web 8080."));
+            return;
+        }
+        WebLinks links = phones.links().get();
+        CompletableFuture<CardPage> poster = desk.house()
+                .ledger()
+                .handle((ledger, failure) -> failure == null ? ledger.title() : "")
+                .thenApply(title -> new CardPage(
+                        ScanPoster.html(title, links.event(), phones.shortAddress(), links.joinCode()),
+                        1,
+                        1,
+                        List.of(CardPage.addressNote(links))));
+        choose("Save the poster", "poster.html", file -> writeCards(file, poster), pageFilter());
     }
 
     public void results(Ledger ledger) {
         choose(
                 "Save the results",
                 "results.xlsx",
-                file -> {
-                    ResultsFile.write(file, ledger, Locale.getDefault(Locale.Category.FORMAT));
-                    return Notice.of("Saved", file.toString());
-                },
+                file -> write(file, target -> {
+                    ResultsFile.write(target, ledger, Locale.getDefault(Locale.Category.FORMAT));
+                    return Notice.of("Saved", target.toString());
+                }),
                 new ExtensionFilter("Excel, LibreOffice, Google Sheets", "*.xlsx"),
                 new ExtensionFilter("CSV (this computer's regional format)", "*.csv"));
     }
@@ -90,30 +132,42 @@ public final class LedgerFiles {
     }
 
     private void page(String title, String name, String html) {
-        choose(
-                title,
-                name + ".html",
-                file -> {
-                    ExportFile.writePage(file, html);
-                    return Notice.of("Saved", "Open " + file + " in a browser to print it.");
-                },
-                new ExtensionFilter("Web page", "*.html"));
+        choose(title, name + ".html", file -> writePage(file, html, List.of()), pageFilter());
     }
 
-    private void choose(String title, String name, FileSaver.Writing writing, ExtensionFilter... filters) {
+    private static ExtensionFilter pageFilter() {
+        return new ExtensionFilter("Web page", "*.html");
+    }
+
+    private void writePage(Path file, String html, List<String> notes) {
+        write(file, target -> {
+            ExportFile.writePage(target, html);
+            String more = notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
+            return Notice.of("Saved", "Open " + target + " in a browser to print it." + more);
+        });
+    }
+
+    private void write(Path file, FileSaver.Writing writing) {
+        desk.notify(FileSaver.write(file, NOT_SAVED, writing));
+    }
+
+    private void choose(String title, String name, Consumer<Path> then, ExtensionFilter... filters) {
         FileChooser chooser = new FileChooser();
         chooser.setTitle(title);
         chooser.setInitialFileName(name);
         chooser.getExtensionFilters().setAll(filters);
         File file = chooser.showSaveDialog(desk.window());
         if (file != null) {
-            save(file.toPath(), writing);
+            confirmReplacing(file.toPath(), () -> then.accept(file.toPath()));
         }
     }
 
     /** Writes the file, after a question if that would replace one that Gavel did not write. */
     public void save(Path file, FileSaver.Writing writing) {
-        Runnable write = () -> desk.notify(FileSaver.write(file, NOT_SAVED, writing));
+        confirmReplacing(file, () -> write(file, writing));
+    }
+
+    private void confirmReplacing(Path file, Runnable write) {
         if (ExportFile.isForeign(file)) {
             Dialogs.confirm(
                     desk,

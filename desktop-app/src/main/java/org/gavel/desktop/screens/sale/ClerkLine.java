@@ -1,7 +1,10 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.protocol.auction.SaleWord;
@@ -13,6 +16,8 @@ import org.gavel.protocol.auction.SaleWord;
  * <pre>
  * 17                    paddle 17 bids the asking price
  * 17 130                paddle 17 bids 130
+ * 17 max 200            enters a maximum for paddle 17, in a timed or silent sale
+ * 17 buy                paddle 17 buys at the buy-now price
  * 17 Anna Berger        names paddle 17
  * #12a                  opens lot 12a next
  * #12a 17 130           records a paper bid in a silent sale, where all lots are open
@@ -25,8 +30,13 @@ import org.gavel.protocol.auction.SaleWord;
 final class ClerkLine {
     private static final String HELP = "17: paddle 17 bids the asking price · 17 130: bids 130 · 17 Anna: names the"
             + " paddle · #12: opens lot 12 · #12 withdraw, restore, reoffer · /help";
-    private static final String SILENT_HELP = "#12 17 130: paddle 17 bids 130 on lot 12 · 17 Anna: names the paddle"
-            + " · #12 undo, close, withdraw, restore · /extend all 10m · /help";
+    private static final String SILENT_HELP = "#12 17 130: paddle 17 bids 130 on lot 12 · #12 17 max 200 · #12 17 buy"
+            + " · 17 Anna: names the paddle · #12 undo, close, withdraw, restore · /extend all 10m · /help";
+    private static final String TIMED_HELP = HELP.replace(" · 17 Anna", " · 17 max 200 · 17 buy · 17 Anna");
+    /** Max is also a name, so the word counts as a command only before an amount. */
+    private static final Pattern MAXIMUM = Pattern.compile("(?i)max(?:imum)?\\s*(.+)");
+
+    private static final Pattern BUY_NOW = Pattern.compile("(?i)buy(?:[\\s-]*now)?");
     private static final Set<String> LOT_COMMANDS =
             Set.of("undo", "withdraw", "restore", "reoffer", "accept", "close", "extend", "shorten");
 
@@ -34,7 +44,7 @@ final class ClerkLine {
 
     /** Returns one line of help on what can be typed. */
     static String help(SaleModel sale) {
-        return isSilent(sale) ? SILENT_HELP : HELP;
+        return isSilent(sale) ? SILENT_HELP : sale.info().takesMaximums() ? TIMED_HELP : HELP;
     }
 
     /** Returns the prompt of the empty line. */
@@ -59,10 +69,11 @@ final class ClerkLine {
             String[] parts = text.substring(1).strip().split("\\s+", 2);
             return ofLot(known(sale, parts[0]), parts.length > 1 ? parts[1].strip() : "", sale);
         }
-        if (isSilent(sale) && text.matches("\\d+(\\s+\\d.*)?")) {
+        String[] parts = text.split("\\s+", 2);
+        if (isSilent(sale) && parts[0].matches("\\d+") && (parts.length == 1 || isOffer(parts[1], sale.money()))) {
             throw new IllegalArgumentException("All lots are open. Start with the lot number, for example #12 " + text);
         }
-        return bid(text, sale.info().front() == null ? "" : sale.info().front(), askingCents, sale.money());
+        return bid(text, sale.info().front() == null ? "" : sale.info().front(), askingCents, sale);
     }
 
     private static SaleWord ofLot(LotRow lot, String what, SaleModel sale) {
@@ -83,7 +94,7 @@ final class ClerkLine {
             throw new IllegalArgumentException("'" + words[0] + "' is not a command for a lot. Use "
                     + String.join(", ", LOT_COMMANDS.stream().sorted().toList()) + ".");
         }
-        return bid(what, lot.number(), lot.lot().isOpen() ? lot.lot().minimumCents() : -1, sale.money());
+        return bid(what, lot.number(), lot.lot().isOpen() ? lot.lot().minimumCents() : -1, sale);
     }
 
     private static LotRow known(SaleModel sale, String number) {
@@ -94,16 +105,40 @@ final class ClerkLine {
         return row;
     }
 
-    private static SaleWord bid(String text, String lot, long askingCents, MoneyFormat money) {
+    private static SaleWord bid(String text, String lot, long askingCents, SaleModel sale) {
+        MoneyFormat money = sale.money();
         String[] parts = text.split("\\s+", 2);
         int paddle = paddle(parts[0]);
-        if (parts.length > 1 && !isAmount(parts[1], money)) {
+        if (parts.length > 1 && !isOffer(parts[1], money)) {
             return SaleWord.paddle(paddle, parts[1].strip());
         }
         if (askingCents < 0) {
             throw new IllegalArgumentException("No lot is open. Press N for the next lot.");
         }
-        return SaleWord.bid(lot, parts.length > 1 ? money.parse(parts[1]) : askingCents, paddle);
+        if (parts.length == 1) {
+            return SaleWord.bid(lot, askingCents, paddle);
+        }
+        if (BUY_NOW.matcher(parts[1]).matches()) {
+            return ClerkInput.read("buy " + lot + " " + paddle, sale.info());
+        }
+        return maximum(parts[1], money)
+                .map(amount -> SaleWord.maximum(lot, money.parse(amount), paddle))
+                .orElseGet(() -> SaleWord.bid(lot, money.parse(parts[1]), paddle));
+    }
+
+    /** Tells what follows a paddle in a bid of any kind from a name. */
+    private static boolean isOffer(String text, MoneyFormat money) {
+        return isAmount(text, money)
+                || maximum(text, money).isPresent()
+                || BUY_NOW.matcher(text).matches();
+    }
+
+    /** Returns the amount after the word "max". */
+    private static Optional<String> maximum(String text, MoneyFormat money) {
+        Matcher maximum = MAXIMUM.matcher(text);
+        return maximum.matches() && isAmount(maximum.group(1), money)
+                ? Optional.of(maximum.group(1))
+                : Optional.empty();
     }
 
     /** Tells an amount, which may follow its currency as in €130 or CHF 130, from a name. */

@@ -65,7 +65,7 @@ final class LotDetail extends VBox {
     void show(SaleModel sale, LotRow now, ItemView item) {
         row = now;
         summary.show(item, !desk.preferences().get().reducedMotion());
-        photo.setImage(pictures.of(now.lot()));
+        photo.setImage(pictures.of(sale.info().saleId(), now.lot()));
         Visibility.show(photo.getImage() != null, photo);
         long total = now.lot().bids();
         history.show(

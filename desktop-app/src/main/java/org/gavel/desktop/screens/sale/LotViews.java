@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.sale;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.OwnBid;
+import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.LotInfo;
 
@@ -19,8 +19,7 @@ import org.gavel.protocol.client.LotInfo;
 final class LotViews {
     private LotViews() {}
 
-    /** @param photo the lot's picture file, or null */
-    static ItemView item(SaleModel sale, LotRow row, Path photo, long nowMs) {
+    static ItemView item(SaleModel sale, LotRow row, Photo photo, long nowMs) {
         LotInfo lot = row.lot();
         return new ItemView(
                 row.number(),
@@ -28,7 +27,7 @@ final class LotViews {
                         "Lot " + row.number(),
                         lot.title(),
                         Objects.requireNonNullElse(lot.description(), ""),
-                        photo == null ? "" : photo.toUri().toString()),
+                        photo),
                 new ItemView.Price(
                         priceCaption(lot),
                         sale.money().format(lot.priceCents()),

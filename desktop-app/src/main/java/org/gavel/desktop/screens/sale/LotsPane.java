@@ -98,7 +98,7 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
         return LotViews.item(
                 sale,
                 row,
-                pictures.file(row.number(), row.lot().photo()),
+                pictures.photo(sale.info().saleId(), row.lot()),
                 desk.view().get().nowMs());
     }
 

@@ -10,6 +10,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
@@ -23,6 +24,16 @@ final class ProjectorPane extends VBox {
     private static final String NO_PICTURE = "alone";
 
     private static final double PICTURE_SHARE = 0.42;
+    private static final double PICTURE_SHARE_BESIDE_CODE = 0.27;
+    /**
+     * The side of the QR code as a share of the height. By the usual rule of ten times a code's width, it scans from
+     * 9 m on a screen that is 2 m high, and from 13 m before the sale starts.
+     */
+    private static final double CODE_SHARE = 0.45;
+
+    private static final double CODE_SHARE_BEFORE_START = 0.66;
+    /** The code's side is at most this multiple of its share of the width, which leaves room on a 4:3 screen. */
+    private static final double CODE_WIDTH_FACTOR = 0.6;
 
     private final Pictures pictures;
     private final Label head = Labels.of("", "room-head");
@@ -35,6 +46,7 @@ final class ProjectorPane extends VBox {
     private final ImageView picture = new ImageView();
     private final StackPane frame = new StackPane(picture);
     private final GridPane board = new GridPane();
+    private final ProjectorCode code = new ProjectorCode();
     private List<ProjectorView.Line> lines = List.of();
 
     ProjectorPane(Pictures pictures) {
@@ -48,28 +60,46 @@ final class ProjectorPane extends VBox {
         picture.setPreserveRatio(true);
         picture.setSmooth(true);
         frame.setMinHeight(0);
-        frame.setMinWidth(USE_PREF_SIZE);
+        frame.setMinWidth(0);
         board.getStyleClass().add("room-board");
         HBox top = new HBox(head, clock);
         top.setAlignment(Pos.BASELINE_LEFT);
         VBox details = new VBox(title, price, who, call);
         details.getStyleClass().add("room-told");
         details.setAlignment(Pos.CENTER_LEFT);
+        details.setPrefWidth(0); // The price keeps its width, and the picture shrinks if it must.
         HBox.setHgrow(details, Priority.ALWAYS);
         HBox middle = new HBox(frame, details);
         middle.getStyleClass().add("room-middle");
         middle.setMinHeight(0);
         VBox.setVgrow(middle, Priority.ALWAYS);
-        getChildren().addAll(top, middle, board, next);
+        VBox main = new VBox(middle, board);
+        main.setMinSize(0, 0);
+        main.setPrefSize(0, 0);
+        HBox.setHgrow(main, Priority.ALWAYS);
+        HBox columns = new HBox(main, code);
+        columns.getStyleClass().add("room-middle");
+        columns.setMinHeight(0);
+        VBox.setVgrow(columns, Priority.ALWAYS);
+        getChildren().addAll(top, columns, next);
         heightProperty()
                 .addListener(
                         (property, was, now) -> setStyle("-fx-font-size: " + now.doubleValue() * EM_SHARE + "px;"));
-        frame.prefWidthProperty().bind(widthProperty().multiply(PICTURE_SHARE));
-        picture.fitWidthProperty().bind(widthProperty().multiply(PICTURE_SHARE));
+        picture.fitWidthProperty().bind(frame.widthProperty());
         picture.fitHeightProperty().bind(middle.heightProperty());
     }
 
-    void show(ProjectorView view) {
+    void show(SaleModel sale, PhoneStatus phones, long nowMs) {
+        String saleId = sale.info().saleId();
+        code.show(sale.isOver() ? PhoneStatus.SEARCHING : phones, saleId);
+        double share = sale.info().state().equals("prepared") ? CODE_SHARE_BEFORE_START : CODE_SHARE;
+        code.setSide(Math.floor(share * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
+        frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));
+        ProjectorView view = ProjectorView.of(sale, nowMs);
+        show(view, view.lot() == null ? null : pictures.of(saleId, view.lot()));
+    }
+
+    private void show(ProjectorView view, Image image) {
         head.setText(ReadingOrder.leftToRight(view.head()));
         clock.setText(view.clock());
         title.setText(ReadingOrder.leftToRight(view.title()));
@@ -77,7 +107,6 @@ final class ProjectorPane extends VBox {
         who.setText(ReadingOrder.leftToRight(view.who()));
         call.setText(view.call());
         next.setText(ReadingOrder.leftToRight(view.next()));
-        Image image = view.lot() == null ? null : pictures.of(view.lot());
         picture.setImage(image);
         Visibility.show(image != null, frame);
         getStyleClass().remove(NO_PICTURE);

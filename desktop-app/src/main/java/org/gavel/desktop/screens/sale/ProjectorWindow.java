@@ -92,7 +92,7 @@ final class ProjectorWindow {
     /** Updates the view if it displays this sale, whatever the main window shows. */
     void show(SaleModel sale) {
         if (isOpen() && sale.info().saleId().equals(saleId)) {
-            pane.show(ProjectorView.of(sale, desk.view().get().nowMs()));
+            pane.show(sale, desk.phones().get(), desk.view().get().nowMs());
         }
     }
 

@@ -120,6 +120,7 @@ public final class SaleForm extends VBox {
         addAmounts("Start price", Lot::startPriceCents);
         addAmounts("Step", Lot::incrementCents);
         addAmounts("Reserve", Lot::reserveCents);
+        addAmounts("Buy now", Lot::buyNowCents);
         ImportPreview.addColumn(lots, "Seller", 160, lot -> Objects.requireNonNullElse(lot.seller(), ""));
     }
 
@@ -183,7 +184,8 @@ public final class SaleForm extends VBox {
                         item.reserveCents(),
                         null,
                         null,
-                        0));
+                        0,
+                        item.buyNowCents()));
             }
         }
         if (items.isEmpty()) {

@@ -10,10 +10,9 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.stage.DirectoryChooser;
-import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.screens.phones.PhoneDialogs;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.desktop.ui.Notice;
 
 /** The menu of a sale's occasional actions: pictures, updates to the lot list, and the clerk's rarer commands. */
 final class SaleMenu extends MenuButton {
@@ -31,6 +30,7 @@ final class SaleMenu extends MenuButton {
         setId(Ids.Sale.MORE);
         setMinWidth(USE_PREF_SIZE);
         item("Projector view (F11)", onProjector);
+        item("Bid from a phone…", () -> PhoneDialogs.invite(desk));
         item("Load pictures from a folder…", this::pictures);
         ClerkDialogs clerk = new ClerkDialogs(desk, sale);
         getItems().add(new SeparatorMenuItem());
@@ -75,30 +75,12 @@ final class SaleMenu extends MenuButton {
         chooser.setTitle("Choose the picture folder (12.jpg is shown for lot 12)");
         File folder = chooser.showDialog(desk.window());
         if (folder != null) {
-            desk.preferences().set(desk.preferences().get().withPictures(folder.getPath()));
-            pictures.from(folder.toPath(), desk.ui())
-                    .whenCompleteAsync(
-                            (count, failure) -> desk.notify(
-                                    failure != null
-                                            ? Notice.warning(
-                                                    "No pictures",
-                                                    folder + " cannot be read: " + Failures.message(failure))
-                                            : picturesNotice(count)),
-                            desk.ui());
+            loadPictures(folder.toPath());
         }
     }
 
-    private Notice picturesNotice(int count) {
-        long lots = sale.get().rows().stream()
-                .filter(row -> pictures.file(row.number(), row.lot().photo()) != null)
-                .count();
-        String text = lots + " of " + sale.get().rows().size()
-                + " lots have a picture. Pictures appear only on this computer and its projector view.";
-        return lots == 0
-                ? Notice.warning(
-                        "No picture matches a lot",
-                        "Pictures in the folder: " + count + ". Name them by lot number, such as 12.jpg or 12a.png.")
-                : Notice.of("Pictures", text);
+    void loadPictures(Path folder) {
+        new PictureLoader(desk, pictures, sale.get()).load(folder);
     }
 
     /** Updates the running sale from a lot list that was chosen or dropped. */

@@ -20,6 +20,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
@@ -55,7 +56,7 @@ public final class SalePage extends VBox {
     private final Label state = Labels.untruncated("");
     private final Label mine = Labels.wrapping("", "subtle");
     private final Label delayMessage = Labels.of("", "trouble-line");
-    private final Pictures pictures = new Pictures();
+    private final Pictures pictures;
     /** The models whose marks have been restored from the preferences. */
     private final Set<SaleModel> restored = Collections.newSetFromMap(new WeakHashMap<>());
 
@@ -85,6 +86,7 @@ public final class SalePage extends VBox {
         setId(Ids.Sale.PAGE);
         getStyleClass().add("sale-page");
         guests = new GuestNames(desk);
+        pictures = new Pictures(new PublishedPhotos(desk)::of);
         lots = new LotsPane(desk, pictures);
         projector = new ProjectorWindow(desk, pictures);
         tabs.put(Tab.LOTS, lots);
@@ -147,6 +149,11 @@ public final class SalePage extends VBox {
     /** Updates the sale from a lot list that was dropped. */
     public void updateLots(Path list) {
         menu.updateLots(list);
+    }
+
+    /** Shows the pictures in a folder, and publishes them to phones if that is possible. */
+    public void loadPictures(Path folder) {
+        menu.loadPictures(folder);
     }
 
     /** Opens the clerk's tab. */

@@ -12,6 +12,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.shape.Circle;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.screens.phones.PhoneDialogs;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.RoleMark;
@@ -80,6 +81,18 @@ public final class TopBar {
     private Label agreement;
 
     @FXML
+    private Node phonePart;
+
+    @FXML
+    private Button phones;
+
+    @FXML
+    private Label phoneWords;
+
+    @FXML
+    private Label phoneAddress;
+
+    @FXML
     private Node bidderPart;
 
     @FXML
@@ -89,7 +102,7 @@ public final class TopBar {
     private Button help;
 
     /** The bidder is null where nobody can bid, and empty before the user has chosen a name. */
-    private record Content(ScreenId screen, Header header, String bidder) {}
+    private record Content(ScreenId screen, Header header, String bidder, String webAddress) {}
 
     /** Creates the header for the cluster of this desk. */
     public TopBar(Desk desk, Runnable onHelp) {
@@ -102,6 +115,7 @@ public final class TopBar {
         source.setOnShowing(event -> fillMenu(desk.view().get()));
         Visibility.show(desk.readOnly(), readOnly);
         bidder.setOnAction(event -> desk.open(ScreenId.PREFERENCES));
+        phones.setOnAction(event -> PhoneDialogs.invite(desk));
         help.setOnAction(event -> onHelp.run());
         source.setTooltip(new Tooltip());
         status.setTooltip(new Tooltip());
@@ -120,7 +134,10 @@ public final class TopBar {
     void show(ScreenId front, ClusterView view) {
         boolean bids = !desk.readOnly() && desk.feed().mode() != FeedMode.REPLAY;
         Content content = new Content(
-                front, Header.of(desk.feed(), view), bids ? desk.settings().name() : null);
+                front,
+                Header.of(desk.feed(), view),
+                bids ? desk.settings().name() : null,
+                desk.phones().get().shortAddress());
         if (!content.equals(shown)) {
             shown = content;
             fill(content);
@@ -144,6 +161,7 @@ public final class TopBar {
         source.setAccessibleText("Cluster " + header.cluster() + ", " + header.place());
         source.getTooltip().setText(header.cluster() + " · " + desk.feed().place());
         dropped.setText(header.dropped());
+        phoneAddress.setText(content.webAddress());
         nodes.setText(header.nodes());
         fillStatus(header);
         fillManager(header.manager());
@@ -209,6 +227,11 @@ public final class TopBar {
         if (aboutNodes) {
             optional.add(nodes);
         }
+        boolean invites = desk.feed().mode() != FeedMode.REPLAY && content.screen() != ScreenId.LEARN;
+        boolean served = !content.webAddress().isEmpty();
+        if (invites && served) {
+            optional.add(phoneAddress);
+        }
         optional.addAll(List.of(screenPart, place));
         if (aboutNodes) {
             optional.add(agreement);
@@ -216,6 +239,11 @@ public final class TopBar {
         if (named && !bidding) {
             optional.add(bidderPart);
         }
+        if (invites) {
+            optional.add(bidding ? 0 : optional.size(), phoneWords);
+        }
+        Visibility.show(invites, phonePart);
+        Visibility.show(served, phoneAddress);
         Visibility.show(aboutNodes, nodes, managerPart, agreement);
         Visibility.show(named, bidderPart);
         Visibility.show(

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
+import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.testing.SampleSale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,17 +63,15 @@ class ProjectorWindowTest {
     }
 
     @Test
-    void shouldFindAPictureByTheListsColumnOrByTheLotsNumber(@TempDir Path folder) throws IOException {
-        for (String name : List.of(
-                "12 from behind.jpg", "12.JPG", "lot_007.png", "12a.jpeg", "harbour.png", "notes.txt", "100.jpg")) {
-            Files.createFile(folder.resolve(name));
-        }
-        Pictures pictures = new Pictures();
-        assertThat(pictures.from(folder, Runnable::run).join()).isEqualTo(6);
-        assertThat(pictures.file("12", null)).isEqualTo(folder.resolve("12.JPG"));
-        assertThat(pictures.file("12A", null)).isEqualTo(folder.resolve("12a.jpeg"));
-        assertThat(pictures.file("7", "")).isEqualTo(folder.resolve("lot_007.png"));
-        assertThat(pictures.file("9", "C:\\pictures\\Harbour.png")).isEqualTo(folder.resolve("harbour.png"));
-        assertThat(pictures.file("10", "lost.png")).isNull();
+    void shouldPreferAPublishedPictureToOneInTheFolder(@TempDir Path folder) throws IOException {
+        Files.createFile(folder.resolve("1.jpg"));
+        Files.createFile(folder.resolve("lot_002.png"));
+        Photo published = new Photo.Local(Path.of("published"));
+        Pictures pictures = new Pictures((saleId, lot) -> lot.equals("1") ? published : Photo.NONE);
+        pictures.from(folder, Runnable::run).join();
+
+        assertThat(SampleSale.waiting("live", 3, SampleSale.ME).info().lots())
+                .extracting(lot -> pictures.photo("evening-1", lot))
+                .containsExactly(published, new Photo.Local(folder.resolve("lot_002.png")), Photo.NONE);
     }
 }

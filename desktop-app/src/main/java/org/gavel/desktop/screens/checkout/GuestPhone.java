@@ -1,0 +1,105 @@
+package org.gavel.desktop.screens.checkout;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.screens.phones.PhoneDialogs;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.Overlay;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.protocol.ledger.Guest;
+
+/** The dialog in which a clerk signs a guest's phone in or out, or blocks it. */
+final class GuestPhone {
+    static final String ID = "guest-phone";
+    private static final double WIDTH_EM = 40;
+    private static final double GAP_PX = 14;
+
+    private final Desk desk;
+    private final LedgerModel source;
+    private final Guest guest;
+    private final VBox rows = new VBox(GAP_PX);
+    private final Overlay overlay;
+
+    GuestPhone(Desk desk, LedgerModel source, Guest guest) {
+        this.desk = desk;
+        this.source = source;
+        this.guest = guest;
+        overlay = new Overlay(ID, ReadingOrder.leftToRight("Phone of " + guest.label()), rows, WIDTH_EM);
+    }
+
+    void show() {
+        boolean served = desk.phones().get().links().isPresent();
+        row(
+                        "code",
+                        "Show a sign-in code",
+                        served
+                                ? "The guest scans it to bid as paddle " + guest.paddle() + ", on a new phone too."
+                                : "There is no code to show, because no node serves phones.",
+                        this::signIn)
+                .setDisable(!served);
+        row(
+                "sign-out",
+                "Sign out everywhere",
+                "Use this after a phone or a paddle card is lost. All earlier codes stop working.",
+                () -> change(desk.house().signOut(guest.paddle()), "is signed out on all phones"));
+        if (source.ledger().isBlocked(guest)) {
+            row("block", "Unblock", "The guest is blocked and cannot bid from a phone.", () -> block(false));
+        } else {
+            row("block", "Block", "Stops further bids from a phone. Earlier bids and maxima stand.", () -> block(true))
+                    .getStyleClass()
+                    .add("danger");
+        }
+        Button close = overlay.addButton("Close", () -> {});
+        overlay.setInitialFocus(close);
+        desk.overlays().show(overlay);
+    }
+
+    private Button row(String name, String action, String explanation, Runnable run) {
+        Button button = new Button(action);
+        button.setId(ID + "-" + name);
+        button.setStyle("-fx-min-width: 13em;");
+        button.setAccessibleHelp(explanation);
+        button.setOnAction(event -> {
+            overlay.close();
+            desk.feeds().withName(run);
+        });
+        Node text = Labels.wrapping(explanation, "small");
+        HBox.setHgrow(text, Priority.ALWAYS);
+        HBox row = new HBox(GAP_PX, button, text);
+        row.setAlignment(Pos.CENTER_LEFT);
+        rows.getChildren().add(row);
+        return button;
+    }
+
+    private void signIn() {
+        desk.notifyFailure(
+                desk.house()
+                        .addTokens(List.of(guest.paddle()))
+                        .thenAcceptAsync(codes -> PhoneDialogs.signIn(desk, codes.get(0), guest.label()), desk.ui()),
+                "No sign-in code for " + guest.label());
+    }
+
+    private void block(boolean blocked) {
+        change(desk.house().block(guest.paddle(), blocked), blocked ? "is blocked" : "can bid again");
+    }
+
+    private void change(CompletableFuture<Void> request, String result) {
+        desk.notifyFailure(
+                request.thenRunAsync(
+                                () -> {
+                                    source.reload();
+                                    desk.notify(Notice.of(guest.label(), "This guest " + result + "."));
+                                },
+                                desk.ui()),
+                "The change for " + guest.label() + " was not confirmed");
+    }
+}
