@@ -137,6 +137,16 @@ final class RenamableClient implements AuctionHouse {
     }
 
     @Override
+    public CompletableFuture<BidResult> bidMaximum(String auctionId, long maximumCents) {
+        return commandClient.bidMaximum(auctionId, maximumCents);
+    }
+
+    @Override
+    public CompletableFuture<BidResult> buyNow(String auctionId, long priceCents) {
+        return commandClient.buyNow(auctionId, priceCents);
+    }
+
+    @Override
     public CompletableFuture<StartResult> startSale(SaleRequest request) {
         return commandClient.startSale(request);
     }

@@ -2,6 +2,7 @@ package org.gavel.desktop.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ class RenamableClientTest {
         RenamableClient house = new RenamableClient(client("anna"));
         for (Method method : AuctionHouse.class.getMethods()) {
             Object[] arguments = Stream.of(method.getParameterTypes())
-                    .map(type -> type == long.class ? 0L : null)
+                    .map(type -> Array.get(Array.newInstance(type, 1), 0))
                     .toArray();
             method.invoke(house, arguments);
             assertThat(calls).contains("anna " + method.getName());

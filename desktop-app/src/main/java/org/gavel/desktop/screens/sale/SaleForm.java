@@ -17,6 +17,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
@@ -201,7 +202,9 @@ public final class SaleForm extends VBox {
         title.setPromptText(draft.titleOrFile());
         lots.getItems().setAll(list == null ? List.of() : list.lots());
         lots.refresh(); // The currency may have changed.
-        preview.show(list == null ? "" : draft.summary(), model.notes());
+        List<String> notes = new ArrayList<>(model.notes());
+        model.list().flatMap(usable -> usable.noteFor(draft.way())).ifPresent(note -> notes.add(LedgerModel.sentence(note)));
+        preview.show(list == null ? "" : draft.summary(), notes);
         choose.getStyleClass().remove("accent");
         if (model.file() == null && list == null) {
             choose.getStyleClass().add("accent");
