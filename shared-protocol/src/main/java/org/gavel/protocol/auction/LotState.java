@@ -106,6 +106,14 @@ public record LotState(
         return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, cents);
     }
 
+    /** Returns this lot without any maximum, including those in its undo history. */
+    LotState withoutMaximums() {
+        List<Lead> plain = earlier.stream()
+                .map(one -> new Lead(one.standing(), one.bid(), one.runnerUp()))
+                .toList();
+        return new LotState(lot, phase, standing, leadingBid, calls, plain, runnerUp);
+    }
+
     /** Returns the maximum of this bidder, or 0 if the bidder is not winning or has none, or the lot is not open. */
     public long maximumOf(Uid bidder) {
         return phase == LotPhase.OPEN && bidder.equals(standing.leader()) ? maximumCents : 0;

@@ -242,7 +242,7 @@ final class Sale {
     private CommandResult end(LotState lot, boolean sold) {
         nextEndMs = -1;
         soldCents += sold ? lot.standing().priceCents() : 0;
-        LotState ended = lot.withPhase(sold ? LotPhase.SOLD : LotPhase.PASSED).withMaximum(0);
+        LotState ended = lot.withPhase(sold ? LotPhase.SOLD : LotPhase.PASSED).withoutMaximums();
         return CommandResult.done(
                 sold ? "sold" : "passed", lots.put(terms.way() == SaleWay.SILENT ? ended.settled() : ended));
     }

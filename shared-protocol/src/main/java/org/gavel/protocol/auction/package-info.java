@@ -5,13 +5,14 @@
  * {@link org.gavel.protocol.auction.Outcome} the answer, {@link org.gavel.protocol.auction.AuctionSnapshot} what a newcomer starts from.
  * <p>A sale of many lots is an auction whose item has {@link org.gavel.protocol.auction.SaleTerms}: {@code Sale} holds its lots, {@link org.gavel.protocol.auction.SaleWord} is what
  * clerks and bidders say to it.
+ * <p>{@link org.gavel.protocol.auction.PriceRules} decides what a bid, a maximum or a buy-now does to the price of a lot or item.
  * <p>The rules explain an outcome with a {@link org.gavel.protocol.auction.ReasonCode} and its arguments, never with a sentence.
  * <p>States: {@link org.gavel.protocol.auction.AuctionPhase}; of a lot {@link org.gavel.protocol.auction.LotPhase}.
- * <p>Invariants: accepted amounts rise strictly; a rejected or void command changes nothing and moves no end; no accept at or after the
+ * <p>Invariants: the price rises strictly with each command that places a bid; no outcome names a standing maximum; a rejected or void command changes nothing and moves no end; no accept at or after the
  * end; one close; the winner is the highest accepted bid, if it reaches the reserve; no command, whatever its bytes, throws.
  * <p>Limits: {@link org.gavel.protocol.auction.Money#AMOUNT_CENTS_MAX}, {@link org.gavel.protocol.auction.AuctionState#PARTICIPANTS_MAX},
  * {@link org.gavel.protocol.auction.AuctionTerms#DURATION_MS_MAX}, {@link org.gavel.protocol.auction.AuctionCommand#NOTE_CHARS_MAX},
  * {@link org.gavel.protocol.auction.SaleWord#LOTS_MAX} and {@code LOTS_BYTES_MAX}.
- * <p>Tested in {@code MoneyTest}, {@code AuctionStateTest}, {@code AuctionPropertyTest}, {@code OutcomeTest}, {@code SaleTest}.
+ * <p>Tested in {@code MoneyTest}, {@code AuctionStateTest}, {@code AuctionPropertyTest}, {@code OutcomeTest}, {@code SaleTest}, {@code MaximumBidsTest}, {@code BuyNowTest}.
  */
 package org.gavel.protocol.auction;
