@@ -1,6 +1,7 @@
 package org.gavel.node.verification.linearizability;
 
 import com.google.gson.JsonObject;
+import org.gavel.node.verification.prices.Lead;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.MalformedException;
@@ -33,6 +34,10 @@ record Answer(boolean accepted, long seq, long priceCents, long minimumCents, lo
     /** Whether all that was told of how the auction stands is so. */
     boolean fits(long actualPriceCents, long actualMinimumCents, long actualBids, Uid actualLeader) {
         return fits(priceCents, actualPriceCents) && fits(minimumCents, actualMinimumCents) && fits(bids, actualBids) && (leader == null || leader.equals(actualLeader));
+    }
+
+    boolean fits(Lead actual) {
+        return fits(actual.priceCents(), actual.minimumCents(), actual.bids(), actual.bidder());
     }
 
     private static boolean fits(long told, long actual) {

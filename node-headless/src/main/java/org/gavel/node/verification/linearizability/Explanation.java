@@ -63,6 +63,9 @@ final class Explanation {
     }
 
     Conflict find() {
+        if (failing.operations().stream().anyMatch(o -> o.op() == Op.MAXIMUM || o.op() == Op.BUY_NOW)) {
+            return several(); // The rules below assume that every price is the amount of a plain bid.
+        }
         if (failing.sale() != null) {
             Conflict own = wrong.isAcceptedBid() ? againstItself() : null;
             return own != null

@@ -171,7 +171,7 @@ public final class HistoryChecker {
         Answer told = operation.answer();
         StringBuilder text = new StringBuilder(words.places(operation)).append(": ")
             .append(operation.op().word());
-        if (operation.op() == Op.BID) {
+        if (operation.op().isBid()) {
             text.append(' ').append(Money.format(operation.amountCents()));
         }
         text.append(" by ").append(words.name(operation)).append(" (process ").append(operation.process()).append("), answered ")

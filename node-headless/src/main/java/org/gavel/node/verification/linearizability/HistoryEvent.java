@@ -117,7 +117,7 @@ record HistoryEvent(Long timeMicros, String process, Type type, Op op, String au
         }
         Op op = Op.ofWord(in.text("op", WORD_CHARS_MAX));
         if (op == null) {
-            throw new MalformedException("unknown operation " + in.text("op", WORD_CHARS_MAX) + "; use bid, join, leave, result or a clerk's command, such as sold");
+            throw new MalformedException("unknown operation " + in.text("op", WORD_CHARS_MAX) + "; use bid, maximum, buy-now, join, leave, result or a clerk's command, such as sold");
         }
         return op;
     }

@@ -138,7 +138,7 @@ final class HistoryReader {
         if (before != null) {
             unanswered(before);
         }
-        long amountCents = event.op() == Op.BID ? event.value().cents("amount") : 0;
+        long amountCents = event.op().isBid() ? event.value().cents("amount") : 0;
         SaleArguments sale = event.op().isClerks() || event.value().has("paddle") ? SaleArguments.of(event.value()) : null;
         open.put(key, new Open(event.process(), event.op(), event.auction(), event.client(), amountCents, line, false, sale));
         draft(event.auction());
@@ -158,7 +158,7 @@ final class HistoryReader {
         switch (event.type()) {
             case OK -> {
                 open.remove(key);
-                add(called, called.sale() == null ? null : called.sale().about(SaleArguments.lotOf(event.value())), Answer.of(called.op(), event.value()), line);
+                add(called, called.sale() == null ? null : called.sale().answeredBy(event.value()), Answer.of(called.op(), event.value()), line);
             }
             case FAIL -> open.remove(key);
             // What it called may take effect at any later time.

@@ -4,9 +4,9 @@ import com.google.gson.JsonObject;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Writer;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -43,7 +43,7 @@ public final class HistoryRecorder implements Closeable {
     private final String name;
     private final boolean flushesLines;
     private final PriorityQueue<Integer> freeProcesses = new PriorityQueue<>();
-    private final Set<String> auctionsWithTerms = new HashSet<>();
+    private final Map<String, JsonObject> auctionsWithTerms = new HashMap<>();
     private int processes;
     private IOException failure;
     private boolean closed;
@@ -80,14 +80,19 @@ public final class HistoryRecorder implements Closeable {
     }
 
     private synchronized void terms(String auction, JsonObject terms) {
-        if (auctionsWithTerms.size() < AUCTIONS_MAX && auctionsWithTerms.add(auction)) {
+        if (auctionsWithTerms.size() < AUCTIONS_MAX && auctionsWithTerms.putIfAbsent(auction, terms) == null) {
             write("", Type.TERMS, null, auction, Uid.NOBODY, terms);
         }
     }
 
     /** True if this recorder has written the auction's terms. */
     synchronized boolean knows(String auction) {
-        return auctionsWithTerms.contains(auction);
+        return auctionsWithTerms.containsKey(auction);
+    }
+
+    /** Returns true if the auction is known to be of one item. Its maximum and buy-now are sent like commands to a sale. */
+    private synchronized boolean isSingle(String auction) {
+        return knows(auction) && !auctionsWithTerms.get(auction).has("way");
     }
 
     /** Makes the bid and writes down its call and its answer. */
@@ -132,7 +137,7 @@ public final class HistoryRecorder implements Closeable {
 
     /** @param amountCents of a bid, else 0 */
     public Call invoke(Op op, String auction, Uid client, long amountCents) {
-        return invoke(op, auction, client, Json.object("amountCents", op == Op.BID ? amountCents : null), false);
+        return invoke(op, auction, client, Json.object("amountCents", op.isBid() ? amountCents : null), false);
     }
 
     /** A word to a sale of many lots; null for one that is not judged. */
@@ -158,7 +163,7 @@ public final class HistoryRecorder implements Closeable {
      * @param result a {@link BidResult}, {@link JoinResult} or {@link LeaveResult}
      */
     public void answered(Call call, Object result) {
-        Answer told = result instanceof BidResult bid ? call.toSale ? SaleLines.answer(bid) : answer(bid) : result instanceof JoinResult join ? Answer.done(join.seq())
+        Answer told = result instanceof BidResult bid ? call.toSale && !isSingle(call.auction) ? SaleLines.answer(bid) : answer(bid) : result instanceof JoinResult join ? Answer.done(join.seq())
             : Answer.done(((LeaveResult) result).seq());
         if (told.seq() == 0) {
             failed(call, "the auction is over", !(result instanceof BidResult bid && bid.accepted()));
@@ -166,6 +171,9 @@ public final class HistoryRecorder implements Closeable {
             JsonObject json = told.toJson(call.op);
             if (call.toSale && !((BidResult) result).outcome().lot().isEmpty()) {
                 json.addProperty("lot", ((BidResult) result).outcome().lot());
+            }
+            if (call.toSale && call.op.isBid() && result instanceof BidResult bid && bid.accepted() && !bid.winning()) {
+                json.addProperty("by", bid.outcome().by());
             }
             returned(call, Type.OK, json);
         }
@@ -224,7 +232,7 @@ public final class HistoryRecorder implements Closeable {
                 return;
             }
             terms(auction, new Terms(prices.number("startPriceCents"), prices.number("incrementCents"), prices.numberOr("reserveCents", null),
-                uid(snapshot.text("seller", ""))));
+                uid(snapshot.text("seller", "")), prices.numberOr("buyNowCents", null)));
         } catch (MalformedException e) {
             synchronized (this) {
                 failure = new IOException("cannot read a snapshot: " + e.getMessage(), e);
@@ -232,7 +240,7 @@ public final class HistoryRecorder implements Closeable {
         }
     }
 
-    private synchronized void returned(Call call, Type type, JsonObject value) {
+    synchronized void returned(Call call, Type type, JsonObject value) {
         write(call.process, type, call.op, call.auction, call.client, value);
         if (type != Type.INFO) {
             freeProcesses.add(call.place);

@@ -175,7 +175,8 @@ final class Linearizer<P> {
         List<Integer> possible = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             P after = rules.step(at, operations.get(calls[i]));
-            if (after != null && !after.equals(at) && needs.allow(calls[i], after) && !isTwin(operations.get(calls[i]), possible)) {
+            // A maximum that repeats the present one changes nothing here, but it might later, so it is a choice.
+            if (after != null && (!after.equals(at) || operations.get(calls[i]).isAnswered()) && needs.allow(calls[i], after) && !isTwin(operations.get(calls[i]), possible)) {
                 possible.add(calls[i]);
             }
         }

@@ -2,6 +2,7 @@ package org.gavel.node.verification.linearizability;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.node.verification.prices.Lead;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -26,7 +27,7 @@ record LotPosition(
         int commands,
         long lastSeq) {
     private static final int UNDO_DEPTH_MAX = 3;
-    private static final HighBid NONE = new HighBid(0, Uid.NOBODY, 0, 0);
+    private static final HighBid NONE = new HighBid(Lead.NONE, Uid.NOBODY);
 
     /** The phase determines what may happen to the lot next. */
     enum Phase {
@@ -52,15 +53,19 @@ record LotPosition(
         }
     }
 
-    /** The price and high bidder after a bid, or after the lot opens. */
-    record HighBid(long priceCents, Uid leader, long minimumCents, long bids) {}
+    /**
+     * The price and high bidder after a command that placed bids, or after the lot opens.
+     *
+     * @param sender who sent that command
+     */
+    record HighBid(Lead lead, Uid sender) {}
 
     static LotPosition before() {
         return new LotPosition(null, Phase.WAITING, false, false, false, List.of(NONE), 0, 0);
     }
 
-    HighBid now() {
-        return highBids.get(0);
+    Lead now() {
+        return highBids.get(0).lead();
     }
 
     boolean is(Phase wanted) {
@@ -74,7 +79,7 @@ record LotPosition(
                 true,
                 paused,
                 over,
-                List.of(new HighBid(terms.startPriceCents(), Uid.NOBODY, Math.max(1, terms.startPriceCents()), 0)),
+                List.of(new HighBid(Lead.opening(terms.startPriceCents()), Uid.NOBODY)),
                 commands,
                 lastSeq);
     }
@@ -84,11 +89,16 @@ record LotPosition(
         return withHighBids(List.of(NONE)).withPhase(Phase.WAITING);
     }
 
-    LotPosition withBid(long amountCents, Uid by, long stepCents) {
-        List<HighBid> all =
-                new ArrayList<>(List.of(new HighBid(amountCents, by, amountCents + stepCents, now().bids() + 1)));
-        all.addAll(highBids.subList(0, Math.min(highBids.size(), UNDO_DEPTH_MAX)));
-        return withHighBids(all);
+    /** Returns this lot after an accepted command, which can be undone only if it has placed bids. */
+    LotPosition withLead(Lead lead, Uid sender) {
+        boolean placed = lead.bids() > now().bids();
+        List<HighBid> all = new ArrayList<>(highBids.subList(placed ? 0 : 1, highBids.size()));
+        all.add(0, new HighBid(lead, placed ? sender : highBids.get(0).sender()));
+        return withHighBids(all.subList(0, Math.min(all.size(), UNDO_DEPTH_MAX + 1)));
+    }
+
+    LotPosition withoutMaximum() {
+        return withLead(now().withMaximum(0), Uid.NOBODY);
     }
 
     private LotPosition withHighBids(List<HighBid> others) {
@@ -100,7 +110,8 @@ record LotPosition(
     }
 
     LotPosition withoutLastBid() {
-        return withHighBids(highBids.subList(1, highBids.size()));
+        LotPosition earlier = withHighBids(highBids.subList(1, highBids.size()));
+        return earlier.withLead(now().undoneTo(earlier.now(), highBids.get(0).sender()), Uid.NOBODY);
     }
 
     LotPosition withTerms(LotTerms others) {

@@ -1,6 +1,7 @@
 package org.gavel.node.verification.linearizability;
 
 import com.google.gson.JsonObject;
+import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.MalformedException;
@@ -10,9 +11,10 @@ import org.gavel.protocol.wire.MalformedException;
  *
  * @param incrementCents the lot's increment, or 0 to use the sale's increments
  * @param reserveCents the reserve, or 0 for none
+ * @param buyNowCents the buy-now price, or 0 for none
  * @param hasSeller whether the lot names a seller, who may not bid; the checker cannot tell which client that is
  */
-record LotTerms(long startPriceCents, long incrementCents, long reserveCents, boolean hasSeller) {
+record LotTerms(long startPriceCents, long incrementCents, long reserveCents, long buyNowCents, boolean hasSeller) {
     static JsonObject toJson(SaleLot lot) {
         return Json.object(
                 "lot",
@@ -23,12 +25,27 @@ record LotTerms(long startPriceCents, long incrementCents, long reserveCents, bo
                 lot.incrementCents() > 0 ? lot.incrementCents() : null,
                 "reserveCents",
                 lot.reserveCents() > 0 ? lot.reserveCents() : null,
+                "buyNowCents",
+                lot.buyNowCents() > 0 ? lot.buyNowCents() : null,
                 "seller",
                 lot.seller().isEmpty() ? null : lot.seller());
     }
 
     static LotTerms of(HistoryValue in) throws MalformedException {
         return new LotTerms(
-                in.centsOr("startPrice", 0L), in.centsOr("increment", 0L), in.centsOr("reserve", 0L), in.has("seller"));
+                in.centsOr("startPrice", 0L),
+                in.centsOr("increment", 0L),
+                in.centsOr("reserve", 0L),
+                in.centsOr("buyNow", 0L),
+                in.has("seller"));
+    }
+
+    ReferencePrices prices(SaleRules sale) {
+        return new ReferencePrices(
+                reserveCents, buyNowCents, price -> incrementCents > 0 ? incrementCents : sale.stepAbove(price));
+    }
+
+    LotTerms withSeller(boolean named) {
+        return new LotTerms(startPriceCents, incrementCents, reserveCents, buyNowCents, named);
     }
 }

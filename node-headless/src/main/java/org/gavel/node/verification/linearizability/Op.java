@@ -1,11 +1,16 @@
 package org.gavel.node.verification.linearizability;
 
 import java.util.Locale;
+import org.gavel.protocol.auction.BidKind;
 
 /** The kinds of operation that histories know. */
 public enum Op {
     /** Offers an amount. */
     BID,
+    /** Sets, raises or lowers the amount up to which the auction bids for the client. */
+    MAXIMUM,
+    /** Buys at the buy-now price. */
+    BUY_NOW,
     /** Takes part. */
     JOIN,
     /** Takes part no longer. */
@@ -38,6 +43,26 @@ public enum Op {
     /** The auction's time is over. Nobody calls it; it may happen once, at any time. */
     END;
 
+    /** Returns the operation for a kind of bid. */
+    public static Op of(BidKind kind) {
+        return ofWord(kind.type());
+    }
+
+    /** Returns the kind of bid, or null if this is another operation. */
+    BidKind bidKind() {
+        return switch (this) {
+            case BID -> BidKind.BID;
+            case MAXIMUM -> BidKind.MAXIMUM;
+            case BUY_NOW -> BidKind.BUY_NOW;
+            default -> null;
+        };
+    }
+
+    /** Returns true for a bid of any kind. */
+    boolean isBid() {
+        return bidKind() != null;
+    }
+
     /** What a clerk says to a sale of many lots. */
     boolean isClerks() {
         return compareTo(LOTS) >= 0 && this != END;
@@ -45,7 +70,7 @@ public enum Op {
 
     /** As in JSON. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** The kind of a {@link #word} that a history may hold; null if there is none. */

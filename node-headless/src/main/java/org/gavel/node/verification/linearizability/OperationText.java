@@ -39,6 +39,10 @@ record OperationText(LineDetails notes) {
         Answer told = operation.answer();
         return switch (operation.op()) {
             case BID -> Money.format(operation.amountCents()) + (told.accepted() ? " was accepted" : " was rejected");
+            case MAXIMUM, BUY_NOW ->
+                (operation.op() == Op.MAXIMUM ? "the maximum " : "buying now for ")
+                        + Money.format(operation.amountCents())
+                        + (told.accepted() ? " was accepted" : " was rejected");
             case JOIN -> name(operation) + (told.accepted() ? " had joined" : " could no longer join");
             case LEAVE -> name(operation) + (told.accepted() ? " had left" : " was not a participant");
             case RESULT -> result(told);
@@ -55,11 +59,16 @@ record OperationText(LineDetails notes) {
     }
 
     String claimWithPrice(Operation operation) {
-        boolean rejected = operation.op() == Op.BID
-                && !operation.answer().accepted()
-                && operation.answer().priceCents() != Answer.ABSENT;
-        return claim(operation)
-                + (rejected ? " at " + Money.format(operation.answer().priceCents()) : "");
+        return claim(operation) + priceBeyondTheAmount(operation);
+    }
+
+    /** Returns text such as ' at 15.00', unless the answer has no price or merely repeats an accepted amount. */
+    private static String priceBeyondTheAmount(Operation operation) {
+        Answer told = operation.answer();
+        boolean shown = operation.op().isBid()
+                && told.priceCents() != Answer.ABSENT
+                && !(told.accepted() && told.priceCents() == operation.amountCents());
+        return shown ? " at " + Money.format(told.priceCents()) : "";
     }
 
     private String result(Answer told) {
@@ -77,7 +86,7 @@ record OperationText(LineDetails notes) {
 
     /** Returns the request, such as 'bid 12.00'. */
     String asked(Operation operation) {
-        return operation.op().word() + (operation.op() == Op.BID ? " " + Money.format(operation.amountCents()) : "");
+        return operation.op().word() + (operation.op().isBid() ? " " + Money.format(operation.amountCents()) : "");
     }
 
     /** Returns the answer, such as 'accepted', 'rejected at 15.00' or 'no answer yet'. */
@@ -89,9 +98,6 @@ record OperationText(LineDetails notes) {
         if (operation.op() == Op.RESULT) {
             return result(told);
         }
-        boolean price = operation.op() == Op.BID
-                && told.priceCents() != Answer.ABSENT
-                && !(told.accepted() && told.priceCents() == operation.amountCents());
-        return (told.accepted() ? "accepted" : "rejected") + (price ? " at " + Money.format(told.priceCents()) : "");
+        return (told.accepted() ? "accepted" : "rejected") + priceBeyondTheAmount(operation);
     }
 }

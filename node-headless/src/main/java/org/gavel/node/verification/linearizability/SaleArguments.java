@@ -3,6 +3,7 @@ package org.gavel.node.verification.linearizability;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
@@ -11,8 +12,9 @@ import org.gavel.protocol.wire.MalformedException;
  * @param lot the lot number in lower case, or empty if none is given
  * @param paddle the paddle for which a clerk bids, or 0
  * @param listed the terms in a list of lots, by lot number
+ * @param holder the paddle's holder if the answer names one, or {@code Uid.NOBODY}
  */
-record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed) {
+record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed, Uid holder) {
     static final int LOTS_MAX = 10_000;
     private static final int PADDLE_MAX = 1_000_000;
 
@@ -25,15 +27,19 @@ record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed) {
         for (HistoryValue one : in.objects("lots", LOTS_MAX)) {
             listed.put(key(one.text("lot", HistoryValue.NAME_CHARS_MAX)), LotTerms.of(one));
         }
-        return new SaleArguments(lotOf(in), (int) Math.max(0, Math.min(in.numberOr("paddle", 0), PADDLE_MAX)), listed);
+        int paddle = (int) Math.max(0, Math.min(in.numberOr("paddle", 0), PADDLE_MAX));
+        return new SaleArguments(lotOf(in), paddle, listed, Uid.NOBODY);
     }
 
     /** Returns the lot that a call or an answer names, or an empty string. */
-    static String lotOf(HistoryValue in) throws MalformedException {
+    private static String lotOf(HistoryValue in) throws MalformedException {
         return in.has("lot") ? key(in.text("lot", HistoryValue.NAME_CHARS_MAX)) : "";
     }
 
-    SaleArguments about(String number) {
-        return number.isEmpty() ? this : new SaleArguments(number, paddle, listed);
+    /** Adds what only the answer tells: the lot, and for whom the clerk has bid. */
+    SaleArguments answeredBy(HistoryValue answer) throws MalformedException {
+        String number = lotOf(answer);
+        return new SaleArguments(
+                number.isEmpty() ? lot : number, paddle, listed, answer.party(answer.has("by") ? "by" : "leader"));
     }
 }

@@ -28,7 +28,7 @@ final class SaleLines {
     static JsonObject asked(SaleWord command) {
         return Json.object(
                 "amountCents",
-                command.type().equals("bid") ? command.amountCents() : null,
+                command.bidKind() != null ? command.amountCents() : null,
                 "paddle",
                 command.paddle() > 0 ? command.paddle() : null,
                 "lots",

@@ -48,11 +48,9 @@ final class SaleObjects {
     }
 
     private void learnPaddle(Operation o) {
-        if (o.isAcceptedBid()
-                && o.sale() != null
-                && o.sale().paddle() > 0
-                && o.answer().leader() != null) {
-            paddles.put(o.sale().paddle(), o.answer().leader());
+        boolean accepted = o.op().isBid() && o.isAnswered() && o.answer().accepted();
+        if (accepted && o.sale() != null && o.sale().paddle() > 0 && !o.sale().holder().isNobody()) {
+            paddles.put(o.sale().paddle(), o.sale().holder());
         }
     }
 
@@ -145,11 +143,11 @@ final class SaleObjects {
                         o.answer(),
                         o.invokedAt(),
                         o.returnedAt(),
-                        new SaleArguments(lot, 0, Map.of(lot, o.sale().listed().get(lot))));
+                        new SaleArguments(lot, 0, Map.of(lot, o.sale().listed().get(lot)), Uid.NOBODY));
     }
 
     private Operation attributeToPaddleHolder(Operation o) {
-        int paddle = o.op() == Op.BID && o.sale() != null ? o.sale().paddle() : 0;
+        int paddle = o.op().isBid() && o.sale() != null ? o.sale().paddle() : 0;
         return paddle == 0 ? o : o.by(paddles.getOrDefault(paddle, new Uid(ROOM_BIDDER_PREFIX | paddle)));
     }
 }

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.gavel.node.verification.prices.Lead;
+import org.gavel.node.verification.prices.Move;
+import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.identity.Uid;
 
@@ -14,6 +17,7 @@ import org.gavel.protocol.identity.Uid;
  */
 final class SequentialAuction implements SequentialObject<AuctionPoint> {
     private final Terms terms;
+    private final ReferencePrices prices;
     private final boolean numbered;
     /** Who was told anything of a leave. */
     private final Set<Uid> leavers;
@@ -28,6 +32,7 @@ final class SequentialAuction implements SequentialObject<AuctionPoint> {
      */
     SequentialAuction(Terms terms, boolean numbered, List<Operation> operations) {
         this.terms = terms;
+        prices = terms.prices();
         this.numbered = numbered;
         leavers = whoseLeave(operations, Operation::isAnswered);
         absentees = whoseLeave(operations, o -> o.isAnswered() && !o.answer().accepted());
@@ -40,7 +45,7 @@ final class SequentialAuction implements SequentialObject<AuctionPoint> {
 
     @Override
     public AuctionPoint opening() {
-        return new AuctionPoint(terms.startPriceCents(), Uid.NOBODY, 0, false, 0, Set.of());
+        return new AuctionPoint(Lead.opening(terms.startPriceCents()), false, 0, Set.of());
     }
 
     @Override
@@ -50,38 +55,33 @@ final class SequentialAuction implements SequentialObject<AuctionPoint> {
             return null;
         }
         AuctionPoint after = switch (operation.op()) {
-            case BID -> bid(at, operation);
+            case BID, MAXIMUM, BUY_NOW -> bid(at, operation);
             case JOIN -> told == null || told.accepted() ? (at.over() ? null : enter(at, operation.client())) : at.over() ? at : null;
             case LEAVE -> leave(at, operation);
             case RESULT -> told == null || isResult(at, told) ? at : null;
-            case END -> at.over() ? at : new AuctionPoint(at.priceCents(), at.leader(), at.bids(), true, at.lastSeq(), at.present());
+            case END -> at.over() ? at : new AuctionPoint(at.lead(), true, at.lastSeq(), at.present());
             default -> throw new IllegalArgumentException("not an operation of a single-item auction: " + operation.op());
         };
         return after != null && numbered && operation.hasNumber() ? after.withSeq(told.seq()) : after;
     }
 
     private AuctionPoint bid(AuctionPoint at, Operation bid) {
-        boolean accepted = isAcceptable(at, bid);
+        boolean mayBid = !at.over() && (terms.seller().isNobody() || !bid.client().equals(terms.seller()));
+        Move move = mayBid ? prices.apply(at.lead(), bid.op().bidKind(), bid.client(), bid.amountCents()) : null;
         Answer told = bid.answer();
-        if (told != null && told.accepted() != accepted) {
+        if (told != null && told.accepted() != (move != null)) {
             return null;
         }
         // Who bids through this client library has joined by that.
         AuctionPoint entered = at.over() ? at : enter(at, bid.client());
-        AuctionPoint after = accepted
-            ? new AuctionPoint(bid.amountCents(), bid.client(), at.bids() + 1, false, at.lastSeq(), entered.present()) : entered;
-        return told == null || told.fits(after.priceCents(), minimumCents(after), after.bids(), after.leader()) ? after : null;
-    }
-
-    private boolean isAcceptable(AuctionPoint at, Operation bid) {
-        return !at.over() && bid.amountCents() >= minimumCents(at) && bid.amountCents() <= Money.AMOUNT_CENTS_MAX
-            && (terms.seller().isNobody() || !bid.client().equals(terms.seller()));
+        AuctionPoint after = move == null ? entered : new AuctionPoint(move.lead(), bid.op() == Op.BUY_NOW, at.lastSeq(), entered.present());
+        return told == null || told.fits(after.lead()) ? after : null;
     }
 
     private boolean isResult(AuctionPoint at, Answer told) {
-        boolean sold = at.bids() > 0 && (terms.reserveCents() == null || at.priceCents() >= terms.reserveCents());
-        boolean ended = told.cancelled() ? !told.sold() && !closed : !told.tellsWhetherSold() || told.sold() == sold;
-        return at.over() && ended && told.fits(at.priceCents(), told.minimumCents(), at.bids(), told.sold() ? at.leader() : Uid.NOBODY);
+        Lead lead = at.lead();
+        boolean ended = told.cancelled() ? !told.sold() && !closed : !told.tellsWhetherSold() || told.sold() == prices.isReserveMet(lead);
+        return at.over() && ended && told.fits(lead.priceCents(), told.minimumCents(), lead.bids(), told.sold() ? lead.bidder() : Uid.NOBODY);
     }
 
     private AuctionPoint enter(AuctionPoint at, Uid client) {
@@ -106,10 +106,6 @@ final class SequentialAuction implements SequentialObject<AuctionPoint> {
         return at.withPresent(Set.copyOf(rest));
     }
 
-    long minimumCents(AuctionPoint at) {
-        return at.bids() == 0 ? Math.max(1, terms.startPriceCents()) : at.priceCents() + terms.incrementCents();
-    }
-
     // ---------------------------------------------------------------- what an answered operation needs of the place before it
 
     /*
@@ -125,7 +121,7 @@ final class SequentialAuction implements SequentialObject<AuctionPoint> {
 
     @Override
     public long[] reached(AuctionPoint at) {
-        return new long[] {at.priceCents(), at.bids(), at.lastSeq(), at.over() ? 1 : 0};
+        return new long[] {at.lead().priceCents(), at.lead().bids(), at.lastSeq(), at.over() ? 1 : 0};
     }
 
     /** The highest price at which this operation can still take its place. */
@@ -156,21 +152,21 @@ final class SequentialAuction implements SequentialObject<AuctionPoint> {
 
     @Override
     public boolean changes(Operation answered) {
-        return answered.op() == Op.BID && answered.answer().accepted() || numbered && answered.hasNumber();
+        return answered.op().isBid() && answered.answer().accepted() || numbered && answered.hasNumber();
     }
 
     /** Whether it can take its place only before the end. */
     private boolean needsRunning(Operation operation) {
-        return operation.isAnswered() && operation.answer().accepted() && (operation.op() == Op.BID || operation.op() == Op.JOIN);
+        return operation.isAnswered() && operation.answer().accepted() && (operation.op().isBid() || operation.op() == Op.JOIN);
     }
 
     // ---------------------------------------------------------------- for people
 
     @Override
     public String describe(AuctionPoint at, OperationText words) {
-        String lead = at.bids() == 0 ? "there is no bid yet, the minimum bid is " + Money.format(minimumCents(at))
-            : "the price is " + Money.format(at.priceCents()) + " by " + words.name(at.leader()) + " after " + at.bids() + (at.bids() == 1 ? " bid" : " bids") + ", the minimum bid is "
-                + Money.format(minimumCents(at));
+        String lead = at.lead().bids() == 0 ? "there is no bid yet, the minimum bid is " + Money.format(at.lead().minimumCents())
+            : "the price is " + Money.format(at.lead().priceCents()) + " by " + words.name(at.lead().bidder()) + " after " + at.lead().bids() + (at.lead().bids() == 1 ? " bid" : " bids") + ", the minimum bid is "
+                + Money.format(at.lead().minimumCents());
         return lead + (at.over() ? ", the auction is over" : "") + (at.lastSeq() > 0 ? ", the last sequence number is " + at.lastSeq() : "");
     }
 }

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.gavel.node.verification.linearizability.LotPosition.HighBid;
 import org.gavel.node.verification.linearizability.LotPosition.Phase;
+import org.gavel.node.verification.prices.Move;
+import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.identity.Uid;
@@ -77,7 +78,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         }
         LotPosition after =
                 switch (operation.op()) {
-                    case BID -> bid(at, operation);
+                    case BID, MAXIMUM, BUY_NOW -> bid(at, operation);
                     case RESULT -> result(at, answer);
                     case END -> at.is(Phase.OPEN) ? at.withPhase(byClock(at)) : at;
                     default -> operation.client().isNobody() ? clock(at, operation) : clerkCommand(at, operation);
@@ -88,28 +89,24 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     // ---------------------------------------------------------------- bidders
 
     private LotPosition bid(LotPosition at, Operation bid) {
-        boolean high = at.is(Phase.OPEN)
-                && !at.paused()
-                && !at.over()
-                && bid.amountCents() >= at.now().minimumCents()
-                && bid.amountCents() <= Money.AMOUNT_CENTS_MAX;
+        boolean open =
+                at.is(Phase.OPEN) && !at.paused() && !at.over() && (bid.op() == Op.BID || sale.way() != SaleWay.LIVE);
+        Move move = open ? prices(at).apply(at.now(), bid.op().bidKind(), bid.client(), bid.amountCents()) : null;
         Answer answer = bid.answer();
         boolean accepted =
-                high && (answer == null || answer.accepted() || !at.terms().hasSeller());
+                move != null && (answer == null || answer.accepted() || !at.terms().hasSeller());
         if (answer != null && answer.accepted() != accepted) {
             return null;
         }
-        LotPosition after =
-                accepted ? at.withBid(bid.amountCents(), bid.client(), step(at.terms(), bid.amountCents())) : at;
-        return answer == null || matches(after.now(), answer) ? after : null;
+        LotPosition after = accepted ? at.withLead(move.lead(), bid.client()) : at;
+        if (answer != null && !answer.fits(after.now())) {
+            return null;
+        }
+        return accepted && bid.op() == Op.BUY_NOW ? after.withPhase(Phase.SOLD) : after;
     }
 
-    private long step(LotTerms terms, long priceCents) {
-        return terms.incrementCents() > 0 ? terms.incrementCents() : sale.stepAbove(priceCents);
-    }
-
-    private static boolean matches(HighBid now, Answer answer) {
-        return answer.fits(now.priceCents(), now.minimumCents(), now.bids(), now.leader());
+    private ReferencePrices prices(LotPosition at) {
+        return at.terms().prices(sale);
     }
 
     private static boolean isSellable(LotPosition at) {
@@ -130,7 +127,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                                 at.now().priceCents(),
                                 answer.minimumCents(),
                                 at.now().bids(),
-                                answer.sold() ? at.now().leader() : Uid.NOBODY);
+                                answer.sold() ? at.now().bidder() : Uid.NOBODY);
         return right ? at.asOver() : null;
     }
 
@@ -138,7 +135,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
 
     private LotPosition clerkCommand(LotPosition at, Operation command) {
         LotPosition after = !at.over() ? apply(at, command) : SALE_WIDE.contains(command.op()) ? at : null;
-        return after == null || command.answer() != null && !matches(after.now(), command.answer())
+        return after == null || command.answer() != null && !command.answer().fits(after.now())
                 ? null
                 : after.afterCommand();
     }
@@ -166,14 +163,14 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                         : at.terms() != null && at.is(Phase.WAITING) ? at.opened() : at.asBegun();
             case NEXT -> open(at);
             case SOLD -> at.is(Phase.OPEN) && isSellable(at) ? at.withPhase(Phase.SOLD) : null;
-            case PASSED -> at.is(Phase.OPEN) ? at.withPhase(Phase.PASSED) : null;
+            case PASSED -> at.is(Phase.OPEN) ? at.withoutMaximum().withPhase(Phase.PASSED) : null;
             case UNDO ->
                 at.canUndoBid()
                         ? undoBid(at)
                         : sale.way() == SaleWay.LIVE && (at.is(Phase.SOLD) || at.is(Phase.PASSED))
                                 ? at.withPhase(Phase.OPEN)
                                 : null;
-            case WITHDRAW -> at.is(Phase.SOLD) ? null : at.withPhase(Phase.WITHDRAWN);
+            case WITHDRAW -> at.is(Phase.SOLD) ? null : withdraw(at);
             case ACCEPT ->
                 at.now().bids() > 0 && !at.is(Phase.SOLD) && !at.is(Phase.WITHDRAWN) ? at.withPhase(Phase.SOLD) : null;
             case REOFFER ->
@@ -185,9 +182,18 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         };
     }
 
+    /** A lot that the clock has ended has lost its maximum. If only its time was up, the clock reopens it first. */
+    private static LotPosition withdraw(LotPosition at) {
+        return (at.phase().isByClock() ? at.withoutMaximum() : at).withPhase(Phase.WITHDRAWN);
+    }
+
     private LotPosition restore(LotPosition at, Answer answer) {
         boolean keepsBids = sale.way() == SaleWay.SILENT || answer == null || answer.bids() != 0;
-        return keepsBids && at.now().bids() > 0 ? at.withPhase(Phase.OPEN) : startOver(at);
+        if (!keepsBids || at.now().bids() == 0) {
+            return startOver(at);
+        }
+        return at.withLead(prices(at).liftedToReserve(at.now()), at.now().bidder())
+                .withPhase(Phase.OPEN);
     }
 
     private LotPosition startOver(LotPosition at) {
@@ -208,14 +214,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     /** Applies new terms. A lot that has bids keeps its prices, because the bidders relied on them. */
     private LotPosition list(LotPosition at, LotTerms terms) {
         boolean priced = at.phase().isSold() || at.is(Phase.OPEN) && at.now().bids() > 0;
-        LotPosition after = at.withTerms(
-                priced
-                        ? new LotTerms(
-                                at.terms().startPriceCents(),
-                                at.terms().incrementCents(),
-                                at.terms().reserveCents(),
-                                terms.hasSeller())
-                        : terms);
+        LotPosition after = at.withTerms(priced ? at.terms().withSeller(terms.hasSeller()) : terms);
         boolean opens =
                 at.is(Phase.OPEN) && !priced || at.is(Phase.WAITING) && at.begun() && sale.way() == SaleWay.SILENT;
         return opens ? after.opened() : after;
@@ -226,7 +225,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     @Override
     public boolean changes(Operation answered) {
         return answered.op() != Op.RESULT
-                && (answered.op() != Op.BID || answered.answer().accepted() || numbered && answered.hasNumber());
+                && (!answered.op().isBid() || answered.answer().accepted() || numbered && answered.hasNumber());
     }
 
     @Override
@@ -255,7 +254,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                 + (at.now().bids() == 0
                         ? ", nobody has bid"
                         : ", the price is " + Money.format(at.now().priceCents()) + " by "
-                                + text.name(at.now().leader()))
+                                + text.name(at.now().bidder()))
                 + (at.lastSeq() > 0 ? ", the last sequence number is " + at.lastSeq() : "");
     }
 }

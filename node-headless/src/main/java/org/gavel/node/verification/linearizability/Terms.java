@@ -1,6 +1,7 @@
 package org.gavel.node.verification.linearizability;
 
 import com.google.gson.JsonObject;
+import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.MalformedException;
@@ -12,20 +13,31 @@ import org.gavel.protocol.wire.MalformedException;
  * @param incrementCents  by how much each further bid must exceed the price, 1 or more
  * @param reserveCents    below this it is not sold; null: none
  * @param seller          who may not bid; NOBODY: not known, everybody may
+ * @param buyNowCents     the buy-now price, or null for none
  */
-public record Terms(long startPriceCents, long incrementCents, Long reserveCents, Uid seller) {
+public record Terms(long startPriceCents, long incrementCents, Long reserveCents, Uid seller, Long buyNowCents) {
+    /** Creates terms without a buy-now price. */
+    public Terms(long startPriceCents, long incrementCents, Long reserveCents, Uid seller) {
+        this(startPriceCents, incrementCents, reserveCents, seller, null);
+    }
+
     /** Of an auction whose reserve and seller are not known. */
     public static Terms of(long startPriceCents, long incrementCents) {
         return new Terms(startPriceCents, incrementCents, null, Uid.NOBODY);
     }
 
+    ReferencePrices prices() {
+        return new ReferencePrices(reserveCents == null ? 0 : reserveCents, buyNowCents == null ? 0 : buyNowCents, price -> incrementCents);
+    }
+
     JsonObject toJson() {
-        return Json.object("startPriceCents", startPriceCents, "incrementCents", incrementCents, "reserveCents", reserveCents, "seller", seller.isNobody() ? null : seller.toString());
+        return Json.object("startPriceCents", startPriceCents, "incrementCents", incrementCents, "reserveCents", reserveCents, "seller", seller.isNobody() ? null : seller.toString(),
+            "buyNowCents", buyNowCents);
     }
 
     /** What is missing is no rule: any first bid will do, and any higher one. */
     static Terms of(HistoryValue in) throws MalformedException {
-        Terms terms = new Terms(in.centsOr("startPrice", 0L), in.centsOr("increment", 1L), in.centsOr("reserve", null), in.party("seller"));
+        Terms terms = new Terms(in.centsOr("startPrice", 0L), in.centsOr("increment", 1L), in.centsOr("reserve", null), in.party("seller"), in.centsOr("buyNow", null));
         if (terms.startPriceCents < 0 || terms.incrementCents < 1) {
             throw new MalformedException("the start price must be at least 0 and the increment at least 1 cent");
         }

@@ -21,6 +21,6 @@
  * 128-bit hash of the set of operations: a collision (odds 1 in 10^26 for a million of them) could turn an 'ok' into a 'violation', never
  * the other way round.
  * <p>Tested in {@code LinearizabilityTest}, {@code MutatedHistoriesTest}, {@code HistoryRecorderTest}, {@code CheckHistoryCommandTest},
- * {@code StudentHistoriesTest}, {@code SaleHistoriesTest}, {@code ExplanationTest}, {@code HistoryExamplesTest}.
+ * {@code StudentHistoriesTest}, {@code SaleHistoriesTest}, {@code MaximumHistoriesTest}, {@code GuestHistoryTest}, {@code ExplanationTest}, {@code HistoryExamplesTest}.
  */
 package org.gavel.node.verification.linearizability;
