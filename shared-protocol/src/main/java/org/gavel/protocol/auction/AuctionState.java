@@ -145,13 +145,14 @@ public final class AuctionState {
         if (refusal.isEmpty()) {
             refusal = PriceRules.of(terms.item()).check(kind, standing, client, amountCents);
         }
-        if (refusal.isEmpty() && bidders.of(client) == null) {
+        Participant known = bidders.of(client);
+        if (refusal.isEmpty() && known == null) {
             refusal = bidders.checkAdmission(client, command.name());
         }
         if (refusal.isPresent()) {
             return told(CommandResult.rejectedBid(kind, amountCents, null, null, refusal.get()), client);
         }
-        Participant bidder = bidders.of(client) == null ? bidders.admitted(client, command.name(), false) : bidders.of(client);
+        Participant bidder = known == null ? bidders.admitted(client, command.name(), false) : known;
         BidEffect effect = PriceRules.of(terms.item()).place(kind, standing, highBid.maximumCents(), bidder, amountCents);
         bidders.put(effect.placesBid() ? bidder.withBid() : bidder);
         highBid = highBid.after(kind, effect);

@@ -20,6 +20,9 @@ public record HighBid(long maximumCents, boolean tied, boolean bought) {
     public static final String MAXIMUM_FIELD = "maximumCents";
 
     HighBid after(BidKind kind, BidEffect effect) {
+        if (kind == BidKind.BID && effect.maximumCents() == 0) {
+            return PLAIN; // The hot path allocates nothing here. Only a maximum can cause a tie.
+        }
         return new HighBid(
                 effect.maximumCents(), effect.placesBid() ? effect.isTie() : tied, kind == BidKind.BUY_NOW);
     }
