@@ -59,7 +59,7 @@ public record RelayedBid(Uid guest, String name, int paddle, long key, BidKind k
 
     /**
      * Returns the command that the auctioneer appends in place of this one if the guest may not bid. The web node's
-     * session serves all guests, so it must get an answer in order and go on.
+     * session serves all guests, so it must get an answer in order and continue.
      *
      * @param why {@link ReasonCode#GUEST_BLOCKED} or {@link ReasonCode#UNKNOWN_GUEST}
      */

@@ -44,7 +44,7 @@ final class ClusterFollower {
     private boolean listed;
     /** Whether the sales of the first list have their views, so that an empty list of sales means what it says. */
     private boolean loaded;
-    /** The timer that ends {@link #SILENCE_MS} after the last answer, or null if the cluster is not heard. */
+    /** The timer that ends {@link #SILENCE_MS} after the last answer, or null if the cluster is not responding. */
     private Host.Cancellable silence;
     /** The directory that {@link #event} shows. */
     private WebDirectory announced;

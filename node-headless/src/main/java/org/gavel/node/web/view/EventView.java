@@ -6,12 +6,12 @@ import java.util.Set;
 /**
  * The cluster as a whole, as a web node sees it.
  *
- * @param instance a text that changes when the cluster is founded anew; empty until this node has loaded the sales
+ * @param instance a text that changes when the cluster is bootstrapped again; empty until this node has loaded the sales
  * @param connected whether this node hears the cluster
  * @param servers the addresses of the web nodes, such as {@code http://192.168.1.7:8080}, longest-serving first
  * @param pictures the IDs of all pictures that the cluster names
  */
 public record EventView(String instance, boolean connected, List<String> servers, Set<String> pictures) {
-    /** The view of a node that has not heard its cluster yet. */
+    /** The view of a node that has not reached its cluster yet. */
     public static final EventView UNKNOWN = new EventView("", false, List.of(), Set.of());
 }
