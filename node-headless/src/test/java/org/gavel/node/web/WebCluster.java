@@ -32,6 +32,8 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
+import org.gavel.protocol.seal.IdentityKey;
+import org.gavel.protocol.seal.Operators;
 
 /**
  * Runs a cluster with web nodes inside the test's own JVM, on real loopback sockets, which is much quicker than
@@ -102,8 +104,9 @@ public final class WebCluster implements AutoCloseable {
         return node;
     }
 
+    /** Each node and client has a key of its own, as it has on a machine of its own. */
     private Admission admission() {
-        return Admission.to(name, key, () -> {});
+        return Admission.to(name, key, new Operators(List.of(), key == null ? null : IdentityKey.make()), () -> {});
     }
 
     public Node node(int index) {

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.gavel.node.web.http.Event;
 import org.gavel.node.web.http.EventSink;
@@ -79,29 +80,29 @@ final class Reader {
         step = 0;
     }
 
-    /** Returns false if an event could not be sent yet. */
+    /** Returns false if the step is put off to the next round. */
     private boolean takeStep(Round round) {
         List<SaleView> sales = round.sales();
         if (step == 0) {
-            return sendSaleIds(round);
-        }
-        if (step <= sales.size()) {
+            sendSaleIds(round);
+        } else if (step <= sales.size()) {
             return sendSale(round, sales.get(step - 1));
+        } else if (step == sales.size() + 1) {
+            sendAccount(round);
+        } else if (beatDue) {
+            beatDue = false;
+            sink.send(round.beat());
         }
-        return step == sales.size() + 1 ? sendAccount(round) : sendBeat(round);
+        return true;
     }
 
-    private boolean sendSaleIds(Round round) {
-        if (onlySale != null || round.saleIds().equals(sentSaleIds)) {
-            return true;
+    private void sendSaleIds(Round round) {
+        if (onlySale == null && !round.saleIds().equals(sentSaleIds)) {
+            sentSaleIds = round.saleIds();
+            sentSales.keySet().retainAll(sentSaleIds);
+            resumeAfter.keySet().retainAll(sentSaleIds);
+            sink.send(round.saleIdsEvent());
         }
-        if (!sink.send(round.saleIdsEvent())) {
-            return false;
-        }
-        sentSaleIds = round.saleIds();
-        sentSales.keySet().retainAll(sentSaleIds);
-        resumeAfter.keySet().retainAll(sentSaleIds);
-        return true;
     }
 
     private boolean sendSale(Round round, SaleView sale) {
@@ -110,29 +111,19 @@ final class Reader {
             return true;
         }
         Event event = sent == null ? round.resumed(sale, resumeAfter.get(sale.saleId())) : round.changes(sale, sent);
-        if (!sink.send(event)) {
-            return false;
+        if (event != null) {
+            sentSales.put(sale.saleId(), sale);
+            sink.send(event);
         }
-        sentSales.put(sale.saleId(), sale);
-        return true;
+        return event != null;
     }
 
-    private boolean sendAccount(Round round) {
-        if (!accountDue) {
-            return true;
-        }
-        Account account = round.account(owner.guest());
-        if (!account.equals(sentAccount)
-                && !sink.send(new Event("me", null, Responses.account(account).toString()))) {
-            return false;
-        }
-        sentAccount = account;
+    private void sendAccount(Round round) {
+        Account account = accountDue ? round.account(owner.guest()) : sentAccount;
         accountDue = false;
-        return true;
-    }
-
-    private boolean sendBeat(Round round) {
-        beatDue = beatDue && !sink.send(round.beat());
-        return !beatDue;
+        if (!Objects.equals(account, sentAccount)) {
+            sentAccount = account;
+            sink.send(new Event("me", null, Responses.account(account).toString()));
+        }
     }
 }

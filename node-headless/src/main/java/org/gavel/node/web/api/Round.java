@@ -1,13 +1,12 @@
 package org.gavel.node.web.api;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.gavel.node.web.http.Event;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.EventView;
@@ -20,29 +19,32 @@ import org.gavel.protocol.wire.Json;
 
 /** Is one visit to all event streams. It fixes the state that they get, and encodes each public event only once. */
 final class Round {
-    /** Readers that resume or lag may each need another event, and such an event may be as large as a sale. */
-    private static final int KEPT_EVENTS_MAX = 8;
+    /**
+     * Readers that resume or lag may each need another large event. After this many lots, such events are put off to
+     * the next round, so that they cannot hold up the readers that are up to date.
+     */
+    static final int LOTS_PER_ROUND = 500;
+    /** An event with up to this many lots is never put off. */
+    private static final int FEW_LOTS = 8;
+
+    private static final long NOTHING = -1;
 
     private final WebModel model;
     private final Set<Integer> changedPaddles;
     private final boolean beatDue;
     private final List<SaleView> sales;
     private final List<String> saleIds;
-    private final Map<SaleView, Event> wholeSales = new IdentityHashMap<>();
-    private final Map<Difference, Event> differences = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Difference, Event> eldest) {
-            return size() > KEPT_EVENTS_MAX + sales.size();
-        }
-    };
+    private final Map<Known, Event> events = new HashMap<>();
+    private int encodedLots;
+    private boolean putOff;
     private Event saleIdsEvent;
     private Event beat;
 
     /** Names what a reader knows of a sale: an earlier view, which is compared by identity, or else only a seq. */
-    private record Difference(String saleId, SaleView earlier, long seq) {
+    private record Known(String saleId, SaleView earlier, long seq) {
         @Override
         public boolean equals(Object other) {
-            return other instanceof Difference that
+            return other instanceof Known that
                     && earlier == that.earlier
                     && seq == that.seq
                     && saleId.equals(that.saleId);
@@ -102,27 +104,34 @@ final class Round {
         return beat;
     }
 
-    /** Returns the first event of a sale, for a reader who knows it up to a seq, or not at all if that is null. */
+    /** Returns whether an event was put off, so that another round must follow. */
+    boolean hasPutOff() {
+        return putOff;
+    }
+
+    /**
+     * Returns the first event of a sale, or null if that is put off.
+     *
+     * @param seq the seq up to which the reader knows the sale, or null
+     */
     Event resumed(SaleView sale, Long seq) {
         if (seq == null || seq < sale.listSeq() || seq > sale.seq()) {
             return whole(sale);
         }
-        return differences.computeIfAbsent(
-                new Difference(sale.saleId(), null, seq),
-                key -> event(sale, Responses.lots(sale.lots().changedAfter(seq), lot -> lot.textSeq() > seq), false));
+        return events.computeIfAbsent(
+                new Known(sale.saleId(), null, seq),
+                known -> encode(sale, sale.lots().changedAfter(seq), lot -> lot.textSeq() > seq, false));
     }
 
-    /** Returns the event that takes a reader from an earlier view of the sale to this one. */
+    /** Returns the event that takes a reader from an earlier view to this one, or null if that is put off. */
     Event changes(SaleView sale, SaleView earlier) {
-        Difference key = new Difference(sale.saleId(), earlier, earlier.seq());
-        return differences.computeIfAbsent(key, same -> {
-            LotViews before = earlier.lots();
-            if (!sale.lots().hasSameLots(before)) {
-                return whole(sale);
-            }
-            List<LotView> changed = sale.lots().changedSince(before);
-            return event(sale, Responses.lots(changed, lot -> hasOtherText(lot, before)), false);
-        });
+        LotViews before = earlier.lots();
+        if (!sale.lots().hasSameLots(before)) {
+            return whole(sale);
+        }
+        return events.computeIfAbsent(
+                new Known(sale.saleId(), earlier, earlier.seq()),
+                known -> encode(sale, sale.lots().changedSince(before), lot -> hasOtherText(lot, before), false));
     }
 
     private static boolean hasOtherText(LotView lot, LotViews before) {
@@ -130,11 +139,18 @@ final class Round {
     }
 
     private Event whole(SaleView sale) {
-        return wholeSales.computeIfAbsent(sale, same -> event(sale, Responses.lots(sale.lots(), lot -> true), true));
+        return events.computeIfAbsent(
+                new Known(sale.saleId(), null, NOTHING), known -> encode(sale, sale.lots(), lot -> true, true));
     }
 
-    private Event event(SaleView sale, JsonArray lots, boolean complete) {
-        JsonObject json = Json.add(Responses.sale(sale, model.timeMs(sale)), "complete", complete, "lots", lots);
+    private Event encode(SaleView sale, List<LotView> lots, Predicate<LotView> withText, boolean complete) {
+        if (encodedLots >= LOTS_PER_ROUND && lots.size() > FEW_LOTS) {
+            putOff = true;
+            return null;
+        }
+        encodedLots += lots.size();
+        JsonObject json = Json.add(
+                Responses.sale(sale, model.timeMs(sale)), "complete", complete, "lots", Responses.lots(lots, withText));
         return new Event("sale", Long.toString(sale.seq()), json.toString());
     }
 }

@@ -120,6 +120,9 @@ final class Streams implements WebModel.Listener {
         for (Reader reader : all) {
             serve(reader, round, refounded);
         }
+        if (round.hasPutOff()) {
+            planRound();
+        }
     }
 
     /** In a cluster that is founded anew, seqs start again and paddles belong to other guests. */

@@ -75,7 +75,7 @@ final class Connections implements Connection.Listener {
     }
 
     /** Is one connection, with the time by which its client must have sent a request's head or taken a response. */
-    final class Client {
+    final class Client implements SendBudget.Holder {
         private final Connection connection;
         private final InetAddress address;
         private final boolean surplus;
@@ -123,7 +123,8 @@ final class Connections implements Connection.Listener {
             return nowMs >= deadlineMs;
         }
 
-        void disconnect() {
+        @Override
+        public void disconnect() {
             connection.getEndPoint().close();
         }
     }

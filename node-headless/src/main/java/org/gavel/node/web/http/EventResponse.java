@@ -46,11 +46,8 @@ final class EventResponse implements EventSink {
     }
 
     @Override
-    public boolean send(Event event) {
+    public void send(Event event) {
         byte[] bytes = checksum == null ? event.plain() : event.compressed();
-        if (!budget.hold(bytes)) {
-            return false;
-        }
         if (checksum != null) {
             checksum.update(event.plain());
             plainBytes += event.plain().length;
@@ -58,14 +55,14 @@ final class EventResponse implements EventSink {
         sender = Thread.currentThread();
         write(bytes);
         sender = null;
-        return true;
     }
 
     private void write(byte[] bytes) {
         writing = true;
         client.onWriting();
+        budget.hold(bytes, client);
         Runnable written = () -> {
-            budget.release(bytes);
+            budget.release(bytes, client);
             client.onWritten();
             writing = false;
             // A write that completes at once needs no signal, because the sender asks isReady() next.
@@ -75,7 +72,7 @@ final class EventResponse implements EventSink {
         };
         response.write(
                 false, ByteBuffer.wrap(bytes), Callback.from(Invocable.InvocationType.NON_BLOCKING, written, cause -> {
-                    budget.release(bytes);
+                    budget.release(bytes, client);
                     abandon();
                 }));
     }

@@ -5,12 +5,8 @@ public interface EventSink {
     /** Returns whether the client has taken the last event, so that the next one can be sent. */
     boolean isReady();
 
-    /**
-     * Begins to send an event. The sink must be ready.
-     *
-     * @return false, without any effect, if the event is large and too many large ones are waiting for slow clients
-     */
-    boolean send(Event event);
+    /** Begins to send an event. The sink must be ready. */
+    void send(Event event);
 
     /** Sets what is called, on any thread, when the sink has become ready after a wait, or has been closed. */
     void onChange(Runnable listener);

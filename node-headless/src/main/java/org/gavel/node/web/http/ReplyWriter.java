@@ -37,9 +37,9 @@ final class ReplyWriter {
         boolean headOnly = request.getMethod().equals("HEAD");
         if (reply.content() instanceof Reply.Text text) {
             boolean gzip = text.body().plain().length >= Gzip.WORTHWHILE_BYTES && negotiateGzip(request, headers);
-            writeBytes(gzip ? text.body().gzipped() : text.body().plain(), response, done);
+            writeBytes(gzip ? text.body().gzipped() : text.body().plain(), response, done, client);
         } else if (reply.content() instanceof Reply.Bytes bytes) {
-            writeBytes(bytes.bytes(), response, done);
+            writeBytes(bytes.bytes(), response, done, client);
         } else if (reply.content() instanceof Reply.File file) {
             writeFile(file.path(), request, response, done);
         } else if (reply.content() instanceof Reply.Events events && !headOnly) {
@@ -75,11 +75,9 @@ final class ReplyWriter {
         return gzip;
     }
 
-    private void writeBytes(byte[] bytes, Response response, Callback done) {
-        if (!budget.hold(bytes)) {
-            throw Problem.tooMany("too-many-requests", "This node is sending too many large responses.", 1);
-        }
-        response.write(true, ByteBuffer.wrap(bytes), Callback.from(() -> budget.release(bytes), done));
+    private void writeBytes(byte[] bytes, Response response, Callback done, Connections.Client client) {
+        budget.hold(bytes, client);
+        response.write(true, ByteBuffer.wrap(bytes), Callback.from(() -> budget.release(bytes, client), done));
     }
 
     private static void writeFile(Path file, Request request, Response response, Callback done) {

@@ -26,7 +26,6 @@ class ReaderTest {
     private static final class Sink implements EventSink {
         private final List<Event> events = new ArrayList<>();
         private int room = Integer.MAX_VALUE;
-        private boolean refuses;
         private boolean closed;
 
         /** Returns and forgets the events. A sale is written with its lots, and a star marks a lot's text. */
@@ -57,9 +56,9 @@ class ReaderTest {
         }
 
         @Override
-        public boolean send(Event event) {
+        public void send(Event event) {
             room--;
-            return !refuses && events.add(event);
+            events.add(event);
         }
 
         @Override
@@ -87,9 +86,10 @@ class ReaderTest {
         return reader;
     }
 
-    private void round(Reader... readers) {
+    private Round round(Reader... readers) {
         Round round = new Round(model, Set.of(GUEST.paddle()), false);
         List.of(readers).forEach(reader -> reader.catchUp(round));
+        return round;
     }
 
     @Test
@@ -154,15 +154,24 @@ class ReaderTest {
     }
 
     @Test
-    void shouldSendARefusedEventLater() {
-        Reader reader = upToDate(sink);
-        model.raise(0, "2", 20_00);
-        sink.refuses = true;
-        round(reader);
-        sink.refuses = false;
-        round(reader);
+    void shouldPutOffOnlyFurtherLargeEventsToTheNextRound() {
+        model.sales = List.of(FakeModel.sale(SALE, Round.LOTS_PER_ROUND));
+        for (int lot = 1; lot <= 20; lot++) {
+            model.raise(0, "" + lot, 20_00);
+        }
+        Reader live = upToDate(sink);
+        model.raise(0, "2", 30_00);
+        Sink fresh = new Sink();
+        Sink resumed = new Sink();
+        Reader late = reader(resumed, SALE, Map.of(SALE, LIST_SEQ));
 
+        assertThat(round(reader(new Sink(), SALE, Map.of()), late, reader(fresh, SALE, Map.of()), live).hasPutOff())
+                .isTrue();
         assertThat(sink.take()).containsExactly("evening-1 2");
+        assertThat(fresh.take()).hasSize(3);
+        assertThat(resumed.take()).isEmpty();
+        assertThat(round(late).hasPutOff()).isFalse();
+        assertThat(resumed.take()).hasSize(3);
     }
 
     @Test

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Checks the limits of rate and of memory on virtual time. */
+/** Checks a rate limit on virtual time. */
 class RateLimitTest {
     private long nowNs = -5;
     private final RateLimit limit = new RateLimit(new Limits.Rate(3, 2), "too-many", "Too many.", () -> nowNs);
@@ -51,17 +51,5 @@ class RateLimitTest {
             assertThat(takeAll("busy")).isZero();
         }
         assertThatCode(() -> limit.take("quiet")).doesNotThrowAnyException();
-    }
-
-    @Test
-    void shouldCountSharedBytesOnceAndRefuseOthersUntilTheyAreSent() {
-        byte[] sale = new byte[Limits.SMALL_BYTES + 1];
-        SendBudget budget = new SendBudget(sale.length);
-
-        assertThat(budget.hold(sale) && budget.hold(sale) && budget.hold(new byte[1])).isTrue();
-        budget.release(sale);
-        assertThat(budget.hold(sale.clone())).isFalse();
-        budget.release(sale);
-        assertThat(budget.hold(sale.clone())).isTrue();
     }
 }
