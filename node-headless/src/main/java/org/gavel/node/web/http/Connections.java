@@ -2,8 +2,10 @@ package org.gavel.node.web.http;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.io.Connection;
@@ -33,8 +35,9 @@ final class Connections implements Connection.Listener {
     }
 
     private synchronized boolean add(Connection connection, InetAddress address) {
-        boolean surplus = admitted >= limits.connections()
-                || admittedByAddress.getOrDefault(address, 0) >= limits.connectionsPerAddress();
+        boolean addressIsFull = admittedByAddress.getOrDefault(address, 0) >= limits.connectionsPerAddress();
+        boolean surplus = (addressIsFull || admitted >= limits.connections())
+                && !closeLongestIdle(addressIsFull ? address : null);
         if (surplus && clients.size() - admitted >= Limits.SURPLUS_CONNECTIONS) {
             return false;
         }
@@ -44,6 +47,21 @@ final class Connections implements Connection.Listener {
         }
         clients.put(connection, new Client(connection, address, surplus));
         return true;
+    }
+
+    /** Browsers keep up to six connections open for later. This closes one, of the given address unless that is null. */
+    private boolean closeLongestIdle(InetAddress address) {
+        Optional<Client> longest = clients.values().stream()
+                .filter(client -> !client.surplus && (address == null || client.address.equals(address)))
+                .filter(client -> client.idleUntilMs() != NONE)
+                .min(Comparator.comparingLong(Client::idleUntilMs));
+        longest.ifPresent(this::close);
+        return longest.isPresent();
+    }
+
+    private void close(Client client) {
+        onClosed(client.connection);
+        client.disconnect();
     }
 
     @Override
@@ -64,8 +82,7 @@ final class Connections implements Connection.Listener {
         long nowMs = nowMs();
         for (Client client : clients.values()) {
             if (client.isOverdue(nowMs)) {
-                client.disconnect();
-                onClosed(client.connection);
+                close(client);
             }
         }
     }
@@ -113,6 +130,10 @@ final class Connections implements Connection.Listener {
         synchronized void onIdle() {
             idleAtBytes = connection.getBytesIn();
             deadlineMs = nowMs() + Limits.IDLE_MS;
+        }
+
+        private synchronized long idleUntilMs() {
+            return connection.getBytesIn() == idleAtBytes ? deadlineMs : NONE;
         }
 
         private synchronized boolean isOverdue(long nowMs) {

@@ -9,7 +9,6 @@ import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
@@ -77,7 +76,7 @@ public final class HttpPort implements AutoCloseable {
                 UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR,
                 UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING,
                 UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
-        ServerConnector bound = new ServerConnector(server, 0, 1, new HttpConnectionFactory(http));
+        ServerConnector bound = new ServerConnector(server, 0, 1, FewHeadersConnection.factory(http));
         bound.setHost(at.getAddress().getHostAddress());
         bound.setPort(at.getPort());
         bound.setAcceptQueueSize(ACCEPT_QUEUE);

@@ -4,7 +4,7 @@ package org.gavel.node.web.http;
  * Holds the limits of a web node. They are sized for 1,000 guests on one node who all share one address, as they do
  * behind a NAT router, and for a heap of 64 MB.
  *
- * @param connections the open connections; a browser opens up to six, and closes most of them soon
+ * @param connections the open connections, of up to 14 kB each; idle ones make room for new ones
  * @param connectionsPerAddress the same for one address, which leaves room for the others
  * @param streams the open event streams; a page has one while it is visible
  * @param streamsPerAddress the same for one address
@@ -30,10 +30,10 @@ public record Limits(
         long answerMs) {
 
     public static final Limits STANDARD = new Limits(
-            4_000,
-            3_000,
-            1_500,
+            2_000,
+            1_800,
             1_200,
+            1_000,
             new Rate(20_000, 2_000),
             new Rate(200, 20),
             new Rate(1_000, 2),
@@ -43,17 +43,19 @@ public record Limits(
             5_000);
 
     /** Limits the request line and the headers together. A browser sends less than 1 kB. */
-    public static final int HEAD_BYTES = 8_192;
+    public static final int HEAD_BYTES = 4_096;
+    /** Limits the number of a request's headers. A browser sends fewer than 20. */
+    static final int HEADERS = 40;
     /** Limits a JSON body. The largest real one is a check-in of about 300 bytes. */
     public static final int JSON_BYTES = 2_048;
     /** Limits the large bodies that are being received, and again those that are being sent. */
-    public static final int BUFFERED_BYTES = 8 << 20;
+    public static final int BUFFERED_BYTES = 6 << 20;
     /** A body up to this size is not counted, because the socket's buffer takes it at once. */
     static final int SMALL_BYTES = 4_096;
     /** A large body gets more time to arrive, at this rate, which is that of a poor Wi-Fi. */
     static final int UPLOAD_BYTES_PER_SECOND = 20_000;
     /** This many connections above the limits are told so with a 429. Further ones are closed at once. */
-    static final int SURPLUS_CONNECTIONS = 200;
+    static final int SURPLUS_CONNECTIONS = 100;
     /** A connection without a request is closed after this time. */
     static final long IDLE_MS = 60_000;
     /** Limits the addresses or guests that a rate limit remembers, at about 150 bytes each. */

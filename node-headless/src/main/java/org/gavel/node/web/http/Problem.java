@@ -50,7 +50,8 @@ public final class Problem extends RuntimeException {
             case 431 -> new Problem(
                     status,
                     "headers-too-large",
-                    "The headers are too large. Keep them below " + Limits.HEAD_BYTES + " bytes in all.");
+                    "The headers are too large. Send at most " + Limits.HEADERS + ", with less than "
+                            + Limits.HEAD_BYTES + " bytes in all.");
             case 500 -> new Problem(
                     status, "internal-error", "Something unexpected went wrong. The node's log has the details.");
             case 503 -> new Problem(status, "unavailable", "This node is shutting down. Use another one.")

@@ -92,6 +92,7 @@ class HttpPortTest {
         assertProblem("DELETE /text HTTP/1.1\r\nHost: hall\r\n" + LAST, 405, "method-not-allowed");
         assertProblem("GET /" + large + " HTTP/1.1\r\nHost: hall\r\n" + LAST, 414, "uri-too-long");
         assertProblem("PUT /text HTTP/1.1\r\nHost: hall\r\nNote: " + large + "\r\n" + LAST, 431, "headers-too-large");
+        assertProblem(GET + "a:b\r\n".repeat(Limits.HEADERS) + LAST, 431, "headers-too-large");
         assertProblem("GET /bug HTTP/1.1\r\nHost: hall\r\n" + LAST, 500, "internal-error");
     }
 
@@ -138,14 +139,16 @@ class HttpPortTest {
     }
 
     @Test
-    void shouldRefuseAConnectionTooManyUntilAnotherIsClosed() throws Exception {
+    void shouldRefuseAConnectionTooManyUntilAnotherIsIdle() throws Exception {
         serve(1, 10_000, NEVER_MS, NEVER_MS);
-        Socket first = send(GET + "\r\n");
-        assertThat(first.getInputStream().read()).isEqualTo('H');
+        Socket first = send("GET /events HTTP/1.1\r\nHost: hall\r\n\r\n");
+        EventSink sink = WebCluster.await(stream);
+        WebCluster.until("the stream is open", sink::isReady);
 
         assertProblem(GET + "\r\n", 429, "too-many-connections");
-        first.close();
+        sink.close();
         WebCluster.until("a connection is accepted", () -> exchange(GET + LAST).endsWith(TEXT));
+        assertThat(first.getInputStream().readAllBytes()).asString().startsWith("HTTP/1.1 200");
     }
 
     @Test
