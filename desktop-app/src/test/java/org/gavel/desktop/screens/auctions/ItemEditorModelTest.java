@@ -47,6 +47,21 @@ class ItemEditorModelTest {
     }
 
     @Test
+    void shouldCheckSetAndRemoveABuyNowPrice() {
+        ItemEditorModel editor = ItemEditorModel.of(new ItemInfo("vase", "Vase", null, 1_000, 100, 5_000L, 9_000L));
+        editor.type(Field.BUY_NOW, "49");
+        assertThat(editor.error(Field.BUY_NOW)).contains("at least the reserve");
+
+        editor.type(Field.BUY_NOW, "50");
+        editor.save(house);
+        assertThat(house.edits.get("vase").buyNowCents()).isEqualTo(5_000);
+
+        editor.type(Field.BUY_NOW, "");
+        editor.save(house);
+        assertThat(house.edits.get("vase").removeBuyNow()).isTrue();
+    }
+
+    @Test
     void shouldSendOnlyTheFieldsThatWereChanged() {
         ItemEditorModel editor = ItemEditorModel.of(new ItemInfo("vase", "Vase", "blue", 125_000, 1_000, 200_000L));
         editor.type(Field.DESCRIPTION, "");

@@ -1,0 +1,63 @@
+package org.gavel.desktop.screens.auctions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import org.gavel.desktop.model.MoneyFormat;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class AutomaticBidsTest {
+    private final AuctionBook book = new AuctionBook(Auctions.ME);
+
+    /** Adds the event in which the user's maximum answers a guest's bid, which a web node has relayed. */
+    private void defend(long seq, long guestCents, long priceCents) {
+        String json = """
+                {"type":"bid","result":"accepted","by":"%1$s","name":"noa","amountCents":%3$d,"priceCents":%4$d,\
+                "leader":"%2$s","leaderName":"mika","minimumCents":%5$d,"bids":3,"endsAtMs":60000,\
+                "outbid":"%1$s","outbidName":"noa","outbidCents":%3$d}"""
+                .formatted(Auctions.NOA, Auctions.ME, guestCents, priceCents, priceCents + 100);
+        book.absorb(Auctions.event("lamp-1", seq, 2_000, json), 2_000);
+    }
+
+    @BeforeEach
+    void bidFirst() {
+        book.absorb(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 500), 1_000);
+    }
+
+    @Test
+    void shouldListBothBidsOfOneEvent() {
+        defend(4, 600, 700);
+
+        assertThat(book.ladder())
+                .extracting(line -> line.bidder() + " " + line.amountCents() + " " + line.own() + " " + line.origin())
+                .containsExactly("mika 700 true AUTOMATIC", "noa 600 false DIRECT", "mika 500 true DIRECT");
+        assertThat(book.missing()).isZero();
+        assertThat(book.iLead()).isTrue();
+        assertThat(book.steps()).extracting(PriceStep::priceCents).containsExactly(500L, 700L);
+        assertThat(book.participants()).containsEntry(Auctions.NOA, "noa");
+    }
+
+    @Test
+    void shouldExportTheEarlierMaximumAsTheWinnerOfATie() {
+        defend(4, 1_000, 1_000);
+
+        String csv = new BidsCsv(Locale.UK, ZoneOffset.UTC)
+                .of(List.of(new BidsCsv.Auction("Lamp", "lamp-1", book.lines(), book.missing(), true)));
+
+        assertThat(csv).containsSubsequence("\"noa\",10.00,\"accepted\"", "\"mika\",10.00,\"won\"");
+    }
+
+    @Test
+    void shouldNotMistakeAnAutomaticBidForAnUnansweredOne() {
+        AwaitedBids awaited = new AwaitedBids();
+        awaited.add(new AwaitedBids.Bid("lamp-1", 2, "Lamp", 700, 3, MoneyFormat.PLAIN));
+
+        defend(4, 600, 700);
+        defend(5, 800, 900);
+
+        assertThat(awaited.settled(id -> book)).isEmpty();
+    }
+}

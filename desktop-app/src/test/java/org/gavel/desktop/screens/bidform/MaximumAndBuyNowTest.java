@@ -1,0 +1,125 @@
+package org.gavel.desktop.screens.bidform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.bidform.BidStanding.Options;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.Outcome;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class MaximumAndBuyNowTest {
+    private static final MoneyFormat EUROS = new MoneyFormat("€");
+    private final BidFormModel form = new BidFormModel();
+
+    @BeforeEach
+    void choose() {
+        form.choose("lamp-1", 1, "Lamp");
+        market(20_00, false, null, null);
+    }
+
+    private void market(long priceCents, boolean leads, Long maximumCents, Long buyNowCents) {
+        Options options = new Options(true, maximumCents, buyNowCents);
+        form.market(new BidStanding(priceCents, priceCents + 1_00, 1_00, leads, false, "", "", EUROS, options), 0);
+    }
+
+    private void answer(String leader) {
+        form.answered(new BidResult(
+                7, Outcome.of("{\"type\":\"bid\",\"result\":\"accepted\",\"by\":\"me\",\"leader\":\"" + leader + "\"}")));
+    }
+
+    @Test
+    void shouldSendAMaximumOnceAndShowIt() {
+        form.useMaximum(true);
+        form.type("50");
+        assertThat(form.buttonText()).isEqualTo("Bid up to €50");
+
+        assertThat(form.submit()).contains(new Offer(BidKind.MAXIMUM, 50_00));
+        answer("me");
+        market(21_00, true, 50_00L, null);
+
+        assertThat(form.message()).isEqualTo("Your maximum of €50 is set.");
+        assertThat(form.ownMaximum()).isEqualTo("Your maximum is €50");
+        assertThat(form.canSubmit()).isFalse();
+    }
+
+    @Test
+    void shouldLowerAMaximumAsFarAsThePriceWithoutAQuestion() {
+        market(20_00, true, 500_00L, null);
+        form.useMaximum(true);
+        assertThat(form.text()).isEqualTo("€500");
+
+        form.type("19");
+        assertThat(form.message()).isEqualTo("Your maximum can't be below your bid of €20");
+        form.type("20.50");
+        form.step(-1);
+        assertThat(form.canStep(-1)).isFalse();
+
+        assertThat(form.submit()).contains(new Offer(BidKind.MAXIMUM, 20_00));
+    }
+
+    @Test
+    void shouldAskBeforeAMaximumThatLooksLikeATypo() {
+        form.useMaximum(true);
+        form.type("5000");
+
+        assertThat(form.submit()).isEmpty();
+        assertThat(form.confirmText()).isEqualTo("Yes, bid up to €5,000");
+    }
+
+    @Test
+    void shouldSayThatABidWasOutbidAtOnceAndNotBidAgainOnADoubleClick() {
+        form.submit();
+        answer("noa");
+        market(22_00, false, null, null);
+
+        assertThat(form.message()).isEqualTo("Your bid of €21 was outbid at once by another bidder's maximum.");
+        assertThat(form.isError()).isTrue();
+        assertThat(form.submit()).isEmpty();
+    }
+
+    @Test
+    void shouldBuyOnlyAfterAConfirmation() {
+        market(20_00, false, null, 90_00L);
+
+        form.buyNow();
+
+        assertThat(form.confirmText()).isEqualTo("Yes, buy now for €90");
+        assertThat(form.answerQuestion(true)).contains(new Offer(BidKind.BUY_NOW, 90_00));
+        assertThat(form.canBuyNow()).isFalse();
+    }
+
+    @Test
+    void shouldWithdrawTheQuestionIfTheBuyNowPriceChanges() {
+        market(20_00, false, null, 90_00L);
+        form.buyNow();
+
+        market(20_00, false, null, 95_00L);
+
+        assertThat(form.answerQuestion(true)).isEmpty();
+    }
+
+    @Test
+    void shouldLearnFromTheStandingThatAnUnansweredMaximumIsSet() {
+        form.useMaximum(true);
+        form.type("50");
+        form.submit();
+        form.unanswered();
+        assertThat(form.canSubmit()).as("a maximum can be repeated").isTrue();
+
+        market(21_00, true, 50_00L, null);
+
+        assertThat(form.message()).isEqualTo("Your maximum of €50 is set.");
+    }
+
+    @Test
+    void shouldOfferNoMaximumInALiveSale() {
+        form.market(new BidStanding(20_00, 21_00, 1_00, false, false, "", "", EUROS, Options.NONE), 0);
+
+        form.useMaximum(true);
+
+        assertThat(form.submit()).contains(new Offer(BidKind.BID, 21_00));
+    }
+}
