@@ -1,0 +1,89 @@
+import { byId, element, setText } from "./dom.js";
+import { bidsPath, sleep } from "./http.js";
+import { formatMoney } from "./money.js";
+import { count } from "./text.js";
+import { bidderName } from "./wording.js";
+
+const FIRST_ROWS = 3;
+/** All phones in the room may be watching one lot, so each asks at most this often. */
+const PAUSE_MS = 1500;
+
+/** Lists the bids on a lot, newest first. */
+export class BidHistory {
+  /** @type {PastBid[]} */
+  #bids = [];
+  #key = "";
+  #loaded = "";
+  #drawn = "";
+  #isLoading = false;
+  #showsAll = false;
+  #page;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.#page = page;
+    byId("history-more").onclick = () => {
+      this.#showsAll = !this.#showsAll;
+      page.render();
+    };
+  }
+
+  /** @param {Lot} lot */
+  render(lot) {
+    if (lot.key !== this.#key) {
+      this.#key = lot.key;
+      this.#bids = [];
+      this.#loaded = "";
+      this.#showsAll = this.#isLoading = false;
+    }
+    const version = `${lot.bids} ${lot.priceCents} ${lot.paddle}`;
+    if (lot.bids && version !== this.#loaded && !this.#isLoading) this.#load(lot, version);
+
+    // The high bid comes from the lot itself, so that it never lags behind the price.
+    const high = { name: lot.leaderName, paddle: lot.paddle, amountCents: lot.priceCents };
+    const earlier = this.#bids.filter(
+      (bid) =>
+        bid.amountCents < high.amountCents || (bid.amountCents === high.amountCents && bid.paddle !== high.paddle),
+    );
+    const bids = lot.bids ? [high, ...earlier] : [];
+    const shown = this.#showsAll ? bids : bids.slice(0, FIRST_ROWS);
+    const more = this.#showsAll ? "Show fewer bids" : `Show ${count(bids.length - FIRST_ROWS, "earlier bid")}`;
+    setText(byId("history-more"), bids.length > FIRST_ROWS && more);
+    setText(byId("history-empty"), !lot.bids && lot.state === "open" && "No bids yet.");
+
+    const paddle = this.#page.session.guest?.paddle;
+    const drawn = JSON.stringify([shown, paddle, lot.key, lot.state]);
+    if (drawn === this.#drawn) return;
+    this.#drawn = drawn;
+    const rows = shown.map((bid, index) => {
+      const isOwn = paddle && bid.paddle === paddle;
+      const who = element("span", "who", element(isOwn ? "strong" : "span", "", isOwn ? "You" : bidderName(bid)), " ");
+      if (bid.paddle && (isOwn || bid.name)) who.append(element("span", "muted small", `Paddle ${bid.paddle}`), " ");
+      if (!index) who.append(element("span", "badge plain", lot.state === "sold" ? "Buyer" : "High bidder"));
+      return element(
+        "li",
+        "line",
+        who,
+        " ",
+        element(index ? "span" : "strong", "", formatMoney(bid.amountCents, lot.sale)),
+      );
+    });
+    byId("history").replaceChildren(...rows);
+  }
+
+  /**
+   * @param {Lot} lot
+   * @param {string} version
+   */
+  async #load(lot, version) {
+    const { servers, session } = this.#page;
+    this.#isLoading = true;
+    const { status, body } = await servers.request(bidsPath({ ...lot.sale, lot: lot.lot }), session.credentials);
+    if (lot.key === this.#key && status === 200) {
+      this.#bids = body.bids;
+      this.#loaded = version;
+    }
+    await sleep(PAUSE_MS);
+    if (lot.key === this.#key) this.#isLoading = false;
+  }
+}

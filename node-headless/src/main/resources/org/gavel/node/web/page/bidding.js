@@ -1,0 +1,82 @@
+// Leads a guest from a button to a bid, with the questions in between.
+import { formatMoney, parseMoney } from "./money.js";
+import { risks } from "./wording.js";
+
+/**
+ * Places a bid, after a question if it looks like a slip. It returns false if the guest cancels.
+ * @param {Page} page
+ * @param {Lot} lot
+ * @param {BidKind} kind
+ * @param {number} cents
+ * @param {string} doubt a further reason to ask
+ */
+export async function confirmAndPlace({ sales, dialog, outbox }, lot, kind, cents, doubt) {
+  const isBid = kind === "amountCents";
+  const isLowering = !isBid && cents <= sales.maximumCents(lot);
+  const text = [doubt, ...(isLowering ? [] : risks(lot, cents, isBid && sales.isHighBidder(lot)))].join(" ").trim();
+  const yes = label(lot, kind, cents);
+  if (text && !(await dialog.ask({ title: yes + "?", text, yes }))) return false;
+  outbox.place(lot, kind, cents);
+  return true;
+}
+
+/**
+ * Asks for the amount of a bid or a maximum.
+ * @param {Page} page
+ * @param {Lot} opened
+ * @param {BidKind} kind
+ */
+export async function chooseAmount(page, opened, kind) {
+  const { sales, dialog } = page;
+  const { sale } = opened;
+  const isBid = kind === "amountCents";
+  const lot = () => sales.find(sale.saleId, opened.lot) ?? opened;
+  const least = () => (!isBid && sales.isHighBidder(lot()) ? lot().priceCents : lot().minimumCents);
+  const maximum = sales.maximumCents(opened);
+  const check = (/** @type {string} */ text) => {
+    const { cents, error } = parseMoney(text, sale.currency);
+    if (error) return { error };
+    return cents < least()
+      ? { error: `Enter at least ${formatMoney(least(), sale)}.` }
+      : { yes: label(opened, kind, cents) };
+  };
+  const about = maximum
+    ? `Your maximum is ${formatMoney(maximum, sale)}. You can raise it, or lower it as far as the current bid.`
+    : "Gavel bids for you, only as much as needed, even while your phone is locked. Other bidders do not see your maximum.";
+  for (let typed = ""; ;) {
+    const question = {
+      title: `${isBid ? "Bid on" : "Maximum for"} ${opened.title}`,
+      text: isBid ? "You bid exactly this amount. A bid is binding." : about,
+      yes: isBid ? "Bid" : "Set maximum",
+      field: { label: `${isBid ? "Your bid" : "Your maximum"} (at least ${formatMoney(least(), sale)})`, check },
+    };
+    if (!(await dialog.ask(question, typed))) return;
+    typed = dialog.text;
+    const { cents, ambiguous } = parseMoney(typed, sale.currency);
+    const doubt = ambiguous ? `You typed ${typed.trim()}, which is read as ${cents / 100}, without decimals.` : "";
+    if (await confirmAndPlace(page, lot(), kind, cents, doubt)) return;
+  }
+}
+
+/**
+ * @param {Page} page
+ * @param {Lot} lot
+ */
+export async function buyNow({ dialog, outbox }, lot) {
+  const cents = lot.buyNowCents ?? 0;
+  const price = formatMoney(cents, lot.sale);
+  const premium = lot.sale.premiumPermille ? `, plus the buyer’s premium of ${lot.sale.premiumPermille / 10}%` : "";
+  const text = `This ends the bidding at once. You pay ${price}${premium}. A purchase is binding.`;
+  if (await dialog.ask({ title: `Buy ${lot.title} now?`, text, yes: `Buy for ${price}` })) {
+    outbox.place(lot, "buyNowCents", cents);
+  }
+}
+
+/**
+ * @param {Lot} lot
+ * @param {BidKind} kind
+ * @param {number} cents
+ */
+function label(lot, kind, cents) {
+  return `${kind === "amountCents" ? "Bid" : "Set maximum to"} ${formatMoney(cents, lot.sale)}`;
+}

@@ -1,0 +1,96 @@
+import { byId, element, setChildren, setText, show } from "./dom.js";
+import { LotRows } from "./lot-rows.js";
+import { formatMoney } from "./money.js";
+import { Picture } from "./picture.js";
+import { isOver } from "./sales.js";
+import { count } from "./text.js";
+import { lotName } from "./wording.js";
+
+/** Shows the guest's paddle, what they have won and owe, and their lots that are still open. */
+export class BillView {
+  element = byId("bill");
+  #drawn = "";
+  /** @type {[Picture, string | undefined][]} */
+  #pictures = [];
+  #rows;
+  #page;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.#page = page;
+    this.#rows = new LotRows(page);
+    byId("sign-out").onclick = async () => {
+      const text = "Your bids and your bill stay. To use this paddle again, you need its card or help from the desk.";
+      if (await page.dialog.ask({ title: "Sign out?", text, yes: "Sign out" })) {
+        page.session.setGuest(undefined);
+        page.router.go({}, true);
+      }
+    };
+  }
+
+  render() {
+    const { sales, session, servers } = this.#page;
+    const { me } = sales;
+    const bills = me?.bills ?? [];
+    const isFinal = [...sales.byId.values()].every((sale) => sale.state === "finished");
+    const open = sales.lots.filter((lot) => !isOver(lot) && sales.standing(lot));
+    const unknown = "Your bill cannot be read at the moment. It will appear here by itself.";
+    const note = bills.length ? "Show this page at the desk to pay and collect." : "You have not won anything yet.";
+    const isSettled = bills.length > 0 && bills.every((bill) => bill.balanceCents === 0);
+    setText(byId("bill-paddle"), String(session.guest?.paddle));
+    setText(byId("bill-name"), session.guest?.name);
+    setText(byId("bill-note"), !me || me.billsKnown === false ? unknown : isSettled ? "Nothing is left to pay." : note);
+    show(byId("bill-forgetful"), !session.isDurable);
+    show(byId("bill-open"), open.length);
+    setChildren(
+      byId("bill-open-lots"),
+      open.map((lot) => this.#rows.render(lot)),
+    );
+    const drawn = JSON.stringify([bills, isFinal]);
+    if (drawn !== this.#drawn) {
+      this.#drawn = drawn;
+      this.#pictures = [];
+      byId("bills").replaceChildren(...bills.map((bill) => this.#createBill(bill, isFinal)));
+    }
+    for (const [picture, id] of this.#pictures) picture.render(servers.current, id);
+    return "My bill";
+  }
+
+  /**
+   * @param {Bill} bill
+   * @param {boolean} isFinal
+   */
+  #createBill(bill, isFinal) {
+    const { byId: sales } = this.#page.sales;
+    const money = (/** @type {number} */ cents) => formatMoney(cents, bill, true);
+    const rows = bill.purchases.map((purchase) => {
+      const picture = new Picture("small");
+      this.#pictures.push([picture, purchase.picture]);
+      const number =
+        sales.get(purchase.saleId)?.way === "single" ? "" : element("span", "muted small", lotName(purchase));
+      const name = element("span", "lines", element("span", "title", purchase.title), " ", number);
+      return element(
+        "li",
+        "row",
+        picture.element,
+        element("span", "line", name, " ", element("span", "", money(purchase.priceCents))),
+      );
+    });
+    const rates = new Set(bill.purchases.map(({ saleId }) => sales.get(saleId)?.premiumPermille));
+    const [rate] = rates;
+    const sums = element("dl", "sums");
+    const add = (name = "", cents = 0, className = "") =>
+      sums.append(element("div", "line " + className, element("dt", "", name), element("dd", "", money(cents))));
+    if (rows.length && bill.priceCents !== bill.totalCents) add("Subtotal", bill.priceCents);
+    if (bill.premiumCents)
+      add(`Buyer’s premium${rate && rates.size === 1 ? ` (${rate / 10}%)` : ""}`, bill.premiumCents);
+    for (const extra of bill.extras) add(extra.title, extra.amountCents);
+    add(isFinal ? "Total" : "Total so far", bill.totalCents, bill.paidCents ? "" : "total");
+    if (bill.paidCents) {
+      add("Paid", bill.paidCents);
+      add(bill.balanceCents < 0 ? "To be refunded" : "Left to pay", Math.abs(bill.balanceCents), "total");
+    }
+    const heading = element("h2", "", rows.length ? `You won ${count(rows.length, "lot")}` : "Your account");
+    return element("section", "", heading, element("ul", "rows", ...rows), sums);
+  }
+}

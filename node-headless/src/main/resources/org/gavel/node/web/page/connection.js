@@ -1,0 +1,129 @@
+import { EventParser } from "./event-parser.js";
+import { open, sleep } from "./http.js";
+
+/** A server sends a beat every 2 s. */
+const SILENCE_MAX_MS = 5000;
+/** A reconnection that is quicker than this is not worth a notice. */
+const GRACE_MS = 2000;
+/** After this many beats without the cluster or a sale, another server may know more. */
+const POOR_BEATS_MAX = 3;
+
+/** Keeps the sales up to date from the event stream of whichever server answers. */
+export class Connection {
+  /** @type {AbortController | undefined} */
+  #run;
+  #trustedUntilMs = 0;
+  #failures = 0;
+  #instance = "";
+  #page;
+  #onChange;
+
+  /**
+   * @param {Pick<Page, "servers" | "session" | "sales">} page
+   * @param {() => void} onChange
+   */
+  constructor(page, onChange) {
+    this.#page = page;
+    this.#onChange = onChange;
+  }
+
+  get isOutOfDate() {
+    return performance.now() > this.#trustedUntilMs && !this.#page.session.needsJoinCode;
+  }
+
+  /** A browser allows six connections to a host over all tabs, so a hidden tab must not hold one. */
+  stop() {
+    this.#run?.abort();
+  }
+
+  /** Loads the whole state again and follows its changes. */
+  async restart() {
+    const { servers, session } = this.#page;
+    this.stop();
+    const { signal } = (this.#run = new AbortController());
+    this.#trustedUntilMs = performance.now() + GRACE_MS;
+    this.#failures = 0;
+    servers.reconsider();
+    for (let resumes = false; !signal.aborted;) {
+      const server = await servers.choose();
+      if (signal.aborted) return;
+      this.#onChange();
+      if (server && !session.needsJoinCode) resumes = (await this.#follow(server, resumes, signal)) || resumes;
+      if (signal.aborted) return;
+      servers.reconsider(server);
+      this.#trustedUntilMs = Math.min(this.#trustedUntilMs, performance.now() + GRACE_MS);
+      // The random part spreads out the phones that have all lost the same server.
+      await sleep(Math.min(2000, 200 * 2 ** this.#failures++) * (0.5 + Math.random()));
+    }
+  }
+
+  /**
+   * Reads one stream until it fails, and returns whether it got as far as a beat.
+   * @param {string} server
+   * @param {boolean} resumes
+   * @param {AbortSignal} signal
+   */
+  async #follow(server, resumes, signal) {
+    const { servers, session, sales } = this.#page;
+    const instance = servers.event?.instance || this.#instance;
+    // A cluster that is founded anew uses the same sale IDs and sequence numbers again.
+    if (instance !== this.#instance) sales.keepOnly();
+    this.#instance = instance;
+    const after = resumes ? [...sales.byId.values()].map((sale) => `${sale.saleId}:${sale.seq}`).join() : "";
+    const stream = new AbortController();
+    const abort = () => stream.abort();
+    signal.addEventListener("abort", abort);
+    let watchdog = setTimeout(abort, SILENCE_MAX_MS);
+    let isConnected = servers.event?.connected;
+    let hadBeat = false;
+    try {
+      const path = "/events" + (after && "?after=" + encodeURIComponent(after));
+      const response = await open(server, path, session.credentials, stream.signal);
+      if (response.status === 401 || response.status === 403) session.noteRefusal();
+      const reader = response.ok && response.body?.getReader();
+      const parser = new EventParser();
+      for (let poorBeats = 0; reader && poorBeats < POOR_BEATS_MAX;) {
+        const { value } = await reader.read();
+        if (!value || signal.aborted) break;
+        clearTimeout(watchdog);
+        watchdog = setTimeout(abort, SILENCE_MAX_MS);
+        for (const { type, data } of parser.push(value)) {
+          if (type === "beat") {
+            hadBeat = true;
+            isConnected = data.connected;
+            poorBeats = this.#applyBeat(data) ? 0 : poorBeats + 1;
+          } else if (type === "sales") {
+            if (isConnected) sales.keepOnly(data.saleIds);
+          } else if (type === "me") {
+            sales.setMe(data);
+            session.confirm(data);
+          } else if (type === "sale" && !sales.apply(data)) {
+            abort();
+          }
+          if (isConnected) this.#trustedUntilMs = performance.now() + SILENCE_MAX_MS;
+        }
+        this.#onChange();
+      }
+    } catch {
+      // The caller tries again, whatever has broken the stream.
+    }
+    clearTimeout(watchdog);
+    signal.removeEventListener("abort", abort);
+    abort();
+    return hadBeat;
+  }
+
+  /**
+   * Returns whether the server reaches the cluster and every sale.
+   * @param {{connected: boolean, servers: string[], sales: SaleClock[]}} beat
+   */
+  #applyBeat(beat) {
+    const { servers, sales } = this.#page;
+    this.#failures = 0;
+    for (const clock of beat.sales) sales.setClock(clock);
+    if (!beat.connected) return false;
+    servers.remember(beat.servers);
+    sales.keepOnly(beat.sales.map((sale) => sale.saleId));
+    return [...sales.byId.values()].every((sale) => sale.connected || sale.state === "finished");
+  }
+}

@@ -1,0 +1,168 @@
+import { byId, element, inputById, setAttribute, setChildren, setText, show } from "./dom.js";
+import { filterLots, searchFor } from "./lot-filter.js";
+import { LotRows } from "./lot-rows.js";
+import { count } from "./text.js";
+import { saleNote } from "./wording.js";
+
+const PAGE_ROWS = 60;
+/** @type {Record<string, string>} */
+const EMPTY = {
+  all: "There are no lots yet. They will appear here by themselves.",
+  mine: "The lots that you bid on will appear here.",
+  soon: "No lot ends within the next 5 minutes.",
+};
+
+/** @param {Sale} sale */
+const groupName = (sale) => (sale.way === "single" ? "Single auctions" : sale.title);
+
+/** Shows the lots of all sales or of one, with the search and the filters. */
+export class ListView {
+  element = byId("list");
+  #filter = "all";
+  #search = searchFor("");
+  #limit = PAGE_ROWS;
+  #showsEnded = false;
+  /** @type {{current: Lot[], ended: Lot[]}} The lots in the order in which they are shown. */
+  #shown = { current: [], ended: [] };
+  /** @type {string | undefined} */
+  #scope;
+  #choices = "";
+  /** @type {Map<string, HTMLElement>} */
+  #headings = new Map();
+  #rows;
+  #page;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.#page = page;
+    this.#rows = new LotRows(page);
+    const change = (/** @type {() => unknown} */ action) => () => {
+      action();
+      this.render(true);
+    };
+    for (const filter in EMPTY) byId("filter-" + filter).onclick = change(() => (this.#filter = filter));
+    byId("search").oninput = change(() => {
+      this.#search = searchFor(inputById("search").value);
+      this.#limit = PAGE_ROWS;
+    });
+    byId("search").onkeydown = ({ key }) => key === "Enter" && byId("search").blur();
+    byId("scope").onchange = () => page.router.go({ sale: inputById("scope").value }, true);
+    byId("ended-toggle").onclick = change(() => (this.#showsEnded = !this.#showsEnded));
+    const showMore = () => {
+      this.#limit += PAGE_ROWS;
+      this.render(false);
+    };
+    const observer = new IntersectionObserver((all) => all.some((one) => one.isIntersecting) && showMore(), {
+      rootMargin: "100%",
+    });
+    for (const id of ["current-more", "ended-more"]) {
+      byId(id).onclick = showMore;
+      observer.observe(byId(id));
+    }
+  }
+
+  /** The sale that the list is limited to, if any. */
+  get scope() {
+    return this.#scope;
+  }
+
+  /** @param {boolean} isAsked whether the guest has asked for another list */
+  render(isAsked) {
+    const { sales, router, touch } = this.#page;
+    const all = [...sales.byId.values()];
+    const chosen = sales.byId.get(router.route.sale ?? "");
+    const inScope = (/** @type {Sale} */ sale) =>
+      !chosen || sale === chosen || (sale.way === "single" && chosen.way === "single");
+    const groups = new Set(all.filter(inScope).map(groupName));
+    const isNewScope = chosen?.saleId !== this.#scope;
+    this.#scope = chosen?.saleId;
+    this.#renderChoices(all, chosen);
+    const lots = sales.lots.filter((lot) => inScope(lot.sale));
+    const lists = filterLots(sales, lots, this.#search);
+    for (const filter in lists) {
+      setAttribute(byId("filter-" + filter), "aria-pressed", filter === this.#filter);
+      setText(byId("count-" + filter), String(lists[filter].current.length + lists[filter].ended.length));
+    }
+    show(byId("list-tools"), sales.lots.length || all.length > 1);
+
+    // Rows come, go and change places only while the guest's fingers rest, and the rows in sight stay where they are.
+    const wasEmpty = !this.#shown.current.length && !this.#shown.ended.length;
+    const rearranges = isAsked || isNewScope || wasEmpty || !touch.isRecent;
+    const anchor = !isAsked && rearranges && scrollY > 0 && this.#anchor(lists[this.#filter].current);
+    const anchorTop = anchor ? anchor.getBoundingClientRect().top : 0;
+    if (rearranges) {
+      this.#shown = lists[this.#filter];
+      const only = groups.size === 1 && all.find((sale) => inScope(sale) && sale.way !== "single");
+      setText(byId("list-note"), only && saleNote(only));
+    }
+    this.#renderRows(groups.size > 1 && this.#filter !== "soon");
+    const shift = anchor && anchor.isConnected ? anchor.getBoundingClientRect().top - anchorTop : 0;
+    if (shift) scrollBy(0, shift);
+    return groups.size === 1 ? [...groups][0] : "Lots";
+  }
+
+  /** @param {boolean} hasHeadings */
+  #renderRows(hasHeadings) {
+    const { sales } = this.#page;
+    const { current, ended } = this.#shown;
+    const query = inputById("search").value.trim();
+    const row = (/** @type {Lot} */ lot) => this.#rows.render(sales.find(lot.sale.saleId, lot.lot) ?? lot);
+    /** @type {Map<string, HTMLElement[]>} */
+    const groups = new Map();
+    for (const lot of current.slice(0, this.#limit)) {
+      const name = hasHeadings ? groupName(lot.sale) : "";
+      if (!groups.has(name)) groups.set(name, name ? [this.#heading(lot.sale)] : []);
+      groups.get(name)?.push(row(lot));
+    }
+    setChildren(byId("current"), [...groups.values()].flat());
+    show(byId("current-more"), current.length > this.#limit);
+
+    const isForced = !!query || !current.length;
+    const isOpen = isForced || this.#showsEnded;
+    const won = ended.filter((lot) => sales.standing(lot) === "won").length;
+    show(byId("ended-toggle"), ended.length);
+    byId("ended-toggle").toggleAttribute("disabled", isForced);
+    setAttribute(byId("ended-toggle"), "aria-expanded", isOpen);
+    setText(byId("ended-count"), count(ended.length, "lot") + (won ? `, you won ${won}` : ""));
+    setChildren(byId("ended"), isOpen ? ended.slice(0, this.#limit).map(row) : []);
+    show(byId("ended-more"), isOpen && ended.length > this.#limit);
+    const empty = !sales.isLoaded ? "Loading the lots…" : query ? "No lot matches your search." : EMPTY[this.#filter];
+    setText(byId("list-empty"), !current.length && !ended.length && empty);
+  }
+
+  /**
+   * Returns the first row in sight that will still be there, unless no row will change its place.
+   * @param {Lot[]} next
+   */
+  #anchor(next) {
+    const before = this.#shown.current.slice(0, this.#limit);
+    if (before.every((lot, index) => lot.key === next[index]?.key)) return undefined;
+    const staying = new Map(next.map((lot) => [lot.key, lot]));
+    const rows = before.flatMap(({ key }) => staying.get(key) ?? []).map((lot) => this.#rows.render(lot));
+    return rows.find((row) => row.getBoundingClientRect().top > 0);
+  }
+
+  /** @param {Sale} sale */
+  #heading(sale) {
+    const name = groupName(sale);
+    const heading = this.#headings.get(name) ?? element("li", "group", element("h2", "", name), element("p", "muted"));
+    this.#headings.set(name, heading);
+    setText(/** @type {HTMLElement} */ (heading.lastChild), sale.way !== "single" && saleNote(sale));
+    return heading;
+  }
+
+  /**
+   * @param {Sale[]} all
+   * @param {Sale | undefined} chosen
+   */
+  #renderChoices(all, chosen) {
+    const single = chosen?.way === "single" ? chosen : all.find((sale) => sale.way === "single");
+    const choices = all.filter((sale) => sale.way !== "single" || sale === single);
+    const signature = String([choices.map((sale) => sale.saleId + sale.title), chosen?.saleId]);
+    if (signature === this.#choices) return;
+    this.#choices = signature;
+    const options = choices.map((sale) => new Option(groupName(sale), sale.saleId, false, sale === chosen));
+    byId("scope").replaceChildren(new Option("All sales", ""), ...options);
+    show(byId("scope-field"), choices.length > 1);
+  }
+}

@@ -1,0 +1,68 @@
+import { BidHistory } from "./bid-history.js";
+import { BidPanel } from "./bid-panel.js";
+import { byId, setAttribute, setText, show } from "./dom.js";
+import { isEndingSoon } from "./lot-filter.js";
+import { renderBadge } from "./lot-rows.js";
+import { formatMoney } from "./money.js";
+import { Picture } from "./picture.js";
+import { lotName, progress } from "./wording.js";
+
+/** Shows one lot. */
+export class LotView {
+  element = byId("lot");
+  #picture = new Picture("large");
+  #call = "";
+  #history;
+  #panel;
+  #page;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.#page = page;
+    this.#history = new BidHistory(page);
+    this.#panel = new BidPanel(page);
+    this.element.prepend(this.#picture.element);
+  }
+
+  render() {
+    const { sales, router, servers, messages } = this.#page;
+    const lot = sales.find(router.route.sale, router.route.lot ?? "");
+    const title = lot?.title ?? (sales.isLoaded ? "This lot is not on sale" : "Loading the lot…");
+    setText(byId("lot-title"), title);
+    show(this.#picture.element, lot?.picture);
+    for (const part of ["lot-facts", "lot-body", "panel"]) show(byId(part), lot);
+    if (!lot) return title;
+
+    const { sale } = lot;
+    const leftMs = sales.leftMs(lot);
+    const state = progress(lot, leftMs);
+    const isTicking = state.endsWith(" left");
+    const premium = sale.premiumPermille && `Plus ${sale.premiumPermille / 10}% buyer’s premium`;
+    const reserve = lot.state !== "sold" && lot.reserveMet !== undefined && (lot.reserveMet ? "met" : "not met");
+    const price = lot.state === "sold" ? "Sold for" : lot.state === "open" ? "Current bid" : "Highest bid";
+    this.#picture.render(servers.current, lot.picture, `Picture of ${title}`);
+    setText(
+      byId("lot-number"),
+      sale.way !== "single" && lotName(lot) + (sales.byId.size > 1 ? ` · ${sale.title}` : ""),
+    );
+    renderBadge(byId("lot-badge"), this.#page, lot);
+    setText(byId("lot-description"), lot.description);
+    setText(byId("lot-seller"), lot.seller && `From ${lot.seller}`);
+    setText(byId("lot-price-label"), lot.bids ? price : "Start price");
+    setText(byId("lot-price"), formatMoney(lot.priceCents, sale));
+    setText(byId("lot-time-label"), isTicking ? "Time left" : "Status");
+    setText(byId("lot-time"), state.replace(" left", ""));
+    setAttribute(
+      byId("lot-time"),
+      "class",
+      `${/^\d+:/.test(state) ? "" : "words"} ${isEndingSoon(sales, lot) ? "soon" : ""}`,
+    );
+    setText(byId("lot-terms"), [reserve && "Reserve " + reserve, premium].filter(Boolean).join(" · "));
+    const call = isTicking ? "" : `${title}: ${state}`;
+    if (call !== this.#call && call && this.#call.startsWith(title)) messages.announce(call);
+    this.#call = call || title;
+    this.#history.render(lot);
+    this.#panel.render(lot);
+    return title;
+  }
+}

@@ -1,0 +1,139 @@
+import { byId, element, setAttribute, setText, show } from "./dom.js";
+import { sleep } from "./http.js";
+import { isStale } from "./outbox.js";
+import { linkTo } from "./router.js";
+import { lotKey } from "./sales.js";
+import { answerMessage, bidName, BLOCKED, standingMessage } from "./wording.js";
+
+/** A confirmation goes away by itself. Bad news and wins stay until they are dismissed. */
+const BRIEF_MS = 6000;
+const CATCH_UP_MS = 1500;
+const SLOW_BID_MS = 1500;
+
+/** Tells the guest what has happened, above the bottom bar, where a message moves no row and no button. */
+export class Messages {
+  /** @type {Map<string, Message & {untilMs: number}>} The latest message of each lot, oldest first. */
+  #messages = new Map();
+  /** @type {Map<string, Standing>} */
+  #standings = new Map();
+  #staleKey = "";
+  #page;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.#page = page;
+  }
+
+  clear() {
+    this.#messages.clear();
+    this.#standings.clear();
+  }
+
+  /**
+   * @param {Message} message
+   * @param {string} key the lot that the message is about
+   */
+  add(message, key = "") {
+    const isBrief = message.tone === "good" && message.standing !== "won";
+    this.#messages.delete(key);
+    this.#messages.set(key, { ...message, untilMs: isBrief ? performance.now() + BRIEF_MS : Infinity });
+    this.announce(`${message.title}. ${message.text ?? ""}`);
+  }
+
+  /**
+   * Has a screen reader say something once.
+   * @param {string} text
+   */
+  announce(text) {
+    const line = element("p", "", text);
+    byId("announcements").append(line);
+    setTimeout(() => line.remove(), BRIEF_MS);
+  }
+
+  /**
+   * Reports the answer to a bid. It waits briefly for the stream, so that the message and the lot agree.
+   * @param {PendingBid} bid
+   * @param {Answer} answer
+   */
+  async report(bid, answer) {
+    const { sales } = this.#page;
+    const hasCaughtUp = () => !!sales.me && (sales.byId.get(bid.saleId)?.seq ?? -1) >= (answer.seq ?? 0);
+    const isAccepted = answer.result === "accepted";
+    const find = () => (hasCaughtUp() ? sales.find(bid.saleId, bid.lot) : undefined);
+    for (let waitedMs = 0; isAccepted && waitedMs < CATCH_UP_MS; waitedMs += 50) {
+      const lot = find();
+      if (lot && sales.standing(lot)) break;
+      await sleep(50);
+    }
+    const lot = find();
+    const standing = lot && sales.standing(lot);
+    const key = lotKey(bid.saleId, bid.lot);
+    if (isAccepted && standing) this.#standings.set(key, standing);
+    this.add(answerMessage(bid, answer, lot, standing), key);
+  }
+
+  render() {
+    const { sales, outbox, connection, router } = this.#page;
+    const lots = new Map(sales.lots.map((lot) => [lot.key, lot]));
+    for (const lot of lots.values()) this.#watch(lot);
+    for (const [key, { untilMs }] of this.#messages) if (performance.now() > untilMs) this.#messages.delete(key);
+
+    const slow = outbox.bids.find((bid) => !isStale(bid) && Date.now() - bid.wantedAtMs > SLOW_BID_MS);
+    const lost = sales.byId.size ? "Connection lost. Prices may be out of date." : "The auction cannot be reached.";
+    const notices = [
+      connection.isOutOfDate && `${lost} Check that you are on the event’s Wi-Fi.`,
+      slow && `Still sending your ${bidName(slow)} on ${slow.title}. It will count only once.`,
+      sales.me?.blocked && BLOCKED,
+    ];
+    const notice = notices.filter(Boolean).join(" ");
+    if (notice && notice !== byId("notice").textContent) this.announce(notice);
+    setText(byId("notice"), notice);
+    this.#renderStale(outbox.bids.find(isStale));
+
+    const [key, message] = [...this.#messages].pop() ?? [""];
+    show(byId("message"), message);
+    if (!message) return;
+    const lot = lots.get(key);
+    const isElsewhere = lot && (router.route.lot !== lot.lot || router.route.sale !== lot.sale.saleId);
+    setAttribute(byId("message"), "class", "banner " + message.tone);
+    setText(byId("message-title"), message.title);
+    setText(byId("message-text"), message.text);
+    setText(byId("message-action"), isElsewhere && (sales.standing(lot) === "outbid" ? "Bid again" : "View"));
+    byId("message-action").onclick = () => lot && router.go(linkTo(lot));
+    byId("message-close").onclick = () => {
+      this.#messages.delete(key);
+      this.#page.render();
+    };
+  }
+
+  /** @param {Lot} lot */
+  #watch(lot) {
+    const { sales, outbox } = this.#page;
+    const pending = outbox.pendingOn(lot);
+    // The answer to the guest's own bid says what became of it.
+    if (pending && !isStale(pending)) return this.#messages.delete(lot.key);
+    const before = this.#standings.get(lot.key);
+    const standing = sales.standing(lot);
+    const shown = this.#messages.get(lot.key);
+    const message = standing && standingMessage(lot, standing);
+    if (shown?.standing && shown.standing !== standing) this.#messages.delete(lot.key);
+    // The price moves on while the message is shown.
+    else if (shown && message && shown.title === message.title) shown.text = message.text;
+    if (message && before && before !== standing) this.add(message, lot.key);
+    return this.#standings.set(lot.key, standing);
+  }
+
+  /** @param {PendingBid | undefined} bid */
+  #renderStale(bid) {
+    const { outbox } = this.#page;
+    show(byId("stale"), bid);
+    if (bid && bid.key !== this.#staleKey) {
+      const title = `Your ${bidName(bid)} on ${bid.title} is not confirmed`;
+      setText(byId("stale-title"), title);
+      this.announce(title);
+      byId("stale-send").onclick = () => outbox.repeat(bid);
+      byId("stale-discard").onclick = () => outbox.discard(bid);
+    }
+    this.#staleKey = bid?.key ?? "";
+  }
+}

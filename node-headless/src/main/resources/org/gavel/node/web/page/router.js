@@ -1,0 +1,84 @@
+// Keeps the current view after the "#" of the address, so that links, reloads and the back button work.
+
+/**
+ * @param {string} hash
+ * @returns {Link}
+ */
+export function parseLink(hash) {
+  // A plus sign is not a space here: lot "1+2" may be written as it is.
+  return Object.fromEntries(new URLSearchParams(hash.slice(1).replace(/\+/g, "%2B")));
+}
+
+/** @param {Link} link */
+export function formatLink(link) {
+  const parts = Object.entries(link).filter(([, value]) => value);
+  return "#" + parts.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join("&");
+}
+
+/** @param {Lot} lot */
+export const linkTo = (lot) => ({ sale: lot.sale.saleId, lot: lot.lot });
+
+export class Router {
+  /** @type {Link} */
+  route = {};
+  isSigningIn = false;
+  #onChange;
+  #onSecrets;
+
+  /**
+   * @param {() => void} onChange
+   * @param {(link: Link) => Promise<void>} onSecrets takes the join code and the token of a link
+   */
+  constructor(onChange, onSecrets) {
+    this.#onChange = onChange;
+    this.#onSecrets = onSecrets;
+  }
+
+  start() {
+    history.scrollRestoration = "manual";
+    addEventListener("popstate", () => this.#read());
+    addEventListener("click", (event) => {
+      const link = event.target instanceof Element && event.target.closest("a");
+      if (!link || event.ctrlKey || event.metaKey) return;
+      event.preventDefault();
+      this.go(parseLink(link.hash));
+    });
+    this.#read();
+  }
+
+  /** @returns {Link | undefined} the view that the back button returns to */
+  get previous() {
+    return history.state?.previous;
+  }
+
+  /**
+   * Shows a view. One lot replaces another, so that a single step always leads back to the list.
+   * @param {Link} route
+   */
+  go(route, replaces = !!(route.lot && this.route.lot && !route.view)) {
+    const address = formatLink(route);
+    if (replaces || address === formatLink(this.route)) history.replaceState(history.state, "", address);
+    else history.pushState({ previous: this.route }, "", address);
+    this.#read();
+  }
+
+  /** @param {Link} fallback the view to show if the guest came here by a link */
+  back(fallback) {
+    if (this.previous) history.back();
+    else this.go(fallback, true);
+  }
+
+  async #read() {
+    const { sale, lot, view, join, token } = parseLink(location.hash);
+    this.route = { sale, lot, view };
+    if (join || token) {
+      history.replaceState(history.state, "", formatLink(this.route));
+      this.isSigningIn = true;
+      const signIn = this.#onSecrets({ join, token });
+      this.#onChange();
+      await signIn;
+      this.isSigningIn = false;
+    }
+    this.#onChange();
+  }
+}

@@ -1,0 +1,125 @@
+/** Smaller differences between two readings of a sale's clock are network delay, and would make countdowns stutter. */
+const CLOCK_TOLERANCE_MS = 400;
+
+/**
+ * @param {string} saleId
+ * @param {string} lot
+ */
+export const lotKey = (saleId, lot) => `${saleId}/${lot}`;
+
+/** @param {Lot} lot */
+export const isOver = (lot) => lot.sale.state === "finished" || (lot.state !== "open" && lot.state !== "waiting");
+
+/** Holds the sales as the event stream describes them, and the guest's part in them. */
+export class Sales {
+  /** @type {Map<string, Sale>} */
+  byId = new Map();
+  /** @type {string[] | undefined} The sales that exist, which may not all have arrived. */
+  #ids;
+  /** @type {Me | undefined} */
+  me;
+  /** @type {Map<string, number>} The lots that the guest has bid on, each with the guest's maximum or 0. */
+  #mine = new Map();
+  #now;
+
+  /** @param {() => number} now a clock that the phone's owner cannot set */
+  constructor(now) {
+    this.#now = now;
+  }
+
+  get isLoaded() {
+    return !!this.#ids?.every((id) => this.byId.has(id));
+  }
+
+  get lots() {
+    return [...this.byId.values()].flatMap((sale) => [...sale.lots.values()]);
+  }
+
+  /**
+   * @param {string | undefined} saleId nothing for any sale
+   * @param {string} lot
+   */
+  find(saleId, lot) {
+    return saleId ? this.byId.get(saleId)?.lots.get(lot) : this.lots.find((one) => one.lot === lot);
+  }
+
+  /**
+   * Applies an event. It returns false for changes to an unknown sale, which the page has to ask for again.
+   * @param {SaleEvent} event
+   */
+  apply({ lots = [], complete, timeMs, clockRunning, ...terms }) {
+    const known = this.byId.get(terms.saleId);
+    if (!known && !complete) return false;
+    const sale = Object.assign(known ?? { lots: new Map(), timeMs, readAtMs: this.#now() }, terms);
+    this.byId.set(sale.saleId, sale);
+    this.setClock({ ...terms, timeMs, clockRunning });
+    if (complete) sale.lots = new Map();
+    for (const lot of lots) {
+      const { title, description, seller, picture } = sale.lots.get(lot.lot) ?? {};
+      const kept = lot.title === undefined && { title, description, seller, picture };
+      sale.lots.set(lot.lot, { ...kept, ...lot, sale, key: lotKey(sale.saleId, lot.lot) });
+    }
+    return true;
+  }
+
+  /** @param {SaleClock} clock */
+  setClock({ saleId, timeMs, clockRunning, connected }) {
+    const sale = this.byId.get(saleId);
+    if (!sale) return;
+    sale.connected = connected;
+    if (!clockRunning || !sale.clockRunning || Math.abs(this.#timeMs(sale) - timeMs) > CLOCK_TOLERANCE_MS) {
+      Object.assign(sale, { timeMs, clockRunning, readAtMs: this.#now() });
+    }
+  }
+
+  /** @param {string[]} [ids] nothing to forget all sales */
+  keepOnly(ids) {
+    this.#ids = ids;
+    for (const id of this.byId.keys()) if (!ids?.includes(id)) this.byId.delete(id);
+  }
+
+  /** @param {Me} [me] */
+  setMe(me) {
+    this.me = me;
+    this.#mine = new Map(me?.lots.map((one) => [lotKey(one.saleId, one.lot), one.maximumCents ?? 0]));
+  }
+
+  /**
+   * Returns the time until the lot ends, or Infinity if no clock ends it.
+   * @param {Lot} lot
+   */
+  leftMs(lot) {
+    return lot.state === "open" && lot.endsAtMs ? Math.max(0, lot.endsAtMs - this.#timeMs(lot.sale)) : Infinity;
+  }
+
+  /**
+   * @param {Lot} lot
+   * @returns {Standing}
+   */
+  standing(lot) {
+    const isHigh = !!this.me && lot.paddle === this.me.paddle;
+    if (!lot.bids || !(isHigh || this.#mine.has(lot.key))) return "";
+    if (lot.state === "sold") return isHigh ? "won" : "lost";
+    if (isOver(lot)) return "unsold";
+    if (!isHigh) return "outbid";
+    return lot.reserveMet === false ? "reserve" : "winning";
+  }
+
+  /** @param {Lot} lot */
+  isHighBidder(lot) {
+    return ["winning", "reserve"].includes(this.standing(lot));
+  }
+
+  /**
+   * Returns the guest's maximum while it is in force, or 0.
+   * @param {Lot} lot
+   */
+  maximumCents(lot) {
+    return (this.isHighBidder(lot) && this.#mine.get(lot.key)) || 0;
+  }
+
+  /** @param {Sale} sale */
+  #timeMs(sale) {
+    return sale.timeMs + (sale.clockRunning ? this.#now() - sale.readAtMs : 0);
+  }
+}

@@ -1,0 +1,67 @@
+import { BillView } from "./bill-view.js";
+import { CheckInView } from "./check-in-view.js";
+import { byId, setAttribute, setText, show } from "./dom.js";
+import { ListView } from "./list-view.js";
+import { LotView } from "./lot-view.js";
+import { formatLink } from "./router.js";
+
+/** Shows the view that the address names, between the two bars, and moves the focus when the view changes. */
+export class Screen {
+  #place = "";
+  /** @type {Map<string, {top: number, focus: Element | null}>} Where the guest has left the list and the bill. */
+  #left = new Map();
+  #views;
+  #page;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.#page = page;
+    this.#views = {
+      checkIn: new CheckInView(page),
+      list: new ListView(page),
+      lot: new LotView(page),
+      bill: new BillView(page),
+    };
+    byId("back").onclick = () => page.router.back({ sale: page.router.route.sale });
+  }
+
+  render() {
+    const { router, session, touch } = this.#page;
+    const { checkIn, list, lot, bill } = this.#views;
+    const { route } = router;
+    const mustCheckIn = !session.guest && (route.view || !checkIn.isPostponed || session.needsJoinCode);
+    const view = mustCheckIn ? checkIn : route.view === "bill" ? bill : route.lot ? lot : list;
+    const isWaiting = mustCheckIn && router.isSigningIn;
+    const place = isWaiting ? "" : view.element.id + (view === lot ? formatLink(route) : "");
+    const hasMoved = place !== this.#place;
+    if (hasMoved) {
+      if (!this.#place.includes("#")) this.#left.set(this.#place, { top: scrollY, focus: document.activeElement });
+      this.#place = place;
+      touch.hold();
+    }
+
+    show(byId("loading"), isWaiting);
+    for (const one of Object.values(this.#views)) show(one.element, one === view && !isWaiting);
+    if (view !== lot) show(byId("panel"), false);
+    const title = view.render(hasMoved);
+    const hasTabs = view === list || view === bill;
+    if (document.title !== `${title} – Gavel`) document.title = `${title} – Gavel`;
+    show(byId("top"), view !== checkIn);
+    show(byId("tabs"), hasTabs);
+    setText(byId("title"), hasTabs && title);
+    setText(byId("back"), view === lot && (router.previous?.view === "bill" ? "My bill" : "Lots"));
+    setText(byId("paddle"), view !== bill && (session.guest ? `Paddle ${session.guest.paddle}` : "Check in"));
+    setAttribute(byId("paddle"), "href", formatLink(session.guest ? { view: "bill" } : { ...route, view: "check-in" }));
+    setAttribute(byId("tab-lots"), "href", formatLink({ sale: list.scope }));
+    setAttribute(byId("tab-lots"), "aria-current", view === list && "page");
+    setAttribute(byId("tab-bill"), "aria-current", view === bill && "page");
+
+    if (!hasMoved) return;
+    const { top = 0, focus } = this.#left.get(place) ?? {};
+    const heading = view.element.querySelector("h1") ?? byId("title");
+    (focus instanceof HTMLAnchorElement && view.element.contains(focus) ? focus : heading).focus({
+      preventScroll: true,
+    });
+    scrollTo(0, top);
+  }
+}

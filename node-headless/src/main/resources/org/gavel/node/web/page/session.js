@@ -1,0 +1,131 @@
+import { isUnanswered, randomId, sleep } from "./http.js";
+
+const CHECK_IN_ATTEMPTS = 5;
+/** A server can lag behind a check-in, so a single refusal does not prove that a token is invalid. */
+const REFUSALS_MAX = 4;
+
+/** Knows who the guest is. All tabs share this through the store. */
+export class Session {
+  /** @type {{guest?: Guest, joinCode?: string, proposedToken?: string}} */
+  #saved;
+  #refusals = 0;
+  #store;
+  #servers;
+  #onChange;
+  /** Why the guest has to check in again. */
+  problem = "";
+
+  /**
+   * @param {import("./store.js").Store} store
+   * @param {import("./servers.js").Servers} servers
+   * @param {() => void} onChange called when the credentials change
+   */
+  constructor(store, servers, onChange) {
+    this.#saved = store.get("session") ?? {};
+    this.#store = store;
+    this.#servers = servers;
+    this.#onChange = onChange;
+  }
+
+  get guest() {
+    return this.#saved.guest;
+  }
+
+  /** @returns {Credentials} */
+  get credentials() {
+    return { token: this.guest?.token, joinCode: this.#saved.joinCode };
+  }
+
+  get needsJoinCode() {
+    return !!this.#servers.event?.secured && !this.guest && !this.#saved.joinCode;
+  }
+
+  get isDurable() {
+    return this.#store.isDurable;
+  }
+
+  /** Takes over what another tab has stored. */
+  reload() {
+    const before = JSON.stringify(this.credentials);
+    this.#saved = this.#store.get("session") ?? {};
+    if (JSON.stringify(this.credentials) === before) return;
+    this.#refusals = 0;
+    this.#onChange();
+  }
+
+  /** @param {string} code */
+  setJoinCode(code) {
+    this.#save({ joinCode: cleanCode(code) });
+  }
+
+  /** @param {Guest} [guest] nothing to sign out */
+  setGuest(guest, problem = "") {
+    this.problem = problem;
+    this.#save({ guest, proposedToken: undefined });
+  }
+
+  /** @param {Me} me */
+  confirm({ name, paddle }) {
+    this.#refusals = 0;
+    if (this.guest && this.guest.name !== name) this.setGuest({ ...this.guest, name, paddle });
+  }
+
+  /** Notes that a server has refused the credentials. */
+  noteRefusal() {
+    if (!this.guest) {
+      this.setJoinCode("");
+    } else if (this.#servers.event?.connected && ++this.#refusals >= REFUSALS_MAX) {
+      this.setGuest(undefined, `Paddle ${this.guest.paddle} is not valid at this event. Please check in again.`);
+    }
+  }
+
+  /**
+   * Checks in, and returns the server's last answer. The stored token makes a repeat the same guest.
+   * @param {string} name
+   * @param {string} typedCode
+   */
+  async checkIn(name, typedCode) {
+    const token = this.#saved.proposedToken ?? randomId();
+    const joinCode = cleanCode(typedCode) || this.#saved.joinCode || undefined;
+    this.#save({ proposedToken: token });
+    for (let attempt = 1; ; attempt++) {
+      const answer = await this.#servers.request("/bidders", { joinCode, body: { name, token, joinCode } });
+      if (answer.body.token) {
+        this.#save({ joinCode });
+        this.setGuest(answer.body);
+      } else if (answer.status === 401 || answer.status === 403) {
+        this.setJoinCode("");
+      }
+      if (!isUnanswered(answer.status) || attempt === CHECK_IN_ATTEMPTS) return answer;
+      await sleep(1000);
+    }
+  }
+
+  /**
+   * Returns the guest whom a token belongs to, if any. It waits until a server answers.
+   * @param {string} token
+   * @returns {Promise<Guest | undefined>}
+   */
+  async lookUp(token) {
+    for (let refusals = 0; refusals < REFUSALS_MAX && /^[\w-]{1,200}$/.test(token); await sleep(500)) {
+      const { status, body } = await this.#servers.request("/me", { token });
+      if (status === 200) return { token, paddle: body.paddle, name: body.name };
+      if (!isUnanswered(status)) refusals++;
+    }
+    return undefined;
+  }
+
+  /** @param {object} changes */
+  #save(changes) {
+    this.#store.set("session", { ...this.#store.get("session"), ...changes });
+    this.reload();
+  }
+}
+
+/** @param {string} code */
+function cleanCode(code) {
+  return code
+    .normalize("NFKC")
+    .replace(/[^a-z\d]/gi, "")
+    .toUpperCase();
+}

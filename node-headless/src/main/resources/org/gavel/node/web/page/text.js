@@ -1,0 +1,41 @@
+// Prepares text for display.
+
+const USER_FIELDS = new Set(["title", "description", "name", "leaderName", "seller", "currency", "reason", "detail"]);
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+
+/**
+ * Keeps a user's text from reordering the words and amounts around it.
+ * @param {string} text
+ */
+export function isolate(text) {
+  return text
+    .replace(/\p{Bidi_Control}/gu, "")
+    .replace(/.+/g, (line) => (RIGHT_TO_LEFT.test(line) ? `\u2068${line}\u2069` : line));
+}
+
+/**
+ * Parses a server's JSON. Users' text is isolated here, so that no view can forget it, and null becomes absent.
+ * @param {string} json
+ */
+export function parseJson(json) {
+  return JSON.parse(json, (key, value) =>
+    USER_FIELDS.has(key) && typeof value === "string" ? isolate(value) : (value ?? undefined),
+  );
+}
+
+/**
+ * @param {number} number
+ * @param {string} noun
+ */
+export function count(number, noun) {
+  return `${number} ${noun}${number === 1 ? "" : "s"}`;
+}
+
+/** @param {number} ms */
+export function formatDuration(ms) {
+  const seconds = Math.ceil(ms / 1000);
+  const minutes = Math.floor(seconds / 60);
+  const hours = Math.floor(minutes / 60);
+  if (hours >= 48) return `${Math.floor(hours / 24)} days`;
+  return hours ? `${hours} h ${minutes % 60} min` : `${minutes}:${String(seconds % 60).padStart(2, "0")}`;
+}

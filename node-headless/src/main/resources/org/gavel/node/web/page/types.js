@@ -1,0 +1,158 @@
+// The types that the page's modules share. Only the type checker reads this file; openapi.json explains the fields.
+
+/**
+ * @typedef {object} EventInfo
+ * @property {string} version
+ * @property {string} cluster
+ * @property {string} [instance]
+ * @property {boolean} secured
+ * @property {boolean} connected
+ * @property {string[]} servers
+ */
+
+/**
+ * @typedef {object} MoneyStyle
+ * @property {string} [currency]
+ * @property {number} [decimals]
+ */
+
+/**
+ * @typedef {object} SaleClock
+ * @property {string} saleId
+ * @property {number} seq
+ * @property {number} timeMs
+ * @property {boolean} [clockRunning]
+ * @property {boolean} [connected]
+ */
+
+/**
+ * @typedef {object} SaleTerms
+ * @property {string} title
+ * @property {"live" | "timed" | "silent" | "single"} way
+ * @property {"prepared" | "running" | "paused" | "finished"} state
+ * @property {number} [premiumPermille]
+ * @property {boolean} [takesMaximums]
+ */
+
+/** @typedef {SaleClock & SaleTerms & MoneyStyle & {lots?: LotFields[], complete?: boolean}} SaleEvent */
+
+/**
+ * A sale as the page keeps it. Its clock showed `timeMs` when the page's own clock showed `readAtMs`.
+ * @typedef {SaleClock & SaleTerms & MoneyStyle & {lots: Map<string, Lot>, readAtMs: number}} Sale
+ */
+
+/**
+ * @typedef {object} LotFields
+ * @property {string} lot
+ * @property {string} title
+ * @property {string} [description]
+ * @property {"waiting" | "open" | "sold" | "passed" | "withdrawn"} state
+ * @property {boolean | null} [reserveMet]
+ * @property {number} priceCents
+ * @property {number} minimumCents
+ * @property {number} bids
+ * @property {string} [leaderName]
+ * @property {number} [paddle]
+ * @property {number} [calls]
+ * @property {number} [endsAtMs]
+ * @property {string} [seller]
+ * @property {number} [buyNowCents]
+ * @property {number} [confirmAboveCents]
+ * @property {string} [picture]
+ */
+
+/**
+ * A lot as the page keeps it. Every change replaces the object, and `key` is unique among all sales.
+ * @typedef {LotFields & {sale: Sale, key: string}} Lot
+ */
+
+/**
+ * Where the guest stands on a lot. "reserve" is the highest bid below the reserve, and "" is no part in the lot.
+ * @typedef {"" | "winning" | "reserve" | "outbid" | "won" | "lost" | "unsold"} Standing
+ */
+
+/** @typedef {{name?: string, paddle?: number, amountCents: number}} PastBid */
+
+/** @typedef {{saleId: string, lot: string, title: string, priceCents: number, picture?: string}} Purchase */
+
+/**
+ * @typedef {object} Bill
+ * @property {string} [currency]
+ * @property {number} [decimals]
+ * @property {Purchase[]} purchases
+ * @property {{title: string, amountCents: number}[]} extras
+ * @property {number} priceCents
+ * @property {number} premiumCents
+ * @property {number} totalCents
+ * @property {number} paidCents
+ * @property {number} balanceCents
+ */
+
+/**
+ * @typedef {object} Me
+ * @property {number} paddle
+ * @property {string} name
+ * @property {boolean} [blocked]
+ * @property {{saleId: string, lot: string, maximumCents?: number}[]} lots
+ * @property {Bill[]} [bills]
+ * @property {boolean} [billsKnown]
+ */
+
+/** @typedef {{token: string, paddle: number, name: string}} Guest */
+
+/** @typedef {{token?: string, joinCode?: string}} Credentials */
+
+/** @typedef {"amountCents" | "maximumCents" | "buyNowCents"} BidKind */
+
+/**
+ * A bid that has no answer yet.
+ * @typedef {object} PendingBid
+ * @property {string} key the idempotency key
+ * @property {string} token
+ * @property {string} saleId
+ * @property {string} lot
+ * @property {string} title
+ * @property {BidKind} kind
+ * @property {number} cents
+ * @property {MoneyStyle} money
+ * @property {number} wantedAtMs when the guest last asked for it, by the phone's date, which also runs during sleep
+ */
+
+/**
+ * The answer to a bid, or a problem document.
+ * @typedef {object} Answer
+ * @property {string} [result]
+ * @property {number} [seq]
+ * @property {number} [priceCents]
+ * @property {number} [minimumCents]
+ * @property {boolean} [winning]
+ * @property {string} [reason]
+ * @property {string} [reasonCode]
+ * @property {string} [code]
+ * @property {string} [detail]
+ */
+
+/** @typedef {{sale?: string, lot?: string, view?: string, join?: string, token?: string}} Link */
+
+/**
+ * @typedef {object} Message
+ * @property {"good" | "bad" | "warn" | "plain"} tone
+ * @property {string} title
+ * @property {string} [text]
+ * @property {Standing} [standing] the message is withdrawn when the guest's standing on its lot is another
+ */
+
+/**
+ * The parts of the page that the views use.
+ * @typedef {object} Page
+ * @property {import("./servers.js").Servers} servers
+ * @property {import("./session.js").Session} session
+ * @property {import("./sales.js").Sales} sales
+ * @property {import("./outbox.js").Outbox} outbox
+ * @property {import("./connection.js").Connection} connection
+ * @property {import("./router.js").Router} router
+ * @property {import("./dialog.js").Dialog} dialog
+ * @property {import("./messages.js").Messages} messages
+ * @property {import("./touch.js").Touch} touch
+ * @property {() => void} render
+ */

@@ -1,0 +1,150 @@
+// Says what the state of a lot and the answer to a bid mean for a guest.
+import { formatMoney } from "./money.js";
+import { isOver } from "./sales.js";
+import { formatDuration, isolate } from "./text.js";
+
+/** @type {Record<Standing, [label: string, tone: string]>} */
+export const STANDINGS = {
+  "": ["", ""],
+  winning: ["Winning", "good"],
+  reserve: ["Reserve not met", "warn"],
+  outbid: ["Outbid", "bad"],
+  won: ["Won", "good"],
+  lost: ["Not won", "plain"],
+  unsold: ["", ""],
+};
+
+export const BLOCKED = "Your paddle is blocked. Please ask at the desk.";
+
+/** @type {[RegExp, string][]} */
+const REJECTIONS = [
+  [/^(closed|closed-unsold|(lot-)?time-over|lot-over|auction-over|bid-not-taken)$/, "Bidding on this lot has ended."],
+  [/^(lot-)?not-open-yet$/, "This lot is not open yet."],
+  [/^sale-paused$/, "The sale is paused. Bid again when it resumes."],
+  [/^own-(item|lot)$/, "You are listed as the seller of this lot. If that is wrong, please ask at the desk."],
+  [/^unknown-lot$/, "This lot is not in the sale any more."],
+  [/^too-many-participants$/, "This sale has no room for more bidders. Please ask at the desk."],
+  [/blocked$/, BLOCKED],
+];
+
+/** @param {{lot: string}} lot */
+export const lotName = ({ lot }) => `Lot ${isolate(lot)}`;
+
+/** @param {{name?: string, paddle?: number}} bidder */
+export const bidderName = ({ name, paddle }) => name || (paddle ? `Paddle ${paddle}` : "Another bidder");
+
+/**
+ * Says why a sale takes no bids, or returns "".
+ * @param {Sale} sale
+ */
+export function saleNote(sale) {
+  if (sale.state === "finished") return "This sale has finished.";
+  if (!sale.connected) return "This sale is not responding. Prices may be out of date.";
+  if (sale.state === "prepared") return "Bidding has not started yet.";
+  return sale.state === "paused" ? "The sale is paused. Bidding will resume later." : "";
+}
+
+/**
+ * Says in a word or two how far a lot is.
+ * @param {Lot} lot
+ * @param {number} leftMs
+ */
+export function progress(lot, leftMs) {
+  if (isOver(lot)) return lot.state === "sold" ? "Sold" : lot.state === "withdrawn" ? "Withdrawn" : "Not sold";
+  if (lot.state === "waiting") return "Not open yet";
+  if (lot.sale.state === "paused") return "Paused";
+  if (leftMs === Infinity) return ["Open now", "Going once", "Going twice"][lot.calls ?? 0];
+  return leftMs ? formatDuration(leftMs) + " left" : "Closing";
+}
+
+/**
+ * Returns the reasons to ask before a bid, as org.gavel.node.client.BidConfirmation does.
+ * @param {Lot} lot
+ * @param {number} cents
+ * @param {boolean} raisesOwnBid
+ */
+export function risks(lot, cents, raisesOwnBid) {
+  const [amount, price, asking] = [cents, lot.priceCents, lot.minimumCents].map((one) => formatMoney(one, lot.sale));
+  return [
+    raisesOwnBid && `You are already the high bidder at ${price}. This raises your own bid.`,
+    cents > (lot.confirmAboveCents || Infinity) && `${amount} is more than ten times the asking price of ${asking}.`,
+  ].filter((risk) => risk !== false);
+}
+
+/** @param {PendingBid} bid */
+export function bidName({ kind, cents, money }) {
+  const noun = { amountCents: "bid of", maximumCents: "maximum of", buyNowCents: "purchase for" }[kind];
+  return `${noun} ${formatMoney(cents, money)}`;
+}
+
+/**
+ * @param {Lot} lot
+ * @param {Standing} standing
+ * @returns {Message | undefined}
+ */
+export function standingMessage(lot, standing) {
+  const price = formatMoney(lot.priceCents, lot.sale);
+  const leader = bidderName({ name: lot.leaderName, paddle: lot.paddle });
+  /** @type {Partial<Record<Standing, Message>>} */
+  const messages = {
+    outbid: { tone: "bad", title: `Outbid on ${lot.title}`, text: `${leader} bid ${price}.` },
+    won: { tone: "good", title: `You won ${lot.title}`, text: `It is yours for ${price}.` },
+    lost: { tone: "plain", title: `You did not win ${lot.title}`, text: `It sold for ${price}.` },
+    unsold: { tone: "plain", title: `${lot.title} was not sold`, text: "You owe nothing for it." },
+  };
+  const message = messages[standing];
+  return message && { ...message, standing };
+}
+
+/**
+ * @param {PendingBid} bid
+ * @param {Answer} answer
+ * @param {Lot} [lot] the lot, if the page has seen it as the bid left it, or later
+ * @param {Standing} [standing] the guest's standing on that lot
+ * @returns {Message}
+ */
+export function answerMessage(bid, answer, lot, standing) {
+  const price = formatMoney(lot?.priceCents ?? answer.priceCents ?? bid.cents, bid.money);
+  const yours = `Your ${bidName(bid)}`;
+  if (answer.code === "sale-over") {
+    // An earlier attempt may have arrived in time.
+    if (lot && standing === "won") return /** @type {Message} */ (standingMessage(lot, standing));
+    return { tone: "warn", title: "The sale has finished", text: `Your bill shows whether you won ${bid.title}.` };
+  }
+  if (answer.result !== "accepted") {
+    return { tone: "bad", title: `${yours} on ${bid.title} was not accepted`, text: rejection(bid, answer) };
+  }
+  if (bid.kind === "buyNowCents") {
+    return { tone: "good", title: `You bought ${bid.title}`, text: `It is yours for ${price}.` };
+  }
+  if (!answer.winning && (!standing || standing === "outbid")) {
+    const text = `Another bidder’s maximum is at least as high. The price is ${price}.`;
+    return { tone: "bad", title: `Outbid at once on ${bid.title}`, text, standing };
+  }
+  if (standing === "reserve") {
+    const text = `${price} is below the reserve, so the lot will not sell at this price.`;
+    return { tone: "warn", title: `You have the highest bid on ${bid.title}`, text, standing };
+  }
+  const text = bid.kind === "maximumCents" ? `${yours} is set. The price is ${price}.` : `${yours} was accepted.`;
+  const since = lot && standing && standingMessage(lot, standing);
+  return since || { tone: "good", title: `You are winning ${bid.title}`, text, standing };
+}
+
+/**
+ * @param {PendingBid} bid
+ * @param {Answer} answer
+ */
+function rejection(bid, { reasonCode, code, reason, detail, minimumCents }) {
+  const cause = reasonCode ?? code ?? "";
+  if (/^(bid-too-low|below-start-price)$/.test(cause) && minimumCents) {
+    const quicker = cause === "bid-too-low" ? "Someone else was quicker. " : "";
+    return `${quicker}Bid at least ${formatMoney(minimumCents, bid.money)}.`;
+  }
+  return REJECTIONS.find(([codes]) => codes.test(cause))?.[1] ?? sentence(reason ?? detail ?? "please try again");
+}
+
+/**
+ * Turns a server's reason into a sentence.
+ * @param {string} reason
+ */
+export const sentence = (reason) => reason.replace(/^./, (first) => first.toUpperCase()).replace(/\.?$/, ".");
