@@ -45,7 +45,7 @@ export class ListView {
       this.#search = searchFor(inputById("search").value);
       this.#limit = PAGE_ROWS;
     });
-    byId("search").onkeydown = ({ key }) => key === "Enter" && byId("search").blur();
+    byId("search").onkeydown = ({ key }) => { if (key === "Enter") byId("search").blur(); };
     byId("scope").onchange = () => page.router.go({ sale: inputById("scope").value }, true);
     byId("ended-toggle").onclick = change(() => (this.#showsEnded = !this.#showsEnded));
     const showMore = () => {

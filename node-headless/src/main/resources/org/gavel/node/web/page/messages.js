@@ -57,9 +57,11 @@ export class Messages {
    */
   async report(bid, answer) {
     const { sales } = this.#page;
-    const hasCaughtUp = () => !!sales.me && (sales.byId.get(bid.saleId)?.seq ?? -1) >= (answer.seq ?? 0);
     const isAccepted = answer.result === "accepted";
-    const find = () => (hasCaughtUp() ? sales.find(bid.saleId, bid.lot) : undefined);
+    const find = () => {
+      const lot = sales.me && sales.find(bid.saleId, bid.lot);
+      return lot && (lot.sale.state === "finished" || lot.sale.seq >= (answer.seq ?? 0)) ? lot : undefined;
+    };
     for (let waitedMs = 0; isAccepted && waitedMs < CATCH_UP_MS; waitedMs += 50) {
       const lot = find();
       if (lot && sales.standing(lot)) break;

@@ -24,6 +24,10 @@ const REJECTIONS = [
   [/^own-(item|lot)$/, "You are listed as the seller of this lot. If that is wrong, please ask at the desk."],
   [/^unknown-lot$/, "This lot is not in the sale any more."],
   [/^too-many-participants$/, "This sale has no room for more bidders. Please ask at the desk."],
+  [/^bought$/, "Another bidder has just bought this lot."],
+  [/^(no-buy-now|buy-now-over)$/, "Buy now is not offered any more, but you can still bid."],
+  [/^buy-now-differs$/, "The buy-now price has changed, so nothing was bought."],
+  [/^maximum-below-price$/, "The price has already risen above this amount. Your earlier maximum stays."],
   [/blocked$/, BLOCKED],
 ];
 
@@ -136,7 +140,7 @@ export function answerMessage(bid, answer, lot, standing) {
  */
 function rejection(bid, { reasonCode, code, reason, detail, minimumCents }) {
   const cause = reasonCode ?? code ?? "";
-  if (/^(bid-too-low|below-start-price)$/.test(cause) && minimumCents) {
+  if (/^(bid-too-low|below-start-price|maximum-too-low)$/.test(cause) && minimumCents) {
     const quicker = cause === "bid-too-low" ? "Someone else was quicker. " : "";
     return `${quicker}Bid at least ${formatMoney(minimumCents, bid.money)}.`;
   }
