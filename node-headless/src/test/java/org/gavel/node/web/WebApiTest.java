@@ -12,10 +12,13 @@ import java.util.stream.IntStream;
 import org.gavel.node.client.web.NewTokens;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.wire.Json;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -32,7 +35,7 @@ class WebApiTest {
 
     @BeforeAll
     void startSale() throws Exception {
-        cluster = new WebCluster(8, 2);
+        cluster = new WebCluster(WebCluster.NODES_FOR_ONE_SALE, 2);
         sale = cluster.startSale(IntStream.rangeClosed(1, 12)
                 .mapToObj(n -> new SaleLot(
                         "" + n, "Lot <b>" + n, "", 10_00, 1_00, n == 4 ? RESERVE_CENTS : 0, "", "", n == 4 ? 0 : 500_00))
@@ -117,7 +120,7 @@ class WebApiTest {
             owner.bid(sale, "4", "maximumCents", MAXIMUM_CENTS).ok();
             int paddle = owner.paddle();
             until("the ledger lists the guest", () -> !await(cluster.clerk().ledger()).find("" + paddle).isEmpty());
-            var ledger = await(cluster.clerk().ledger());
+            Ledger ledger = await(cluster.clerk().ledger());
             await(cluster.clerk().record(ledger.changes().charge(ledger.guest("" + paddle), "Raffle", 4_321, "EUR"), ""));
             until("the bill has the charge", () -> owner.me().toString().contains("Raffle"));
             Phone.Answer outbid = rival.bid(sale, "4", "amountCents", 30_00);
@@ -189,9 +192,17 @@ class WebApiTest {
         assertThat(guest.bid("other-9", "1", "amountCents", 15_00).problem()).isEqualTo("404 no-such-sale");
     }
 
+    @Tag("full")
     @Test
     void shouldOfferASingleAuctionAsASaleOfOneLot() throws Exception {
-        var item = await(cluster.clerk().list()).items().get(0);
+        for (int i = 0; i < 4; i++) {
+            cluster.add(false);
+        }
+        until("three nodes are idle", () -> await(cluster.clerk().status()).nodes().stream()
+                        .filter(node -> node.role().equals("idle"))
+                        .count()
+                >= 3);
+        ItemInfo item = await(cluster.clerk().list()).items().get(0);
         String auction = await(cluster.clerk().start(StartRequest.of(item.id(), 3_600_000))).auctionId();
         Phone guest = first.checkIn("Ines");
 

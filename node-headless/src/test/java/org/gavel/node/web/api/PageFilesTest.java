@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /** Checks how the page's files reach a phone. */
 class PageFilesTest {
+    private static final String ONLY_FOR_THE_TYPE_CHECKER = "types.js";
+
     private final PageFiles page = new PageFiles();
 
     @Test
@@ -19,7 +21,7 @@ class PageFilesTest {
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.filter(Files::isRegularFile)
                             .map(file -> folder.relativize(file).toString().replace('\\', '/'))
-                            .filter(name -> !name.endsWith(".ts")))
+                            .filter(name -> !name.equals(ONLY_FOR_THE_TYPE_CHECKER)))
                     .containsExactlyInAnyOrderElementsOf(page.names());
         }
     }
