@@ -215,6 +215,7 @@ class WebApiTest {
                 .isEqualTo(guest.paddle());
     }
 
+    @Tag("full")
     @Test
     void shouldListAWebNodeForAsLongAsItLives() throws Exception {
         WebCluster.Node late = cluster.add(true);

@@ -15,16 +15,17 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Sends replies, with the headers that every response has, and compressed where the client accepts that. */
+/** Sends replies, with the security and CORS headers, and compressed where the client accepts that. */
 final class ReplyWriter {
     private static final int FILE_BUFFER_BYTES = 8_192;
-    private static final List<HttpField> ALWAYS = List.of(
+    private static final HttpField NO_SNIFFING = new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
+    /** Browsers ignore these on scripts and style sheets, where they would add 10 kB to the page's first load. */
+    private static final List<HttpField> POLICIES = List.of(
             new PreEncodedHttpField(
                     "Content-Security-Policy",
                     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' http:; "
                             + "connect-src 'self' http:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
                             + "require-trusted-types-for 'script'"),
-            new PreEncodedHttpField("X-Content-Type-Options", "nosniff"),
             new PreEncodedHttpField("Referrer-Policy", "no-referrer"),
             new PreEncodedHttpField("Access-Control-Allow-Origin", "*"),
             new PreEncodedHttpField("Access-Control-Expose-Headers", "Retry-After"));
@@ -60,7 +61,11 @@ final class ReplyWriter {
     private static HttpFields.Mutable writeHead(Reply reply, Response response) {
         response.setStatus(reply.status());
         HttpFields.Mutable headers = response.getHeaders();
-        ALWAYS.forEach(headers::put);
+        headers.put(NO_SNIFFING);
+        String type = reply.headers().getOrDefault("Content-Type", "");
+        if (!type.startsWith("text/javascript") && !type.startsWith("text/css")) {
+            POLICIES.forEach(headers::put);
+        }
         reply.headers().forEach(headers::put);
         return headers;
     }

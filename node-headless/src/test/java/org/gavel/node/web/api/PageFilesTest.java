@@ -32,6 +32,7 @@ class PageFilesTest {
             Phone.Answer index = server.stranger.get("/");
             assertThat(index.text()).contains("/assets/" + page.version() + "/").doesNotContain("{{version}}");
             assertThat(index.header("Cache-Control")).isEqualTo("max-age=86400");
+            assertThat(index.header("Content-Security-Policy")).startsWith("default-src 'none'; script-src 'self';");
             for (String name : page.names()) {
                 assertThat(server.stranger.get("/assets/" + page.version() + "/" + name).header("Cache-Control"))
                         .contains("immutable");
