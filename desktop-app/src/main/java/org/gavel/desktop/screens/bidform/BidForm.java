@@ -295,7 +295,8 @@ public final class BidForm extends VBox {
         buyNow.setDisable(!model.canBuyNow());
         Visibility.show(purchase != null, buyNow);
         ownMaximum.setText(model.ownMaximum());
-        Visibility.show(!ownMaximum.getText().isEmpty(), ownMaximum);
+        // A question needs the room in a small window.
+        Visibility.show(!ownMaximum.getText().isEmpty() && model.question() == null, ownMaximum);
         Visibility.show(buyNow.isVisible() || ownMaximum.isVisible(), extras);
     }
 

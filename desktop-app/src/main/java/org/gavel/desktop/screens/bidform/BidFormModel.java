@@ -126,10 +126,15 @@ public final class BidFormModel {
     /** A maximum that places no bid has no event, and the fate of a purchase shows in the item's status. */
     private void settleFromStanding() {
         if (offer.kind() == BidKind.MAXIMUM && isOwnMaximum(offer.cents())) {
-            settled(true, "Your " + offer.phrase(standing.money()) + " is set");
+            settled(true, acceptance());
         } else if (!isOpen()) {
             become(Phase.EDITING, "");
         }
+    }
+
+    /** The amount of a maximum has a line of its own in the form. */
+    private String acceptance() {
+        return "Your " + (offer.kind() == BidKind.MAXIMUM ? "maximum" : offer.phrase(standing.money())) + " was accepted";
     }
 
     private boolean isOwnMaximum(long cents) {
@@ -318,10 +323,7 @@ public final class BidFormModel {
     public void answered(BidResult result) {
         if (result.accepted()) {
             boolean outbid = !result.outcome().leader().isEmpty() && !result.winning();
-            String accepted = offer.kind() == BidKind.MAXIMUM ? " is set" : " was accepted";
-            become(
-                    outbid ? Phase.OUTBID : Phase.ACCEPTED,
-                    outbid ? offer.outbidAtOnce(standing.money()) : "Your " + offer.phrase(standing.money()) + accepted);
+            become(outbid ? Phase.OUTBID : Phase.ACCEPTED, outbid ? offer.outbidAtOnce(standing.money()) : acceptance());
             acceptedCents = result.seq() > 0 ? offer.cents() : -1;
             suggested = true;
         } else {

@@ -62,12 +62,17 @@ public final class LedgerFiles {
 
     private void paddleCards(Ledger ledger, Path file) {
         Optional<WebLinks> links = desk.phones().get().links();
-        if (desk.readOnly() || links.isEmpty()) {
-            writeCards(file, CardPage.ofPaddles(desk.house(), title(ledger), PaddleCards.of(ledger), Optional.empty()));
+        List<PaddleCards.Card> cards = PaddleCards.of(ledger);
+        Runnable write = () -> writeCards(file, CardPage.ofPaddles(desk.house(), title(ledger), cards, links));
+        if (links.isEmpty()) {
+            write.run();
+        } else if (desk.readOnly()) {
+            writePage(
+                    file,
+                    PaddleCards.html(title(ledger), cards),
+                    List.of("the cards have no QR codes, because this app is read-only"));
         } else {
-            desk.feeds()
-                    .withName(() -> writeCards(
-                            file, CardPage.ofPaddles(desk.house(), title(ledger), PaddleCards.of(ledger), links)));
+            desk.feeds().withName(write);
         }
     }
 

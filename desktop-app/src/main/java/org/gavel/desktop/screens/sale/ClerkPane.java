@@ -257,8 +257,7 @@ final class ClerkPane extends HBox implements SaleTab {
                                                         + row.lot().title())
                                                 .toList()));
         List<String> lines = sale.events().stream()
-                .map(event -> LotText.describe(event, sale))
-                .filter(text -> !text.isEmpty())
+                .flatMap(event -> LotText.describe(event, sale).lines())
                 .toList();
         if (!lines.equals(eventLog.getItems())) {
             eventLog.getItems().setAll(lines);

@@ -1,7 +1,8 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.node.text.Durations;
@@ -48,7 +49,7 @@ final class LotText {
         Outcome outcome = event.outcome();
         String lot = outcome.lot();
         return switch (event.type()) {
-            case "bid" -> lot + ": " + bid(event, sale);
+            case "bid" -> bids(outcome, sale);
             case "sold" ->
                 lot + " sold for " + sale.money().format(outcome.priceCents()) + " to "
                         + PlainText.line(outcome.leaderName());
@@ -73,12 +74,14 @@ final class LotText {
         return outcome.reason() == null ? "" : ": " + PlainText.line(outcome.reason());
     }
 
-    /** Formats a bid as its amount, paddle and name, for example "45.00 17 Anna", after the bid that it has beaten. */
-    static String bid(AuctionEvent event, SaleModel sale) {
-        return event.outcome().placedBids().stream()
-                .map(bid -> BidOrigin.of(bid, event.outcome())
-                        .addTo(sale.money().format(bid.amountCents()) + "  " + bidderLabel(bid, sale)))
-                .collect(Collectors.joining(", then "));
+    /** Formats the bids of an event, newest first and one to a line, for example "12: 45.00 17 Anna". */
+    private static String bids(Outcome outcome, SaleModel sale) {
+        Deque<String> lines = new ArrayDeque<>();
+        for (PlacedBid bid : outcome.placedBids()) {
+            String text = sale.money().format(bid.amountCents()) + "  " + bidderLabel(bid, sale);
+            lines.addFirst(outcome.lot() + ": " + BidOrigin.of(bid, outcome).addTo(text));
+        }
+        return String.join("\n", lines);
     }
 
     static String bidderLabel(PlacedBid bid, SaleModel sale) {

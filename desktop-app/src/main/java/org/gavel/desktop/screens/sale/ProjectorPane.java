@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.image.Image;
@@ -23,11 +24,11 @@ final class ProjectorPane extends VBox {
     /** The style class that enlarges the text when there is no picture. */
     private static final String NO_PICTURE = "alone";
 
+    private static final PseudoClass WITH_CODE = PseudoClass.getPseudoClass("with-code");
     private static final double PICTURE_SHARE = 0.42;
     private static final double PICTURE_SHARE_BESIDE_CODE = 0.27;
     /**
-     * The side of the QR code as a share of the height. By the usual rule of ten times a code's width, it scans from
-     * 9 m on a screen that is 2 m high, and from 13 m before the sale starts.
+     * The side of the QR code as a share of the height. A phone scans a code from about ten times its width.
      */
     private static final double CODE_SHARE = 0.45;
 
@@ -92,6 +93,7 @@ final class ProjectorPane extends VBox {
     void show(SaleModel sale, PhoneStatus phones, long nowMs) {
         String saleId = sale.info().saleId();
         code.show(sale.isOver() ? PhoneStatus.SEARCHING : phones, saleId);
+        pseudoClassStateChanged(WITH_CODE, code.isVisible());
         double share = sale.info().state().equals("prepared") ? CODE_SHARE_BEFORE_START : CODE_SHARE;
         code.setSide(Math.floor(share * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
         frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));

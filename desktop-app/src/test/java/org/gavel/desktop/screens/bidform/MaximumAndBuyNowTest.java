@@ -40,7 +40,7 @@ class MaximumAndBuyNowTest {
         answer("me");
         market(21_00, true, 50_00L, null);
 
-        assertThat(form.message()).isEqualTo("Your maximum of €50 is set.");
+        assertThat(form.message()).isEqualTo("Your maximum was accepted.");
         assertThat(form.ownMaximum()).isEqualTo("Your maximum is €50");
         assertThat(form.canSubmit()).isFalse();
     }
@@ -111,7 +111,7 @@ class MaximumAndBuyNowTest {
 
         market(21_00, true, 50_00L, null);
 
-        assertThat(form.message()).isEqualTo("Your maximum of €50 is set.");
+        assertThat(form.message()).isEqualTo("Your maximum was accepted.");
     }
 
     @Test
