@@ -9,7 +9,7 @@ import org.gavel.protocol.client.RefusedException;
 
 /**
  * Tells the ring where this node serves phones, whenever the directory lacks that address. This covers the start, a new
- * address, a node that was evicted and came back, and a cluster that was founded anew.
+ * address, a node that was evicted and came back, and a cluster that was bootstrapped again.
  */
 final class Announcer {
     /** The directory needs a moment to show an announcement, and a node that is not a member yet is refused. */

@@ -50,8 +50,8 @@ final class WebSession implements AutoCloseable {
         model = LiveModel.start(client);
         announcer = new Announcer(url, () -> client.announceWebAddress(node, url));
         String joinCode = JoinCode.of(settings.admission().key());
-        routes.addAll(
-                new WebApi(model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused).routes());
+        WebApi api = new WebApi(model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused);
+        routes.addAll(api.routes());
         pictures = WebPictures.open(dataFolder, client, model::directory, () -> url);
         routes.addAll(pictures.routes());
     }

@@ -59,7 +59,8 @@ class WebNodeIT {
     }
 
     private List<String> awaitUrls(int count) throws Exception {
-        Polling.until("the web addresses are printed", () -> read("out").matches("(?s)(.*?" + WEB + "\\S+\\R){" + count + "}"));
+        String expected = "(?s)(.*?" + WEB + "\\S+\\R){" + count + "}";
+        Polling.until("the web addresses are printed", () -> read("out").matches(expected));
         return read("out")
                 .lines()
                 .filter(line -> line.startsWith(WEB))

@@ -13,7 +13,7 @@ import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.seal.JoinCode;
 
-/** Checks tokens and join codes, and slows down whoever guesses them. */
+/** Checks tokens and join codes, and slows down clients that guess them. */
 final class Credentials {
     private static final String JOIN_CODE = "Gavel-Join-Code";
     private static final String AUTHORIZATION = "Authorization";

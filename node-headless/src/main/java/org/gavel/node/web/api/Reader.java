@@ -13,7 +13,7 @@ import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.SaleView;
 
 /**
- * Remembers what one event stream has been told, and sends it the difference to the present. There is no queue, so a
+ * Remembers what one event stream has received, and sends it the difference to the present. There is no queue, so a
  * slow reader simply gets larger differences less often. Only the streams' thread uses a reader once it is added.
  */
 final class Reader {
@@ -30,7 +30,7 @@ final class Reader {
     private Account sentAccount;
     private boolean accountDue;
     private boolean beatDue = true;
-    /** Says where {@link #catchUp} goes on after a wait, so that one busy sale cannot crowd out the rest. */
+    /** Says where {@link #catchUp} resumes after a wait, so that one busy sale cannot crowd out the rest. */
     private int step;
 
     /** Is the guest whose token opened a stream. */

@@ -116,25 +116,25 @@ final class Streams implements WebModel.Listener {
             changedPaddles = new HashSet<>();
             beatDue = false;
         }
-        boolean refounded = isRefounded();
+        boolean newInstance = isNewInstance();
         for (Reader reader : all) {
-            serve(reader, round, refounded);
+            serve(reader, round, newInstance);
         }
         if (round.hasPutOff()) {
             planRound();
         }
     }
 
-    /** In a cluster that is founded anew, seqs start again and paddles belong to other guests. */
-    private boolean isRefounded() {
+    /** In a cluster that is bootstrapped again, seqs start again and paddles belong to other guests. */
+    private boolean isNewInstance() {
         String previous = instance;
         instance = model.event().instance();
         return !previous.isEmpty() && !previous.equals(instance);
     }
 
-    private void serve(Reader reader, Round round, boolean refounded) {
+    private void serve(Reader reader, Round round, boolean newInstance) {
         try {
-            if (refounded) {
+            if (newInstance) {
                 reader.sink().close();
             } else {
                 reader.catchUp(round);

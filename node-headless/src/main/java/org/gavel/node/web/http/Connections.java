@@ -49,7 +49,7 @@ final class Connections implements Connection.Listener {
         return true;
     }
 
-    /** Browsers keep up to six connections open for later. This closes one, of the given address unless that is null. */
+    /** Closes a connection that a browser has kept open for later, of the given address unless that is null. */
     private boolean closeLongestIdle(InetAddress address) {
         Optional<Client> longest = clients.values().stream()
                 .filter(client -> !client.surplus && (address == null || client.address.equals(address)))

@@ -54,7 +54,7 @@ public record Limits(
     static final int SMALL_BYTES = 4_096;
     /** A large body gets more time to arrive, at this rate, which is that of a poor Wi-Fi. */
     static final int UPLOAD_BYTES_PER_SECOND = 20_000;
-    /** This many connections above the limits are told so with a 429. Further ones are closed at once. */
+    /** This many connections above the limits receive a 429. Further ones are closed at once. */
     static final int SURPLUS_CONNECTIONS = 100;
     /** A connection without a request is closed after this time. */
     static final long IDLE_MS = 60_000;

@@ -157,7 +157,7 @@ class GuestRoutesTest {
     }
 
     @Test
-    void shouldEndStreamsWhenTheClusterIsFoundedAnew() throws Exception {
+    void shouldEndStreamsWhenTheClusterIsBootstrappedAgain() throws Exception {
         server = new ApiServer("", Limits.STANDARD);
         try (EventStream stream = server.guest.with("Accept-Encoding", "gzip").events(API + "/events")) {
             stream.await("beat");
