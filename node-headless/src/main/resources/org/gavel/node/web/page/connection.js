@@ -12,7 +12,7 @@ const POOR_BEATS_MAX = 3;
 export class Connection {
   /** @type {AbortController | undefined} */
   #run;
-  #trustedUntilMs = 0;
+  #trustedUntilMs = Infinity;
   #failures = 0;
   #instance = "";
   #page;
@@ -38,11 +38,11 @@ export class Connection {
 
   /** Loads the whole state again and follows its changes. */
   async restart() {
-    const { servers, session } = this.#page;
-    this.stop();
+    const { servers, session, sales } = this.#page;
+this.stop();
     const { signal } = (this.#run = new AbortController());
-    this.#trustedUntilMs = performance.now() + GRACE_MS;
-    this.#failures = 0;
+    this.#trustedUntilMs = performance.now() + (sales.isLoaded ? GRACE_MS : SILENCE_MAX_MS);
+this.#failures = 0;
     servers.reconsider();
     for (let resumes = false; !signal.aborted;) {
       const server = await servers.choose();

@@ -24,8 +24,8 @@ export class ListView {
   #showsEnded = false;
   /** @type {{current: Lot[], ended: Lot[]}} The lots in the order in which they are shown. */
   #shown = { current: [], ended: [] };
-  /** @type {string | undefined} */
-  #scope;
+  /** The sale that the guest's link names comes first. */
+#firstSale = "";
   #choices = "";
   /** @type {Map<string, HTMLElement>} */
   #headings = new Map();
@@ -46,7 +46,7 @@ export class ListView {
       this.#limit = PAGE_ROWS;
     });
     byId("search").onkeydown = ({ key }) => { if (key === "Enter") byId("search").blur(); };
-    byId("scope").onchange = () => page.router.go({ sale: inputById("scope").value }, true);
+    byId("scope").onchange = () => this.render(true);
     byId("ended-toggle").onclick = change(() => (this.#showsEnded = !this.#showsEnded));
     const showMore = () => {
       this.#limit += PAGE_ROWS;
@@ -61,33 +61,31 @@ export class ListView {
     }
   }
 
-  /** The sale that the list is limited to, if any. */
-  get scope() {
-    return this.#scope;
-  }
+  
 
   /** @param {boolean} isAsked whether the guest has asked for another list */
   render(isAsked) {
     const { sales, router, touch } = this.#page;
-    const all = [...sales.byId.values()];
-    const chosen = sales.byId.get(router.route.sale ?? "");
+    this.#firstSale = router.route.sale ?? this.#firstSale;
+const isFirst = (/** @type {Sale} */ sale) => Number(sale.saleId === this.#firstSale);
+const all = [...sales.byId.values()].sort((a, b) => isFirst(b) - isFirst(a));
+const chosen = sales.byId.get(inputById("scope").value);
     const inScope = (/** @type {Sale} */ sale) =>
       !chosen || sale === chosen || (sale.way === "single" && chosen.way === "single");
     const groups = new Set(all.filter(inScope).map(groupName));
-    const isNewScope = chosen?.saleId !== this.#scope;
-    this.#scope = chosen?.saleId;
+    
     this.#renderChoices(all, chosen);
-    const lots = sales.lots.filter((lot) => inScope(lot.sale));
+    const lots = all.filter(inScope).flatMap((sale) => [...sale.lots.values()]);
     const lists = filterLots(sales, lots, this.#search);
     for (const filter in lists) {
       setAttribute(byId("filter-" + filter), "aria-pressed", filter === this.#filter);
       setText(byId("count-" + filter), String(lists[filter].current.length + lists[filter].ended.length));
     }
-    show(byId("list-tools"), sales.lots.length || all.length > 1);
+    show(byId("list-tools"), lots.length || all.length > 1);
 
     // Rows come, go and change places only while the guest's fingers rest, and the rows in sight stay where they are.
     const wasEmpty = !this.#shown.current.length && !this.#shown.ended.length;
-    const rearranges = isAsked || isNewScope || wasEmpty || !touch.isRecent;
+    const rearranges = isAsked ||  wasEmpty || !touch.isRecent;
     const anchor = !isAsked && rearranges && scrollY > 0 && this.#anchor(lists[this.#filter].current);
     const anchorTop = anchor ? anchor.getBoundingClientRect().top : 0;
     if (rearranges) {

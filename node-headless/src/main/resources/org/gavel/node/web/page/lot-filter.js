@@ -50,10 +50,10 @@ export function filterLots(sales, lots, search) {
     current: some.filter((lot) => !isOver(lot)),
     ended: some.filter(isOver),
   });
-  const soon = found.filter((lot) => isEndingSoon(sales, lot)).map((lot) => ({ lot, ms: sales.leftMs(lot) }));
+  const soon = found.filter((lot) => isEndingSoon(sales, lot)).map((lot) => ({ lot, ms: lot.endsAtMs ? sales.leftMs(lot) : 0 }));
   return {
     all: split(found),
     mine: split(found.filter((lot) => sales.standing(lot))),
-    soon: split(soon.sort((a, b) => Math.round((a.ms - b.ms) / 1000) || 0).map(({ lot }) => lot)),
+    soon: split(soon.sort((a, b) => Math.round((a.ms - b.ms) / 1000)).map(({ lot }) => lot)),
   };
 }

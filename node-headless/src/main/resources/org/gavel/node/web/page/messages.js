@@ -5,7 +5,7 @@ import { linkTo } from "./router.js";
 import { lotKey } from "./sales.js";
 import { answerMessage, bidName, BLOCKED, standingMessage } from "./wording.js";
 
-/** A confirmation goes away by itself. Bad news and wins stay until they are dismissed. */
+/** A confirmation goes away by itself. Wins, and news that calls for action, stay until they are dismissed. */
 const BRIEF_MS = 6000;
 const CATCH_UP_MS = 1500;
 const SLOW_BID_MS = 1500;
@@ -34,7 +34,7 @@ export class Messages {
    * @param {string} key the lot that the message is about
    */
   add(message, key = "") {
-    const isBrief = message.tone === "good" && message.standing !== "won";
+    const isBrief = message.tone === "plain" || (message.tone === "good" && message.standing !== "won");
     this.#messages.delete(key);
     this.#messages.set(key, { ...message, untilMs: isBrief ? performance.now() + BRIEF_MS : Infinity });
     this.announce(`${message.title}. ${message.text ?? ""}`);
@@ -93,7 +93,7 @@ export class Messages {
     this.#renderStale(outbox.bids.find(isStale));
 
     const [key, message] = [...this.#messages].pop() ?? [""];
-    show(byId("message"), message);
+show(byId("message"), message);
     if (!message) return;
     const lot = lots.get(key);
     const isElsewhere = lot && (router.route.lot !== lot.lot || router.route.sale !== lot.sale.saleId);
@@ -101,7 +101,7 @@ export class Messages {
     setText(byId("message-title"), message.title);
     setText(byId("message-text"), message.text);
     setText(byId("message-action"), isElsewhere && (sales.standing(lot) === "outbid" ? "Bid again" : "View"));
-    byId("message-action").onclick = () => lot && router.go(linkTo(lot));
+    byId("message-action").onclick = () => { this.#messages.delete(key); if (lot) router.go(linkTo(lot)); };
     byId("message-close").onclick = () => {
       this.#messages.delete(key);
       this.#page.render();
@@ -113,7 +113,7 @@ export class Messages {
     const { sales, outbox } = this.#page;
     const pending = outbox.pendingOn(lot);
     // The answer to the guest's own bid says what became of it.
-    if (pending && !isStale(pending)) return this.#messages.delete(lot.key);
+    if (pending && !isStale(pending)) { this.#messages.delete(lot.key); return; }
     const before = this.#standings.get(lot.key);
     const standing = sales.standing(lot);
     const shown = this.#messages.get(lot.key);
@@ -122,7 +122,7 @@ export class Messages {
     // The price moves on while the message is shown.
     else if (shown && message && shown.title === message.title) shown.text = message.text;
     if (message && before && before !== standing) this.add(message, lot.key);
-    return this.#standings.set(lot.key, standing);
+    this.#standings.set(lot.key, standing);
   }
 
   /** @param {PendingBid | undefined} bid */

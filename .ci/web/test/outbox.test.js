@@ -1,0 +1,60 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { setImmediate as settle } from "node:timers/promises";
+import { isStale, Outbox } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/outbox.js";
+import { Store } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/store.js";
+
+const LOT = { lot: "1", title: "Clock", sale: { saleId: "s" } };
+
+/** Opens a tab whose server gives these statuses in turn, and then no answer at all. */
+function openTab(store, statuses, token = "token") {
+  const keys = [];
+  const answers = [];
+  const request = (path, { key }) => {
+    keys.push(key);
+    return statuses.length ? { status: statuses.shift(), body: {} } : new Promise(() => {});
+  };
+  const page = { servers: { choose() {}, request }, session: { guest: { token } } };
+  const outbox = new Outbox(store, page, (bid) => answers.push(bid.cents));
+  outbox.resume();
+  return { outbox, keys, answers };
+}
+
+/** Starts virtual time, and returns a store in a browser that forbids storage. */
+function prepare(context) {
+  context.mock.timers.enable({ apis: ["setTimeout", "Date"] });
+  return new Store(() => { throw new Error("Storage is forbidden."); });
+}
+
+test("a bid is repeated with one key until it is answered", async (context) => {
+  const { outbox, keys, answers } = openTab(prepare(context), [0, 503, 429, 200]);
+  outbox.place(LOT, "amountCents", 500);
+  outbox.place(LOT, "amountCents", 600);
+  for (let i = 0; i < 6; i++) {
+    await settle();
+    context.mock.timers.tick(1000);
+  }
+  assert.deepEqual([keys.length, new Set(keys).size, answers, outbox.bids], [4, 1, [500], []]);
+});
+
+test("a reload repeats the bid with its key, but not for another guest", async (context) => {
+  const store = prepare(context);
+  const first = openTab(store, []);
+  first.outbox.place(LOT, "amountCents", 500);
+  const stranger = openTab(store, [200], "other");
+  const second = openTab(store, [200]);
+  await settle();
+  assert.deepEqual([second.keys, second.answers, stranger.keys], [first.keys, [500], []]);
+});
+
+test("an old bid is sent again only when the guest says so", async (context) => {
+  const { outbox, keys, answers } = openTab(prepare(context), [0, 200]);
+  outbox.place(LOT, "amountCents", 500);
+  await settle();
+  context.mock.timers.tick(600_000);
+  await settle();
+  assert.deepEqual([keys.length, outbox.bids.map(isStale)], [1, [true]]);
+  outbox.repeat(outbox.bids[0]);
+  await settle();
+  assert.deepEqual([keys, answers], [[keys[0], keys[0]], [500]]);
+});

@@ -1,0 +1,87 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { filterLots, searchFor } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/lot-filter.js";
+import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
+import { answerMessage, risks } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/wording.js";
+
+const SALE = { saleId: "s", way: "silent", state: "running", currency: "€", seq: 1, timeMs: 0, clockRunning: true };
+const LOT = { lot: "1", state: "open", priceCents: 5000, minimumCents: 5500, confirmAboveCents: 55000, bids: 1 };
+const BID = { title: "Clock", kind: "amountCents", cents: 5500, money: SALE };
+
+function salesOf(lots, now = () => 0) {
+  const sales = new Sales(now);
+  sales.apply({ ...SALE, complete: true, lots: lots.map((lot) => ({ ...LOT, title: "Clock", ...lot })) });
+  sales.setMe({ paddle: 23, lots: [{ saleId: "s", lot: "1", maximumCents: 8000 }] });
+  return sales;
+}
+
+test("a change keeps the lot's text and drops an offer that has ended", () => {
+  const sales = salesOf([{ picture: "p", buyNowCents: 9000 }]);
+  sales.apply({ ...SALE, lots: [LOT] });
+  const { title, picture, buyNowCents } = sales.find("s", "1");
+  assert.deepEqual([title, picture, buyNowCents], ["Clock", "p", undefined]);
+});
+
+test("changes to an unknown sale are refused", () => {
+  assert.equal(salesOf([]).apply({ ...SALE, saleId: "other", lots: [LOT] }), false);
+});
+
+test("the time left follows the sale's clock and stops with it", () => {
+  let nowMs = 500_000;
+  const sales = salesOf([{ endsAtMs: 60_000 }], () => nowMs);
+  nowMs += 10_000;
+  assert.equal(sales.leftMs(sales.lots[0]), 50_000);
+  sales.setClock({ ...SALE, timeMs: 11_000, clockRunning: false });
+  nowMs += 30_000;
+  assert.equal(sales.leftMs(sales.lots[0]), 49_000);
+});
+
+test("the guest's standing follows the lot, and a beaten maximum is not shown", () => {
+  const cases = [
+    [{ paddle: 23 }, "winning", 8000],
+    [{ paddle: 23, reserveMet: false }, "reserve", 8000],
+    [{ paddle: 8 }, "outbid", 0],
+    [{ paddle: 23, state: "sold" }, "won", 0],
+    [{ paddle: 8, state: "sold" }, "lost", 0],
+    [{ paddle: 23, state: "passed" }, "unsold", 0],
+    [{ bids: 0 }, "", 0],
+    [{ lot: "2", paddle: 8 }, "", 0],
+  ];
+  for (const [lot, ...expected] of cases) {
+    const sales = salesOf([lot]);
+    assert.deepEqual([sales.standing(sales.lots[0]), sales.maximumCents(sales.lots[0])], expected);
+  }
+});
+
+test("the search ignores case and accents, and puts an exact lot number first", () => {
+  const sales = salesOf([{ lot: "12", title: "Crème brûlée" }, { lot: "2" }]);
+  const find = (query) => filterLots(sales, sales.lots, searchFor(query)).all.current.map((lot) => lot.lot);
+  assert.deepEqual(find("BRULEE creme"), ["12"]);
+  assert.deepEqual(find("lot 2"), ["2", "12"]);
+});
+
+test("lots that end soon are listed by their end", () => {
+  const sales = salesOf([200_000, 900_000, 100_000].map((endsAtMs, index) => ({ lot: String(index), endsAtMs })));
+  assert.deepEqual(filterLots(sales, sales.lots, searchFor("")).soon.current.map((lot) => lot.lot), ["2", "0"]);
+});
+
+test("a guest is asked before outbidding themselves and above the server's limit", () => {
+  const [lot] = salesOf([{}]).lots;
+  assert.deepEqual(risks(lot, 55000, false), []);
+  assert.deepEqual(risks(lot, 55100, true), [
+    "You are already the high bidder at €50. This raises your own bid.",
+    "€551 is more than ten times the asking price of €55.",
+  ]);
+});
+
+test("a rejection is worded from its code, or else from the server's sentence", () => {
+  const text = (answer) => answerMessage(BID, { result: "rejected", ...answer }).text;
+  assert.equal(text({ reasonCode: "bid-too-low", minimumCents: 6000 }), "Someone else was quicker. Bid at least €60.");
+  assert.equal(text({ reasonCode: "new-rule", reason: "a new rule forbids it" }), "A new rule forbids it.");
+});
+
+test("being outbid at once differs from being outbid later", () => {
+  const [lot] = salesOf([{ paddle: 8 }]).lots;
+  const title = (winning) => answerMessage(BID, { result: "accepted", winning }, lot, "outbid").title;
+  assert.deepEqual([title(false), title(true)], ["Outbid at once on Clock", "Outbid on Clock"]);
+});
