@@ -4,19 +4,52 @@ import { formatMoney, parseMoney } from "../../../node-headless/src/main/resourc
 
 test("amounts are read as people type them", () => {
   const typed = {
-    "12": 1200, "12,50": 1250, "12.5": 1250, ",5": 50, "€40": 4000, "40 €": 4000, "40 Euro": 4000, "40,-": 4000,
-    "Fr.50": 5000, "1 200": 120000, "1’200.50": 120050, "1.200,50": 120050, "1,200,000": 120000000,
-    "12,50,000": 125000000, "١٢٫٥": 1250, "۴۰": 4000, "４０．５": 4050, "४०": 4000, "\u200f40": 4000,
+    12: 1200,
+    "12,50": 1250,
+    12.5: 1250,
+    ",5": 50,
+    "€40": 4000,
+    "40 €": 4000,
+    "40 Euro": 4000,
+    "40,-": 4000,
+    "Fr.50": 5000,
+    "1 200": 120000,
+    "1’200.50": 120050,
+    "1.200,50": 120050,
+    "1,200,000": 120000000,
+    "12,50,000": 125000000,
+    "١٢٫٥": 1250,
+    "۴۰": 4000,
+    "４０．５": 4050,
+    "४०": 4000,
+    "\u200f40": 4000,
   };
-  for (const [text, cents] of Object.entries(typed)) assert.deepEqual(parseMoney(text), { cents, ambiguous: false }, text);
+  for (const [text, cents] of Object.entries(typed))
+    assert.deepEqual(parseMoney(text), { cents, ambiguous: false }, text);
 });
 
 test("three digits after one separator are read as thousands and marked for a question", () => {
-  for (const text of ["1.200", "1,200", "€1,200"]) assert.deepEqual(parseMoney(text), { cents: 120000, ambiguous: true });
+  for (const text of ["1.200", "1,200", "€1,200"])
+    assert.deepEqual(parseMoney(text), { cents: 120000, ambiguous: true });
 });
 
 test("text that may mean another amount is refused", () => {
-  const typed = ["", "€", "-5", "+5", "5k", "50 ct", "50¢", "1e3", "12.", "0.125", "1.200.50", "12 50", "5²", "9".repeat(15)];
+  const typed = [
+    "",
+    "€",
+    "-5",
+    "+5",
+    "5k",
+    "50 ct",
+    "50¢",
+    "1e3",
+    "12.",
+    "0.125",
+    "1.200.50",
+    "12 50",
+    "5²",
+    "9".repeat(15),
+  ];
   for (const text of typed) assert.ok(parseMoney(text).error, text);
 });
 

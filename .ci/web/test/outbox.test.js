@@ -23,7 +23,9 @@ function openTab(store, statuses, token = "token") {
 /** Starts virtual time, and returns a store in a browser that forbids storage. */
 function prepare(context) {
   context.mock.timers.enable({ apis: ["setTimeout", "Date"] });
-  return new Store(() => { throw new Error("Storage is forbidden."); });
+  return new Store(() => {
+    throw new Error("Storage is forbidden.");
+  });
 }
 
 test("a bid is repeated with one key until it is answered", async (context) => {

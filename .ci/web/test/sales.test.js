@@ -62,7 +62,10 @@ test("the search ignores case and accents, and puts an exact lot number first", 
 
 test("lots that end soon are listed by their end", () => {
   const sales = salesOf([200_000, 900_000, 100_000].map((endsAtMs, index) => ({ lot: String(index), endsAtMs })));
-  assert.deepEqual(filterLots(sales, sales.lots, searchFor("")).soon.current.map((lot) => lot.lot), ["2", "0"]);
+  assert.deepEqual(
+    filterLots(sales, sales.lots, searchFor("")).soon.current.map((lot) => lot.lot),
+    ["2", "0"],
+  );
 });
 
 test("a guest is asked before outbidding themselves and above the server's limit", () => {

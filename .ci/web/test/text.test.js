@@ -10,7 +10,12 @@ test("users' text cannot reorder its surroundings", () => {
 });
 
 test("a countdown rounds up, and leaves out seconds from an hour on", () => {
-  assert.deepEqual([1, 108_000, 3_660_000, 3 * 86_400_000].map(formatDuration), ["0:01", "1:48", "1 h 1 min", "3 days"]);
+  assert.deepEqual([1, 108_000, 3_660_000, 3 * 86_400_000].map(formatDuration), [
+    "0:01",
+    "1:48",
+    "1 h 1 min",
+    "3 days",
+  ]);
 });
 
 test("a link keeps any lot number", () => {
@@ -20,12 +25,17 @@ test("a link keeps any lot number", () => {
 });
 
 test("events are the same wherever the stream is cut", () => {
-  const bytes = new TextEncoder().encode(': hello\n\nevent: sale\nid: 7\ndata: {"title":"Café"}\n\nevent:beat\ndata:{}\n\n');
+  const bytes = new TextEncoder().encode(
+    ': hello\n\nevent: sale\nid: 7\ndata: {"title":"Café"}\n\nevent:beat\ndata:{}\n\n',
+  );
   for (let cut = 0; cut < bytes.length; cut++) {
     const parser = new EventParser();
-    assert.deepEqual([...parser.push(bytes.slice(0, cut)), ...parser.push(bytes.slice(cut))], [
-      { type: "sale", data: { title: "Café" } },
-      { type: "beat", data: {} },
-    ]);
+    assert.deepEqual(
+      [...parser.push(bytes.slice(0, cut)), ...parser.push(bytes.slice(cut))],
+      [
+        { type: "sale", data: { title: "Café" } },
+        { type: "beat", data: {} },
+      ],
+    );
   }
 });

@@ -39,10 +39,10 @@ export class Connection {
   /** Loads the whole state again and follows its changes. */
   async restart() {
     const { servers, session, sales } = this.#page;
-this.stop();
+    this.stop();
     const { signal } = (this.#run = new AbortController());
     this.#trustedUntilMs = performance.now() + (sales.isLoaded ? GRACE_MS : SILENCE_MAX_MS);
-this.#failures = 0;
+    this.#failures = 0;
     servers.reconsider();
     for (let resumes = false; !signal.aborted;) {
       const server = await servers.choose();

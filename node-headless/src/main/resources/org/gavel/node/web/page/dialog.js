@@ -33,7 +33,9 @@ export class Dialog {
       this.render();
     };
     byId("dialog-no").onclick = () => this.#finish(false);
-    byId("dialog").onclick = ({ target, currentTarget }) => { if (target === currentTarget && !touch.isHeld) this.#finish(false); };
+    byId("dialog").onclick = ({ target, currentTarget }) => {
+      if (target === currentTarget && !touch.isHeld) this.#finish(false);
+    };
     addEventListener("keydown", (event) => {
       if (!this.isOpen) return;
       if (event.key === "Escape") this.#finish(false);

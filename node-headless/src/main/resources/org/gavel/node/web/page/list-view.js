@@ -25,7 +25,7 @@ export class ListView {
   /** @type {{current: Lot[], ended: Lot[]}} The lots in the order in which they are shown. */
   #shown = { current: [], ended: [] };
   /** The sale that the guest's link names comes first. */
-#firstSale = "";
+  #firstSale = "";
   #choices = "";
   /** @type {Map<string, HTMLElement>} */
   #headings = new Map();
@@ -45,7 +45,9 @@ export class ListView {
       this.#search = searchFor(inputById("search").value);
       this.#limit = PAGE_ROWS;
     });
-    byId("search").onkeydown = ({ key }) => { if (key === "Enter") byId("search").blur(); };
+    byId("search").onkeydown = ({ key }) => {
+      if (key === "Enter") byId("search").blur();
+    };
     byId("scope").onchange = () => this.render(true);
     byId("ended-toggle").onclick = change(() => (this.#showsEnded = !this.#showsEnded));
     const showMore = () => {
@@ -61,19 +63,17 @@ export class ListView {
     }
   }
 
-  
-
   /** @param {boolean} isAsked whether the guest has asked for another list */
   render(isAsked) {
     const { sales, router, touch } = this.#page;
     this.#firstSale = router.route.sale ?? this.#firstSale;
-const isFirst = (/** @type {Sale} */ sale) => Number(sale.saleId === this.#firstSale);
-const all = [...sales.byId.values()].sort((a, b) => isFirst(b) - isFirst(a));
-const chosen = sales.byId.get(inputById("scope").value);
+    const isFirst = (/** @type {Sale} */ sale) => Number(sale.saleId === this.#firstSale);
+    const all = [...sales.byId.values()].sort((a, b) => isFirst(b) - isFirst(a));
+    const chosen = sales.byId.get(inputById("scope").value);
     const inScope = (/** @type {Sale} */ sale) =>
       !chosen || sale === chosen || (sale.way === "single" && chosen.way === "single");
     const groups = new Set(all.filter(inScope).map(groupName));
-    
+
     this.#renderChoices(all, chosen);
     const lots = all.filter(inScope).flatMap((sale) => [...sale.lots.values()]);
     const lists = filterLots(sales, lots, this.#search);
@@ -85,7 +85,7 @@ const chosen = sales.byId.get(inputById("scope").value);
 
     // Rows come, go and change places only while the guest's fingers rest, and the rows in sight stay where they are.
     const wasEmpty = !this.#shown.current.length && !this.#shown.ended.length;
-    const rearranges = isAsked ||  wasEmpty || !touch.isRecent;
+    const rearranges = isAsked || wasEmpty || !touch.isRecent;
     const anchor = !isAsked && rearranges && scrollY > 0 && this.#anchor(lists[this.#filter].current);
     const anchorTop = anchor ? anchor.getBoundingClientRect().top : 0;
     if (rearranges) {

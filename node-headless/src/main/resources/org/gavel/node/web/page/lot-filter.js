@@ -50,7 +50,9 @@ export function filterLots(sales, lots, search) {
     current: some.filter((lot) => !isOver(lot)),
     ended: some.filter(isOver),
   });
-  const soon = found.filter((lot) => isEndingSoon(sales, lot)).map((lot) => ({ lot, ms: lot.endsAtMs ? sales.leftMs(lot) : 0 }));
+  const soon = found
+    .filter((lot) => isEndingSoon(sales, lot))
+    .map((lot) => ({ lot, ms: lot.endsAtMs ? sales.leftMs(lot) : 0 }));
   return {
     all: split(found),
     mine: split(found.filter((lot) => sales.standing(lot))),

@@ -93,7 +93,7 @@ export class Messages {
     this.#renderStale(outbox.bids.find(isStale));
 
     const [key, message] = [...this.#messages].pop() ?? [""];
-show(byId("message"), message);
+    show(byId("message"), message);
     if (!message) return;
     const lot = lots.get(key);
     const isElsewhere = lot && (router.route.lot !== lot.lot || router.route.sale !== lot.sale.saleId);
@@ -101,7 +101,10 @@ show(byId("message"), message);
     setText(byId("message-title"), message.title);
     setText(byId("message-text"), message.text);
     setText(byId("message-action"), isElsewhere && (sales.standing(lot) === "outbid" ? "Bid again" : "View"));
-    byId("message-action").onclick = () => { this.#messages.delete(key); if (lot) router.go(linkTo(lot)); };
+    byId("message-action").onclick = () => {
+      this.#messages.delete(key);
+      if (lot) router.go(linkTo(lot));
+    };
     byId("message-close").onclick = () => {
       this.#messages.delete(key);
       this.#page.render();
@@ -113,7 +116,10 @@ show(byId("message"), message);
     const { sales, outbox } = this.#page;
     const pending = outbox.pendingOn(lot);
     // The answer to the guest's own bid says what became of it.
-    if (pending && !isStale(pending)) { this.#messages.delete(lot.key); return; }
+    if (pending && !isStale(pending)) {
+      this.#messages.delete(lot.key);
+      return;
+    }
     const before = this.#standings.get(lot.key);
     const standing = sales.standing(lot);
     const shown = this.#messages.get(lot.key);

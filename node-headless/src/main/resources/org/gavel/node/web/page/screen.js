@@ -41,7 +41,7 @@ export class Screen {
     }
 
     setAttribute(byId("page"), "data-view", view.element.id);
-show(byId("loading"), isWaiting);
+    show(byId("loading"), isWaiting);
     for (const one of Object.values(this.#views)) show(one.element, one === view && !isWaiting);
     if (view !== lot) show(byId("panel"), false);
     const title = view.render(hasMoved);
@@ -53,7 +53,7 @@ show(byId("loading"), isWaiting);
     setText(byId("back"), view === lot && (router.previous?.view === "bill" ? "My bill" : "Lots"));
     setText(byId("paddle"), view !== bill && (session.guest ? `Paddle ${session.guest.paddle}` : "Check in"));
     setAttribute(byId("paddle"), "href", formatLink(session.guest ? { view: "bill" } : { ...route, view: "check-in" }));
-    
+
     setAttribute(byId("tab-lots"), "aria-current", view === list && "page");
     setAttribute(byId("tab-bill"), "aria-current", view === bill && "page");
 

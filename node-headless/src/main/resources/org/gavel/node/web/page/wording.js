@@ -119,7 +119,9 @@ export function answerMessage(bid, answer, lot, standing) {
     return { tone: "bad", title: `${yours} on ${bid.title} was not accepted`, text: rejection(bid, answer) };
   }
   if (bid.kind === "buyNowCents") {
-    return { tone: "good", title: `You bought ${bid.title}`, text: `It is yours for ${price}.`, standing }; } if (!answer.winning && (!standing || standing === "outbid")) {
+    return { tone: "good", title: `You bought ${bid.title}`, text: `It is yours for ${price}.`, standing };
+  }
+  if (!answer.winning && (!standing || standing === "outbid")) {
     const text = `Another bidder’s maximum is at least as high. The price is ${price}.`;
     return { tone: "bad", title: `Outbid at once on ${bid.title}`, text, standing };
   }
