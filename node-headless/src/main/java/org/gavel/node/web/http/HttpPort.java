@@ -51,7 +51,8 @@ public final class HttpPort implements AutoCloseable {
                 new ScheduledExecutorScheduler("web-timer", true),
                 new ArrayByteBufferPool(0, -1, -1, -1, POOLED_BYTES, POOLED_BYTES));
         server.setErrorHandler((request, response, done) -> {
-            writer.writeProblem(Problem.ofStatus(response.getStatus()), response, done);
+            // Jetty closes the connection after a malformed request line, but does not always say so.
+            writer.writeProblem(Problem.ofStatus(response.getStatus()).header("Connection", "close"), response, done);
             return true;
         });
         connections = new Connections(limits);

@@ -97,6 +97,20 @@ class HttpPortTest {
     }
 
     @Test
+    void shouldSayThatItClosesTheConnectionAfterARequestThatItHasNotReadToItsEnd() throws IOException {
+        serve();
+        String large = "x".repeat(Limits.HEAD_BYTES);
+
+        for (String request : List.of(
+                "GET /" + large + " HTTP/1.1\r\nHost: hall\r\n\r\n",
+                GET + "Note: " + large + "\r\n\r\n",
+                POST + "Content-Length: 1000000000\r\n\r\n",
+                GET + "Content-Length: 1000000000\r\n\r\n")) {
+            assertThat(exchange(request)).contains("Connection: close");
+        }
+    }
+
+    @Test
     void shouldRefuseALargeBodyWithoutWaitingForIt() throws IOException {
         serve();
 
