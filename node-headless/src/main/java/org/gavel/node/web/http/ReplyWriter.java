@@ -67,6 +67,10 @@ final class ReplyWriter {
             POLICIES.forEach(headers::put);
         }
         reply.headers().forEach(headers::put);
+        if (!headers.contains(HttpHeader.CONNECTION) && !response.getRequest().consumeAvailable()) {
+            // A body that is left unread ends the connection, and the client must know that before it sends more.
+            headers.put(HttpHeader.CONNECTION, "close");
+        }
         return headers;
     }
 
