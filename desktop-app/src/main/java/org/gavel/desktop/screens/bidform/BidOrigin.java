@@ -8,7 +8,7 @@ public enum BidOrigin {
     /** The bidder's own command placed it. */
     DIRECT(""),
     /** A maximum placed it in reply to somebody else's bid. */
-    AUTOMATIC("automatic"),
+    AUTOMATIC("by maximum"),
     BUY_NOW("buy now");
 
     private final String label;
