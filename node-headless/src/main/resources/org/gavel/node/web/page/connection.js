@@ -36,7 +36,7 @@ export class Connection {
     this.#run?.abort();
   }
 
-  /** Loads the whole state again and follows its changes. */
+  /** Starts a new stream, which first brings everything that the page has missed. */
   async restart() {
     const { servers, session, sales } = this.#page;
     this.stop();
@@ -44,11 +44,11 @@ export class Connection {
     this.#trustedUntilMs = performance.now() + (sales.isLoaded ? GRACE_MS : SILENCE_MAX_MS);
     this.#failures = 0;
     servers.reconsider();
-    for (let resumes = false; !signal.aborted;) {
+    while (!signal.aborted) {
       const server = await servers.choose();
       if (signal.aborted) return;
       this.#onChange();
-      if (server && !session.needsJoinCode) resumes = (await this.#follow(server, resumes, signal)) || resumes;
+      if (server && !session.needsJoinCode) await this.#follow(server, signal);
       if (signal.aborted) return;
       servers.reconsider(server);
       this.#trustedUntilMs = Math.min(this.#trustedUntilMs, performance.now() + GRACE_MS);
@@ -58,24 +58,23 @@ export class Connection {
   }
 
   /**
-   * Reads one stream until it fails, and returns whether it got as far as a beat.
+   * Reads one stream until it fails.
    * @param {string} server
-   * @param {boolean} resumes
    * @param {AbortSignal} signal
    */
-  async #follow(server, resumes, signal) {
+  async #follow(server, signal) {
     const { servers, session, sales } = this.#page;
     const instance = servers.event?.instance || this.#instance;
     // A cluster that is founded anew uses the same sale IDs and sequence numbers again.
     if (instance !== this.#instance) sales.keepOnly();
     this.#instance = instance;
-    const after = resumes ? [...sales.byId.values()].map((sale) => `${sale.saleId}:${sale.seq}`).join() : "";
+    const after = [...sales.byId.values()].map((sale) => `${sale.saleId}:${sale.seq}`).join();
     const stream = new AbortController();
     const abort = () => stream.abort();
     signal.addEventListener("abort", abort);
     let watchdog = setTimeout(abort, SILENCE_MAX_MS);
     let isConnected = servers.event?.connected;
-    let hadBeat = false;
+    
     try {
       const path = "/events" + (after && "?after=" + encodeURIComponent(after));
       const response = await open(server, path, session.credentials, stream.signal);
@@ -89,7 +88,6 @@ export class Connection {
         watchdog = setTimeout(abort, SILENCE_MAX_MS);
         for (const { type, data } of parser.push(value)) {
           if (type === "beat") {
-            hadBeat = true;
             isConnected = data.connected;
             poorBeats = this.#applyBeat(data) ? 0 : poorBeats + 1;
           } else if (type === "sales") {
@@ -110,7 +108,7 @@ export class Connection {
     clearTimeout(watchdog);
     signal.removeEventListener("abort", abort);
     abort();
-    return hadBeat;
+    
   }
 
   /**

@@ -29,8 +29,7 @@ export function startHandover({ servers, session, outbox, router, dialog, touch 
       history.replaceState({ reloadedFor: own.version }, "", session.isDurable ? location.href : link());
       location.reload();
     } else if (misses > MISSES_MAX && isIdle()) {
-      const answers = await Promise.all(servers.listed.map((server) => servers.probe(server)));
-      const target = servers.listed.find((_, index) => answers[index]?.connected);
+      const [target] = await servers.living();
       if (target && target !== servers.origin && isIdle()) location.replace(`${target}/${link()}`);
     }
   }, CHECK_EVERY_MS);

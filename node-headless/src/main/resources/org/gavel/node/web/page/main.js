@@ -1,5 +1,4 @@
 // Connects the parts of the page to each other and to the browser.
-import { signIn } from "./check-in-view.js";
 import { Connection } from "./connection.js";
 import { Dialog } from "./dialog.js";
 import { startHandover } from "./handover.js";
@@ -10,6 +9,7 @@ import { Sales } from "./sales.js";
 import { Screen } from "./screen.js";
 import { Servers } from "./servers.js";
 import { Session } from "./session.js";
+import { signIn } from "./sign-in.js";
 import { Store } from "./store.js";
 import { Touch } from "./touch.js";
 

@@ -27,7 +27,7 @@ export class Router {
 
   /**
    * @param {() => void} onChange
-   * @param {(link: Link) => Promise<void>} onSecrets takes the join code and the token of a link
+   * @param {(link: Link) => Promise<void>} onSecrets takes the other parts of a link, such as its token
    */
   constructor(onChange, onSecrets) {
     this.#onChange = onChange;
@@ -69,12 +69,12 @@ export class Router {
   }
 
   async #read() {
-    const { sale, lot, view, join, token } = parseLink(location.hash);
+    const { sale, lot, view, ...secrets } = parseLink(location.hash);
     this.route = { sale, lot, view };
-    if (join || token) {
+    if (Object.keys(secrets).length) {
       history.replaceState(history.state, "", formatLink(this.route));
       this.isSigningIn = true;
-      const signIn = this.#onSecrets({ join, token });
+      const signIn = this.#onSecrets(secrets);
       this.#onChange();
       await signIn;
       this.isSigningIn = false;

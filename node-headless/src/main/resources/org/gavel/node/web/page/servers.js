@@ -58,7 +58,14 @@ export class Servers {
     return status === 200 && isOurs ? body : undefined;
   }
 
-  /**
+  /** Returns the listed servers that answer and reach the cluster, in the list's order. */
+async living() {
+  const { listed } = this;
+  const events = await Promise.all(listed.map((server) => this.probe(server)));
+  return listed.filter((_, index) => events[index]?.connected);
+}
+
+/**
    * @param {string} path
    * @param {import("./http.js").Options} options
    * @returns {ReturnType<typeof send>}

@@ -14,6 +14,8 @@ export class Session {
   #onChange;
   /** Why the guest has to check in again. */
   problem = "";
+/** @type {{name: string} | undefined} Set when no server has a paddle for this browser, with the name in use. */
+failedSearch;
 
   /**
    * @param {import("./store.js").Store} store
@@ -61,6 +63,7 @@ export class Session {
   /** @param {Guest} [guest] nothing to sign out */
   setGuest(guest, problem = "") {
     this.problem = problem;
+this.failedSearch = undefined;
     this.#save({ guest, proposedToken: undefined });
   }
 
@@ -83,19 +86,17 @@ export class Session {
    * Checks in, and returns the server's last answer. The stored token makes a repeat the same guest.
    * @param {string} name
    * @param {string} typedCode
+   * @param {boolean} onlyNewName whether to be refused if another guest has this name
    */
-  async checkIn(name, typedCode) {
+async checkIn(name, typedCode, onlyNewName) {
     const token = this.#saved.proposedToken ?? randomId();
     const joinCode = cleanCode(typedCode) || this.#saved.joinCode || undefined;
     this.#save({ proposedToken: token });
     for (let attempt = 1; ; attempt++) {
-      const answer = await this.#servers.request("/bidders", { joinCode, body: { name, token, joinCode } });
-      if (answer.body.token) {
-        this.#save({ joinCode });
-        this.setGuest(answer.body);
-      } else if (answer.status === 401 || answer.status === 403) {
-        this.setJoinCode("");
-      }
+      const answer = await this.#servers.request("/bidders", { joinCode, body: { name, token, joinCode, onlyNewName } });
+      if (answer.status === 401) this.setJoinCode("");
+else if (!isUnanswered(answer.status)) this.#save({ joinCode });
+if (answer.body.token) this.setGuest(answer.body);
       if (!isUnanswered(answer.status) || attempt === CHECK_IN_ATTEMPTS) return answer;
       await sleep(1000);
     }

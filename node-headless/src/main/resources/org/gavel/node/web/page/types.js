@@ -132,7 +132,19 @@
  * @property {string} [detail]
  */
 
-/** @typedef {{sale?: string, lot?: string, view?: string, join?: string, token?: string}} Link */
+/**
+ * What follows the "#" of an address. Only `sale`, `lot` and `view` stay in the address bar.
+ * @typedef {object} Link
+ * @property {string} [sale]
+ * @property {string} [lot]
+ * @property {string} [view]
+ * @property {string} [join]
+ * @property {string} [token]
+ * @property {string} [home] the server to which a search for the guest's paddle returns
+ * @property {string} [via] the servers that the search has yet to visit, separated by commas
+ * @property {string} [name] the name in use that started the search
+ * @property {string} [missing] set when the search has found no paddle
+ */
 
 /**
  * @typedef {object} Message

@@ -1,0 +1,70 @@
+// Signs a guest in who already has a paddle.
+import { formatLink } from "./router.js";
+
+/**
+ * Signs in with the secrets of a link, such as that of a paddle card.
+ * @param {Page} page
+ * @param {Link} link
+ */
+export async function signIn(page, link) {
+  const { session, dialog, messages } = page;
+  const { join, token } = link;
+  if (join) session.setJoinCode(join);
+  if (link.home) return continueSearch(page, link);
+  if (link.missing) session.failedSearch = { name: link.name ?? "" };
+  if (!token || token === session.guest?.token) return;
+  const guest = await session.lookUp(token);
+  if (!guest) {
+    messages.add({ tone: "bad", title: "This paddle card is not valid here", text: "Please ask at the desk." });
+    return;
+  }
+  const who = (/** @type {Guest} */ { paddle, name }) => `paddle ${paddle}${name ? ` (${name})` : ""}`;
+  const before = session.guest;
+  if (before && before.paddle !== guest.paddle) {
+    const text = `This phone bids as ${who(before)}. The bids and the bill of that paddle stay as they are.`;
+    if (!(await dialog.ask({ title: `Switch to ${who(guest)}?`, text, yes: "Switch paddle" }))) return;
+  }
+  session.setGuest(guest);
+  messages.add({ tone: "good", title: `You are bidding as ${who(guest)}` });
+}
+
+/**
+ * Looks for the guest's token at the other servers. Storage does not cross hosts, so the browser has to visit each.
+ * @param {Page} page
+ * @param {string} name the name that the guest has typed, if it is in use
+ */
+export async function searchForPaddle({ servers, session, router }, name) {
+  const living = await servers.living();
+  const [next, ...via] = living.filter((server) => server !== servers.origin);
+  if (!next) {
+    session.failedSearch = { name };
+    return;
+  }
+  const home = living.includes(servers.origin) ? servers.origin : next;
+  visit(next, { ...router.route, view: "", join: session.credentials.joinCode, home, via: via.join(), name });
+}
+
+/**
+ * Takes this server's token home, or passes the search on. Anybody can write such a link, so the browser only ever
+ * goes to a server that the cluster lists.
+ * @param {Page} page
+ * @param {Link} link
+ */
+async function continueSearch({ servers, session, router }, { home = "", via = "", name, join }) {
+  await servers.choose();
+  if (!servers.listed.includes(home)) return;
+  const guest = session.guest && (await session.lookUp(session.guest.token));
+  const [next, ...rest] = via.split(",").filter((server) => servers.listed.includes(server));
+  const link = { ...router.route, join };
+  if (guest) visit(home, { ...link, token: guest.token });
+  else if (next) visit(next, { ...link, home, via: rest.join(), name });
+  else visit(home, { ...link, missing: "1", name });
+}
+
+/**
+ * @param {string} server
+ * @param {Link} link
+ */
+function visit(server, link) {
+  location.replace(`${server}/${formatLink(link)}`);
+}
