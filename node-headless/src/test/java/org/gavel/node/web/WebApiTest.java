@@ -68,6 +68,23 @@ class WebApiTest {
     }
 
     @Test
+    void shouldRefuseANameInUseOnlyOnRequestAndOnlyForAnotherToken() throws Exception {
+        String path = API + "/bidders";
+        String token = new NewTokens().get();
+        String body = Json.object("name", "Zoë", "token", token, "onlyNewName", true).toString();
+        JsonObject guest = first.post(path, body).ok();
+        first.withToken(token).me();
+
+        assertThat(first.post(path, body).ok()).isEqualTo(guest);
+        assertThat(first.post(path, "{\"name\":\"ZOË\",\"onlyNewName\":true}").problem())
+                .isEqualTo("409 name-in-use");
+        assertThat(first.post(path, "{\"name\":\"Zoë\",\"onlyNewName\":\"true\"}").problem())
+                .isEqualTo("400 bad-request");
+        assertThat(first.post(path, "{\"name\":\"Zoë\",\"onlyNewName\":false}").ok().get("paddle"))
+                .isNotEqualTo(guest.get("paddle"));
+    }
+
+    @Test
     void shouldCountABidOnceWhenItIsRepeatedThroughAnotherNode() throws Exception {
         Phone anna = first.checkIn("Anna").with("Idempotency-Key", "one");
         JsonObject answer = anna.bid(sale, "1", "amountCents", 15_00).ok();

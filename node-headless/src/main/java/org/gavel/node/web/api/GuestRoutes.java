@@ -18,7 +18,7 @@ import org.gavel.protocol.wire.Json;
 
 /** Answers what a guest does for themselves: checking in, bidding, and reading their account. */
 final class GuestRoutes {
-    private static final List<String> CHECK_IN_FIELDS = List.of("name", "token", "joinCode");
+    private static final List<String> CHECK_IN_FIELDS = List.of("name", "token", "joinCode", "onlyNewName");
     private static final Map<String, Offer.Kind> OFFERS = Map.of(
             "amountCents", Offer.Kind.AMOUNT, "maximumCents", Offer.Kind.MAXIMUM, "buyNowCents", Offer.Kind.BUY_NOW);
     private static final List<String> OFFER_FIELDS =
@@ -49,6 +49,13 @@ final class GuestRoutes {
             String name = name(fields.text("name"));
             String token = token(fields.text("token"));
             checkIns.take(call.address());
+            if (fields.flag("onlyNewName") && model.isNameInUse(name, token)) {
+                throw new Problem(
+                        409,
+                        "name-in-use",
+                        "A guest with this name has already checked in. Use that guest's token, "
+                                + "or leave onlyNewName out to check in another guest.");
+            }
             CompletableFuture<?> saleExists =
                     call.param("saleId") == null ? CompletableFuture.completedFuture(null) : cluster.sale(call);
             return saleExists

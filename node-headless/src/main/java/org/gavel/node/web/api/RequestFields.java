@@ -17,7 +17,7 @@ import org.gavel.protocol.auction.Money;
 final class RequestFields {
     private final Map<String, Value> values = new HashMap<>();
 
-    /** Holds a field's type, and its text if it is a string or a number. */
+    /** Holds a field's type, and its text if it is a string, a number or a boolean. */
     private record Value(JsonToken type, String text) {}
 
     private RequestFields() {}
@@ -51,11 +51,16 @@ final class RequestFields {
             throw Problem.badRequest("There is no field '" + name + "'. Use only " + String.join(", ", known) + ".");
         }
         JsonToken type = reader.peek();
-        boolean hasText = type == JsonToken.STRING || type == JsonToken.NUMBER;
-        if (values.put(name, new Value(type, hasText ? reader.nextString() : null)) != null) {
+        String text =
+                switch (type) {
+                    case STRING, NUMBER -> reader.nextString();
+                    case BOOLEAN -> Boolean.toString(reader.nextBoolean());
+                    default -> null;
+                };
+        if (values.put(name, new Value(type, text)) != null) {
             throw Problem.badRequest("The field " + name + " is given twice. Give it once.");
         }
-        if (!hasText) {
+        if (text == null) {
             reader.skipValue();
         }
     }
@@ -70,6 +75,14 @@ final class RequestFields {
             throw Problem.badRequest("The field " + name + " is not a string. Put it in quotes.");
         }
         return has(name) ? values.get(name).text() : null;
+    }
+
+    /** Returns a boolean, or false if the field is absent. */
+    boolean flag(String name) {
+        if (has(name) && values.get(name).type() != JsonToken.BOOLEAN) {
+            throw Problem.badRequest("The field " + name + " must be true or false, without quotes.");
+        }
+        return has(name) && Boolean.parseBoolean(values.get(name).text());
     }
 
     /** Returns an amount from a field that is present. */

@@ -90,6 +90,15 @@ public final class LiveModel implements WebModel {
     }
 
     @Override
+    public boolean isNameInUse(String name, String token) {
+        WebDirectory directory = follower.directory();
+        return directory.guestOfToken(token).isEmpty()
+                && directory.guests().stream()
+                        .anyMatch(guest ->
+                                !guest.tokenHashes().isEmpty() && guest.name().equalsIgnoreCase(name));
+    }
+
+    @Override
     public CompletableFuture<GuestView> checkIn(String name, String token) {
         return call(() -> client.web().checkIn(name, token).handle((guest, failure) -> {
             if (failure == null) {

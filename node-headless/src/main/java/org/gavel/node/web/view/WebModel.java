@@ -46,6 +46,9 @@ public interface WebModel {
     /** Returns the guest who owns this token. An unknown token makes the node read the directory again first. */
     CompletableFuture<Optional<GuestView>> guest(String token);
 
+    /** Returns true if this token is new, and a guest with a token has this name, in capitals or not. */
+    boolean isNameInUse(String name, String token);
+
     /** Checks a guest in. A repeat with the same token returns the same guest. */
     CompletableFuture<GuestView> checkIn(String name, String token);
 

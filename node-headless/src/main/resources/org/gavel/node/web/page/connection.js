@@ -74,7 +74,7 @@ export class Connection {
     signal.addEventListener("abort", abort);
     let watchdog = setTimeout(abort, SILENCE_MAX_MS);
     let isConnected = servers.event?.connected;
-    
+
     try {
       const path = "/events" + (after && "?after=" + encodeURIComponent(after));
       const response = await open(server, path, session.credentials, stream.signal);
@@ -108,7 +108,6 @@ export class Connection {
     clearTimeout(watchdog);
     signal.removeEventListener("abort", abort);
     abort();
-    
   }
 
   /**

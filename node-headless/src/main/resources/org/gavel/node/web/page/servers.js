@@ -59,13 +59,13 @@ export class Servers {
   }
 
   /** Returns the listed servers that answer and reach the cluster, in the list's order. */
-async living() {
-  const { listed } = this;
-  const events = await Promise.all(listed.map((server) => this.probe(server)));
-  return listed.filter((_, index) => events[index]?.connected);
-}
+  async living() {
+    const { listed } = this;
+    const events = await Promise.all(listed.map((server) => this.probe(server)));
+    return listed.filter((_, index) => events[index]?.connected);
+  }
 
-/**
+  /**
    * @param {string} path
    * @param {import("./http.js").Options} options
    * @returns {ReturnType<typeof send>}

@@ -14,8 +14,8 @@ export class Session {
   #onChange;
   /** Why the guest has to check in again. */
   problem = "";
-/** @type {{name: string} | undefined} Set when no server has a paddle for this browser, with the name in use. */
-failedSearch;
+  /** @type {{name: string} | undefined} Set when no server has a paddle for this browser, with the name in use. */
+  failedSearch;
 
   /**
    * @param {import("./store.js").Store} store
@@ -63,7 +63,7 @@ failedSearch;
   /** @param {Guest} [guest] nothing to sign out */
   setGuest(guest, problem = "") {
     this.problem = problem;
-this.failedSearch = undefined;
+    this.failedSearch = undefined;
     this.#save({ guest, proposedToken: undefined });
   }
 
@@ -88,15 +88,18 @@ this.failedSearch = undefined;
    * @param {string} typedCode
    * @param {boolean} onlyNewName whether to be refused if another guest has this name
    */
-async checkIn(name, typedCode, onlyNewName) {
+  async checkIn(name, typedCode, onlyNewName) {
     const token = this.#saved.proposedToken ?? randomId();
     const joinCode = cleanCode(typedCode) || this.#saved.joinCode || undefined;
     this.#save({ proposedToken: token });
     for (let attempt = 1; ; attempt++) {
-      const answer = await this.#servers.request("/bidders", { joinCode, body: { name, token, joinCode, onlyNewName } });
+      const answer = await this.#servers.request("/bidders", {
+        joinCode,
+        body: { name, token, joinCode, onlyNewName },
+      });
       if (answer.status === 401) this.setJoinCode("");
-else if (!isUnanswered(answer.status)) this.#save({ joinCode });
-if (answer.body.token) this.setGuest(answer.body);
+      else if (!isUnanswered(answer.status)) this.#save({ joinCode });
+      if (answer.body.token) this.setGuest(answer.body);
       if (!isUnanswered(answer.status) || attempt === CHECK_IN_ATTEMPTS) return answer;
       await sleep(1000);
     }

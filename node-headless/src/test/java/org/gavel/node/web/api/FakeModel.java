@@ -117,6 +117,11 @@ final class FakeModel implements WebModel {
     }
 
     @Override
+    public boolean isNameInUse(String name, String token) {
+        return false;
+    }
+
+    @Override
     public CompletableFuture<GuestView> checkIn(String name, String token) {
         return answer(GUEST);
     }
