@@ -237,7 +237,7 @@ class WebApiTest {
     void shouldListAWebNodeForAsLongAsItLives() throws Exception {
         WebCluster.Node late = cluster.add(true);
         String url = late.url();
-        until("the new node is listed last", () -> first.servers().indexOf(url) == 2);
+        until("the new node is listed", () -> first.servers().contains(url));
         late.stop();
         until("the node is not listed", () -> !first.servers().contains(url));
 

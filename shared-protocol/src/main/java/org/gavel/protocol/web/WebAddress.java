@@ -1,6 +1,7 @@
 package org.gavel.protocol.web;
 
 import com.google.gson.JsonObject;
+import java.util.Comparator;
 import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
@@ -16,6 +17,25 @@ import org.gavel.protocol.wire.MalformedException;
 public record WebAddress(Uid node, long incarnation, String url) {
     private static final int URL_CHARS_MAX = 300;
     private static final Pattern URL = Pattern.compile("http://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[0-9]{1,5}");
+    private static final Pattern LOOPBACK = Pattern.compile("http://(127\\.|localhost:|\\[[0:]+:1])");
+    private static final int NUMBER_CHARS = 5;
+    private static final Pattern NUMBER = Pattern.compile("\\b[0-9a-f]{1," + NUMBER_CHARS + "}\\b");
+
+    /**
+     * Orders addresses by IP address and port, with loopback last. The order does not depend on which node started
+     * first, so a card that was printed last week leads to the same address as the projector.
+     */
+    static final Comparator<WebAddress> ORDER =
+            Comparator.comparing(WebAddress::isLoopback).thenComparing(WebAddress::sortKey);
+
+    private boolean isLoopback() {
+        return LOOPBACK.matcher(url).lookingAt();
+    }
+
+    /** Pads each number to the same width, so that the texts compare as the numbers do. IPv4 comes before IPv6. */
+    private String sortKey() {
+        return NUMBER.matcher(url).replaceAll(number -> "0".repeat(NUMBER_CHARS - number.group().length()) + "$0");
+    }
 
     public JsonObject toJson() {
         return Json.object("node", node.toString(), "incarnation", incarnation, "url", url);

@@ -32,7 +32,7 @@ public final class WebDirectory {
     private WebDirectory(String joinCode, DirectoryPage.Position position, List<WebAddress> addresses) {
         this.joinCode = joinCode;
         this.position = position;
-        this.addresses = List.copyOf(addresses);
+        this.addresses = addresses.stream().sorted(WebAddress.ORDER).toList();
     }
 
     /** Returns the directory before anything was read. The join code is empty in an open cluster. */
@@ -107,7 +107,7 @@ public final class WebDirectory {
         return Optional.ofNullable(byTokenHash.get(Tokens.hash(token)));
     }
 
-    /** Returns the addresses of the ring's web nodes, the longest-serving first. */
+    /** Returns the addresses of the ring's web nodes, ordered by IP address and port, with loopback last. */
     public List<WebAddress> addresses() {
         return addresses;
     }

@@ -41,7 +41,7 @@ public final class WebAddresses {
 
     /**
      * Returns the links for QR codes, or nothing if no web node answers. A browser keeps a guest signed in only on one
-     * host, so all codes use the longest-serving node that answers.
+     * host, so all codes use the first address in the directory that answers.
      */
     public static CompletableFuture<Optional<WebLinks>> links(WebDirectory directory) {
         CompletableFuture<Optional<String>> first = CompletableFuture.completedFuture(Optional.empty());

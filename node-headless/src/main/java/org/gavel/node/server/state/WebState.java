@@ -26,7 +26,6 @@ import org.gavel.protocol.wire.MalformedException;
 public final class WebState {
     private final GuestRegister guests;
     private final PictureRegister pictures = new PictureRegister(this::nextVersion);
-    /** The addresses in the order in which their nodes first announced one. */
     private final Map<PeerId, WebAddress> addresses = new LinkedHashMap<>();
 
     private long version;

@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * @param instance a text that changes when the cluster is bootstrapped again; empty until this node has loaded the sales
  * @param connected whether this node hears the cluster
- * @param servers the addresses of the web nodes, such as {@code http://192.168.1.7:8080}, longest-serving first
+ * @param servers the addresses of the web nodes, such as {@code http://192.168.1.7:8080}, lowest address first
  * @param pictures the IDs of all pictures that the cluster names
  */
 public record EventView(String instance, boolean connected, List<String> servers, Set<String> pictures) {

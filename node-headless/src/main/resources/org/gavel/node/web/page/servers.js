@@ -10,7 +10,7 @@ const REMEMBERED_MAX = 12;
 export class Servers {
   /** @type {EventInfo | undefined} What the current server said about itself. */
   event;
-  /** @type {string[]} The cluster's own list, longest-serving first. */
+  /** @type {string[]} The cluster's own list, lowest address first. */
   listed = [];
   /** @type {Promise<string> | undefined} */
   #choice;
