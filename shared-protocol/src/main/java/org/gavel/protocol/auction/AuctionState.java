@@ -13,7 +13,7 @@ import org.gavel.protocol.wire.MalformedException;
  * bytes of a command are, it is accepted, rejected or void, and only an accepted one changes anything but the auction's time.
  */
 public final class AuctionState {
-    /** A snapshot with that many participants, each at most 205 bytes, escaped twice, stays below the 1 MiB of a message. */
+    /** A snapshot with that many participants and the largest list of lots still fits into a message. */
     public static final int PARTICIPANTS_MAX = 4_096;
     /** Auction time is capped far from overflow; no auction gets there. */
     private static final long TIME_MS_MAX = Long.MAX_VALUE / 4;

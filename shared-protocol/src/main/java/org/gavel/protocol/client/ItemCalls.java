@@ -7,15 +7,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.MessageCodec;
 
 /** Sends the requests that search and change the catalogue. Each change takes effect exactly once. */
 public final class ItemCalls {
     /** An import is one message and one log entry, which limits its size. */
     public static final int IMPORT_MAX = 1_000;
 
-    /** Leaves room for the other fields of a message or a log entry. */
-    private static final int BODY_BYTES_MAX = MessageCodec.MESSAGE_BYTES_MAX - (64 << 10);
+    /** Stays well below the limit of a message, and within the send window of a link. */
+    private static final int BODY_BYTES_MAX = (3 << 20) - (64 << 10);
 
     private static final int ESCAPE_BYTES_MAX = 6;
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();

@@ -4,8 +4,8 @@ import org.gavel.protocol.auction.SaleWord;
 
 /** The limits of the web directory. When all are reached, it takes about 5 MB of the ring's snapshot. */
 public final class WebLimits {
-    /** The most guests of one event. It leaves half of the event's paddles to bidders with a client of their own. */
-    public static final int GUESTS_MAX = 4_000;
+    /** The most guests of one event. If all of them bid, a sale still has room for 500 paddles and 500 clients. */
+    public static final int GUESTS_MAX = 3_000;
     /** The most tokens of one guest. Each printed card adds one, and none is dropped, because a phone may use it. */
     public static final int TOKENS_PER_GUEST_MAX = 32;
     /** The most tokens of all guests together. */

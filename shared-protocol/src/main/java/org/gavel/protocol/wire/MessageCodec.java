@@ -27,8 +27,8 @@ import java.util.Map;
  * Not thread-safe: one per host.
  */
 public final class MessageCodec {
-    /** The largest frame: the answer to 'list' with a whole catalogue, whose texts are JSON within JSON: up to 4 bytes a char. The largest body of a log entry is smaller. */
-    public static final int MESSAGE_BYTES_MAX = 3 << 20;
+    /** The largest frame: the snapshot of a sale with the most lots and bidders and the longest names, which is JSON within JSON. The largest body of a log entry is smaller. */
+    public static final int MESSAGE_BYTES_MAX = 5 << 20;
     private static final int PREFIX_BYTES = 1 + 8 + 4;
     private static final byte[] NOTHING = new byte[0];
     private static final Gson GSON = ScalarJson.gson();

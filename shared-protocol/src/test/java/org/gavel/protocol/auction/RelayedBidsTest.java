@@ -9,8 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -254,7 +258,10 @@ class RelayedBidsTest {
         assertThat(state.snapshot().guests()).isEqualTo(memory);
     }
 
-    /** The list is as large as it may be, every lot has a full undo history, and all tables of guests are full. */
+    /**
+     * The list is as large as it may be, every lot has a full undo history, and all tables of guests are full. Amounts
+     * have the most digits, and names consist of the character that takes the most bytes in a message.
+     */
     @Test
     @Tag("full")
     void shouldFitTheSnapshotOfAFullSaleIntoAMessage() throws MalformedException {
@@ -262,21 +269,25 @@ class RelayedBidsTest {
                 .mapToObj(i -> lot("lot-no-" + (10_000 + i), "d".repeat(1_070)))
                 .toList());
         Random random = new Random(1);
-        for (int i = 0; i < RelayedBids.LOTS_MAX + 100; i++) {
+        String name = "\"".repeat(Participant.NAME_CHARS_MAX);
+        int accepted = RelayedBids.LOTS_MAX + 100;
+        for (int i = 0; i < accepted + AuctionState.PARTICIPANTS_MAX; i++) {
             int paddle = ANNA + i % AuctionState.PARTICIPANTS_MAX;
             String lot = "lot-no-" + (10_000 + i % SaleWord.LOTS_MAX);
-            String name = "n".repeat(Participant.NAME_CHARS_MAX);
-            RelayedBid bid =
-                    new RelayedBid(uid(paddle), name, paddle, random.nextLong(), BidKind.BID, lot, 10_00 + i * 1_00L);
-            assertThat(relay(bid).accepted()).isTrue();
+            BidKind kind = i < accepted ? BidKind.MAXIMUM : BidKind.BID;
+            long cents = Money.AMOUNT_CENTS_MAX / 2 + (i < accepted ? i : -i) * 1_00L;
+            RelayedBid bid = new RelayedBid(uid(paddle), name, paddle, random.nextLong(), kind, lot, cents);
+            assertThat(relay(bid).accepted()).isEqualTo(i < accepted);
         }
         assertChangesNothing(bid(9_000, 1, 10_00).toBytes(), ReasonCode.TOO_MANY_PARTICIPANTS);
         List<GuestMemory> guests = state.snapshot().guests();
 
         assertThat(guests.stream().mapToInt(guest -> guest.lots().size()).sum()).isEqualTo(RelayedBids.LOTS_MAX);
         assertThat(guests).allSatisfy(guest -> assertThat(guest.answers()).hasSize(1));
-        assertThat(GuestMemoryCodec.encode(guests).length()).isLessThan(300_000);
-        assertThat(state.snapshot().toBytes().length).isLessThan(MessageCodec.MESSAGE_BYTES_MAX - 1_000);
+        assertThat(GuestMemoryCodec.encode(guests).length()).isLessThan(500_000);
+        NodeRef node = new NodeRef(NODE, 1, Address.NONE, "node", ProcessIdentity.UNKNOWN);
+        Message attached = new Message.Attached("fair-1", node, index, state.snapshot().toJson());
+        assertThat(new MessageCodec().encode(1, attached).length).isLessThan(MessageCodec.MESSAGE_BYTES_MAX - 200_000);
         restoreFromBytes();
     }
 

@@ -1,0 +1,75 @@
+package org.gavel.node.server.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.CommandId;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleRecord;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.WebLimits;
+import org.gavel.protocol.wire.MessageCodec;
+import org.junit.jupiter.api.Test;
+
+/** Tests that strangers with phones can neither fill a sale nor make its result too large for the ring. */
+class FullSaleTest {
+    private static final Uid CLERK = new Uid(0xc);
+    private static final String NAME = "\"".repeat(Participant.NAME_CHARS_MAX);
+    private static final int CLIENTS = 500;
+
+    private final AuctionState sale = new AuctionState();
+    private long commands;
+
+    private void accept(Uid client, long timeMs, byte[] body) {
+        var outcome = sale.apply(timeMs, new CommandId(client, -1, ++commands), body);
+        assertThat(outcome.accepted()).as(outcome.why().sentence()).isTrue();
+    }
+
+    @Test
+    void shouldLeaveRoomForOtherBiddersAndKeepTheResultWhenAllGuestsHaveBid() {
+        SaleTerms terms = new SaleTerms(SaleWay.SILENT, 60_000, 0, 0, 0, "", Steps.USUAL);
+        Item item = Item.ofSale("fair", "Fair", terms);
+        accept(Uid.NOBODY, 0, AuctionCommand.open(new AuctionTerms("fair-1", item, CLERK, "Clara", 86_400_000, 0)));
+        String text = "\u00e9".repeat(SaleLot.TITLE_CHARS_MAX);
+        List<SaleLot> lots = IntStream.range(0, SaleWord.LOTS_MAX)
+                .mapToObj(i -> new SaleLot("lot-" + i, text, "", 10_00, 1_00, 20_00, text, "", 90_00))
+                .toList();
+        accept(CLERK, 0, SaleWord.lots(lots).toBytes());
+        accept(CLERK, 0, SaleWord.begin().toBytes());
+        for (int i = 0; i < WebLimits.GUESTS_MAX; i++) {
+            int paddle = SaleWord.FIRST_OWN_PADDLE + i;
+            String lot = "lot-" + i % SaleWord.LOTS_MAX;
+            long cents = Money.AMOUNT_CENTS_MAX / 2 + i * 1_00L;
+            accept(CLERK, 0, new RelayedBid(new Uid(paddle), NAME, paddle, i, BidKind.BID, lot, cents).toBytes());
+        }
+        for (int paddle = 1; paddle < SaleWord.FIRST_OWN_PADDLE; paddle++) {
+            accept(CLERK, 0, SaleWord.paddle(paddle, NAME).toBytes());
+        }
+        for (int i = 0; i < CLIENTS; i++) {
+            Uid client = new Uid(100_000 + i);
+            accept(client, 0, AuctionCommand.join(NAME));
+            long cents = Money.AMOUNT_CENTS_MAX - 1;
+            accept(client, 0, SaleWord.bid("lot-" + i, cents, 0).toBytes());
+        }
+        while (!sale.phase().isOver()) {
+            accept(Uid.NOBODY, 60_000, AuctionCommand.close());
+        }
+
+        assertThat(SaleRecord.of(sale.resultJson()).length()).isBetween(1_000_000, DirectoryEntry.RECORD_CHARS_MAX);
+        assertThat(new RingCommand.Settle("fair-1", sale.resultJson()).toBytes().length)
+                .isLessThan(MessageCodec.MESSAGE_BYTES_MAX);
+    }
+}
