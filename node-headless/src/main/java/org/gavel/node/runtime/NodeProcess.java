@@ -384,6 +384,11 @@ public final class NodeProcess {
             }
         }
 
+        @Override
+        public boolean servesPhones() {
+            return web != null && web.isForPhones();
+        }
+
         /** Warms up the failover code. Nobody can bid during a failover, and Java runs cold code many times slower. */
         @Override
         public void onReplicaAssigned() {

@@ -61,6 +61,10 @@ final class WebService implements AutoCloseable {
         host.schedule(ADDRESS_PERIOD_MS, this::passOnAddress);
     }
 
+    boolean isForPhones() {
+        return web.isForPhones();
+    }
+
     void pauseFor(long ms) {
         web.pauseFor(ms);
     }

@@ -314,6 +314,7 @@ public final class ServerNode {
             api.replicas().beat();
             api.lostMachines().beat();
             api.eraser().beat();
+            api.staleWebAddress().beat();
             api.status().publish();
         }
     }

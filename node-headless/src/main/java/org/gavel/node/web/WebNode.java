@@ -30,7 +30,7 @@ public final class WebNode implements AutoCloseable {
     /** Is null while nothing is served. */
     private volatile WebSession session;
 
-    private WebAddressing addressing;
+    private volatile WebAddressing addressing;
     private String lastFailure;
 
     private WebNode(WebSettings settings, Address nodeAddress, Consumer<String> onUrl, Consumer<String> onNotice)
@@ -130,6 +130,11 @@ public final class WebNode implements AutoCloseable {
             session.close();
             session = null;
         }
+    }
+
+    /** Returns false if the page is served at an address that phones cannot reach. */
+    public boolean isForPhones() {
+        return addressing.isForPhones();
     }
 
     /** Reports the node's present address. It returns at once. */

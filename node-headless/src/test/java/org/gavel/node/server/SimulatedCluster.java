@@ -41,6 +41,7 @@ final class SimulatedCluster {
         final ServerNode node;
         final List<String> refusals = new ArrayList<>();
         final List<String> otherVersions = new ArrayList<>();
+        boolean servesPhones = true;
 
         Running(SimulatedHost host, NodeSettings settings, List<Item> items) {
             this.host = host;
@@ -58,6 +59,11 @@ final class SimulatedCluster {
                 @Override
                 public void isolate(long ms) {
                     host.isolate(ms);
+                }
+
+                @Override
+                public boolean servesPhones() {
+                    return servesPhones;
                 }
 
                 @Override

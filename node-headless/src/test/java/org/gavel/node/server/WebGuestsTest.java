@@ -232,7 +232,7 @@ class WebGuestsTest {
         WebDirectory before = directory();
         await(web.announce(older.uid(), "http://10.0.0.2:80"));
         assertThat(await(web.directory())).isSameAs(before);
-        assertThat(before.urls()).containsExactly("http://10.0.0.2:80", "http://10.0.0.1:80");
+        assertThat(before.urls()).containsExactly("http://10.0.0.1:80", "http://10.0.0.2:80");
         assertThat(cluster.refusal(web.announce(older.uid(), "javascript:x"))).contains("http://HOST:PORT");
 
         older.host.crash();
@@ -241,6 +241,25 @@ class WebGuestsTest {
         cluster.restartWithDisk(older);
         await(web.announce(older.uid(), "http://10.0.0.2:80"));
         assertThat(directory().urls()).containsExactly("http://10.0.0.1:80", "http://10.0.0.2:80");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldDropTheAddressOfANodeThatRestartsWithoutThePage(boolean isManager) {
+        cluster.start(3).settle();
+        for (int i = 0; i < 3; i++) {
+            await(web.announce(cluster.nodes.get(i).uid(), "http://10.0.0.1:8" + i));
+        }
+        cluster.losePower(cluster.alive(), 10_000);
+        cluster.settle();
+        Running plain = cluster.alive().stream()
+                .filter(one -> one.node.isManager() == isManager)
+                .findFirst()
+                .orElseThrow();
+        plain.servesPhones = false;
+        cluster.run(3_000);
+
+        assertThat(directory().addresses()).hasSize(2).noneMatch(one -> one.node().equals(plain.uid()));
     }
 
     @Test

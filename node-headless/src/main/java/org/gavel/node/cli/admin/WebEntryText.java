@@ -23,6 +23,7 @@ final class WebEntryText {
             case "block" -> (text(change, "blocked").equals("false") ? "unblock " : "block ") + paddle;
             case "sign-out" -> "sign out " + paddle;
             case "web-address" -> "node " + text(change, "node") + " serves phones at " + text(change, "url");
+            case "no-web-address" -> "node " + text(change, "node") + " has stopped serving phones";
             case "pictures" -> "pictures of " + listed(change, "pictures", "subject");
             default -> "web " + change;
         };

@@ -19,7 +19,8 @@ public record NodeApi(
         ReplicaReports replicas,
         LeftoverNodes leftovers,
         LostMachines lostMachines,
-        DiskEraser eraser) {
+        DiskEraser eraser,
+        StaleWebAddress staleWebAddress) {
 
     /** Constructs the services and gives each the collaborators that it needs. */
     public static NodeApi create(
@@ -47,6 +48,7 @@ public record NodeApi(
                 replicas,
                 leftovers,
                 lostMachines,
-                eraser);
+                eraser,
+                new StaleWebAddress(context, current, control));
     }
 }

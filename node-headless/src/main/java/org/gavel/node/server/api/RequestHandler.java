@@ -92,6 +92,7 @@ public final class RequestHandler {
             case CHECK_IN -> current.desk().web().onCheckIn(client, request);
             case ADD_TOKENS, BLOCK, SIGN_OUT, PICTURES -> current.desk().web().onChange(client, request);
             case WEB_ADDRESS -> current.desk().web().onAnnounce(client, request);
+            case NO_WEB_ADDRESS -> current.desk().web().onWithdraw(client, request);
             case WEB ->
                 webPages.answer(request, answersForRing())
                         .ifPresent(page -> reply(client, request, ReplyCode.OK, page));

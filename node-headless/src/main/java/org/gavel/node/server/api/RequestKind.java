@@ -28,6 +28,8 @@ enum RequestKind {
     SIGN_OUT("sign-out"),
     PICTURES("pictures"),
     WEB_ADDRESS("web-address"),
+    /** Comes from a node, not from a client. */
+    NO_WEB_ADDRESS("no-web-address"),
     /** Asks for the changes of the web directory. Every node answers it if the client allows that. */
     WEB("web"),
     /** Asks a node which erasure it has completed on its own disk. Every node answers it. */
@@ -46,6 +48,10 @@ enum RequestKind {
                 .filter(kind -> kind.wireName.equals(request.kind()))
                 .findFirst()
                 .orElse(UNKNOWN);
+    }
+
+    String wireName() {
+        return wireName;
     }
 
     /** Returns true if nodes other than the manager and the read-only responder answer the request too. */

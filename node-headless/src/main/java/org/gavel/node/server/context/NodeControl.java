@@ -15,6 +15,11 @@ public interface NodeControl {
     /** Drops all incoming and outgoing packets for the given time. */
     default void isolate(long ms) {}
 
+    /** Returns false if the program has no address for phones, so that one from an earlier start must be dropped. */
+    default boolean servesPhones() {
+        return true;
+    }
+
     /** Reports whether any monitor is subscribed. Traces of single messages are worth producing only then. */
     default void onMonitored(boolean byAnyone) {}
 

@@ -79,6 +79,14 @@ public final class WebService {
         propose(client, request, new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), address.url())));
     }
 
+    /** Removes the address of the member that sends the request. */
+    public void onWithdraw(NodeRef node, Message.Request request) {
+        if (!ring.view().contains(node.peer())) {
+            throw new IllegalArgumentException("only a member of the ring can withdraw its address");
+        }
+        propose(node, request, new WebChange.Withdraw(node.uid()));
+    }
+
     /** Adds or revokes tokens, blocks or unblocks a guest, or sets pictures. */
     public void onChange(NodeRef client, Message.Request request) {
         if (answers.giveDecided(client, request.requestId())

@@ -80,6 +80,19 @@ public sealed interface WebChange {
         }
     }
 
+    /** Removes the address of a node that has restarted without one. */
+    record Withdraw(Uid node) implements WebChange {
+        @Override
+        public JsonObject toJson() {
+            return Json.object("kind", "no-web-address", "node", node.toString());
+        }
+
+        @Override
+        public boolean isIdempotent() {
+            return true;
+        }
+    }
+
     /** Sets or removes the pictures of some lots. */
     record Pictures(List<LotPicture> pictures) implements WebChange {
         @Override
@@ -105,6 +118,7 @@ public sealed interface WebChange {
             case "block" -> new Block(paddle(in), in.flagOr("blocked", true));
             case "sign-out" -> new SignOut(paddle(in));
             case "web-address" -> new Announce(WebAddress.fromJson(in));
+            case "no-web-address" -> new Withdraw(in.uid("node"));
             case "pictures" ->
                 new Pictures(in.list("pictures", WebLimits.PICTURES_PER_REQUEST_MAX, LotPicture::fromJson));
             default -> throw new MalformedException("unknown change of the web directory");

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -48,6 +49,10 @@ public final class WebState {
         return hasGuests() || !pictures.isEmpty();
     }
 
+    public boolean hasAddress(PeerId node) {
+        return addresses.containsKey(node);
+    }
+
     public Optional<WebGuest> guest(Uid uid) {
         return guests.guest(uid);
     }
@@ -68,6 +73,9 @@ public final class WebState {
             return guests.signOut(signOut.paddle(), paddles);
         } else if (change instanceof WebChange.Pictures set) {
             return pictures.set(set.pictures());
+        } else if (change instanceof WebChange.Withdraw withdrawal) {
+            dropAddresses(node -> node.uid().equals(withdrawal.node()));
+            return Optional.empty();
         }
         return announce(((WebChange.Announce) change).address(), view);
     }
@@ -88,7 +96,11 @@ public final class WebState {
 
     /** Drops the addresses of the incarnations that have left the ring. */
     void onView(RingView view) {
-        if (addresses.keySet().removeIf(node -> !view.contains(node))) {
+        dropAddresses(node -> !view.contains(node));
+    }
+
+    private void dropAddresses(Predicate<PeerId> ofNode) {
+        if (addresses.keySet().removeIf(ofNode)) {
             nextVersion();
         }
     }
