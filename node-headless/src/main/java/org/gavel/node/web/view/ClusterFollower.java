@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RecentAuctions;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
@@ -29,6 +30,9 @@ final class ClusterFollower {
     /** The longest that a starting node waits for its first sales, since one of them may have no auctioneer. */
     static final long LOADING_MS = 2_000;
 
+    /** The longest that a request waits for a sale's first view. Phones repeat theirs, so they would pile up. */
+    static final long SEARCH_MS = 5_000;
+
     /** A request for a sale that has no view yet. */
     private record Search(String saleId, CompletableFuture<Optional<FollowedSale>> found) {}
 
@@ -38,7 +42,7 @@ final class ClusterFollower {
     private final FollowedSales sales;
     private final Set<FollowedSale> changedSales = new LinkedHashSet<>();
     private final Set<Uid> changedAccounts = new LinkedHashSet<>();
-    private final List<Search> searches = new ArrayList<>();
+    private final Set<Search> searches = new LinkedHashSet<>();
     private boolean publishing;
     private boolean started;
     private boolean listed;
@@ -123,9 +127,16 @@ final class ClusterFollower {
         return listing.thenCompose(recent -> {
             Search search = new Search(saleId, new CompletableFuture<>());
             searches.add(search);
+            Host.Cancellable timeout = host.schedule(SEARCH_MS, () -> giveUp(search));
+            search.found().whenComplete((sale, failure) -> timeout.cancel());
             publishSoon();
             return search.found();
         });
+    }
+
+    private void giveUp(Search search) {
+        searches.remove(search);
+        search.found().completeExceptionally(new NoAnswerException("no answer from " + search.saleId()));
     }
 
     /** Runs a task in this pass of the event loop, after all changes so far have been published. */
@@ -201,7 +212,7 @@ final class ClusterFollower {
         List<Search> ended = searches.stream()
                 .filter(search -> sales.get(search.saleId()).filter(FollowedSale::isLoading).isEmpty())
                 .toList();
-        searches.removeAll(ended);
+        ended.forEach(searches::remove);
         ended.forEach(search -> search.found().complete(sales.get(search.saleId()).filter(sale -> sale.view() != null)));
     }
 
