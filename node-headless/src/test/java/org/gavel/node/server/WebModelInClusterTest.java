@@ -20,6 +20,7 @@ import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.RecentAuctions;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
@@ -27,6 +28,8 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a web node's model shows and does, on a simulated cluster. */
 class WebModelInClusterTest {
@@ -284,5 +287,56 @@ class WebModelInClusterTest {
         cluster.active(SALE).host.crash();
         assertThat(evening.bid(web, anna, "1", 10_00, "a").winning()).isTrue();
         assertThat(sale().connected()).isTrue();
+    }
+
+    /** The guest holds up the paddle before the first bid from the phone. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNotLetAGuestBidAgainstWhatAClerkEnteredForTheirPaddle(boolean isNamedFirst) {
+        beginSale(1);
+        if (isNamedFirst) {
+            evening.say(SaleWord.paddle(anna.paddle(), "Anna"));
+        }
+        assertThat(evening.await(evening.clerk.client.say(SALE, SaleWord.bid("1", 1, ben.paddle()))).accepted())
+                .isFalse();
+        evening.say(SaleWord.bid("1", 10_00, anna.paddle()));
+        BidAnswer answer = maximum(anna, SALE, "1", 50_00);
+
+        assertThat(answer.priceCents()).isEqualTo(10_00);
+        assertThat(answer.winning()).isTrue();
+        assertThat(lot("1").status().leaderName()).isEqualTo("Anna");
+        assertThat(evening.await(evening.clerk.client.sale(SALE)).bidders())
+                .filteredOn(one -> one.paddle() == anna.paddle() || one.paddle() == ben.paddle())
+                .extracting(BidderInfo::uid)
+                .containsExactly(anna.uid().toString());
+    }
+
+    @Test
+    void shouldTellABlockedGuestThatAnEarlierBidCounted() {
+        beginSale(1);
+        BidAnswer first = evening.bid(web, anna, "1", 10_00, "a");
+        evening.await(evening.clerk.client.web().block(anna.paddle(), true));
+        GuestView blocked = new GuestView(anna.uid(), anna.paddle(), anna.name(), true);
+
+        assertThat(evening.bid(web, blocked, "1", 10_00, "a"))
+                .extracting(BidAnswer::result, BidAnswer::seq, BidAnswer::repeated)
+                .containsExactly("accepted", first.seq(), true);
+        assertRefused(
+                GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new Offer(Offer.Kind.AMOUNT, 20_00), "b"));
+    }
+
+    /** Phones repeat their requests for as long as the sale's nodes are missing, and none may pile up. */
+    @Test
+    void shouldGiveUpARequestForASaleThatCannotBeLoaded() {
+        beginSale(1);
+        cluster.await("a whole group", () -> cluster.isWhole(SALE), 10_000);
+        cluster.alive().stream()
+                .filter(one -> one.node.auctions().current() != null)
+                .forEach(one -> one.host.powerOff());
+        cluster.run(20_000);
+        CompletableFuture<?> search = evening.webNode().findSale(SALE);
+        cluster.run(30_000);
+
+        assertThat(search).isCompletedExceptionally();
     }
 }

@@ -1,7 +1,9 @@
 package org.gavel.protocol.auction;
 
+import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -16,8 +18,9 @@ import org.gavel.protocol.wire.MalformedException;
  * @param terms       of an open, else null
  * @param word        what is said to a sale of many lots, a bid for one of them included; else null
  * @param paddle      join: the paddle that the cluster allotted, or -1 if it could not be asked; else 0
+ * @param holder      of a clerk's command for a paddle: the guest who checked in with that paddle, if the auctioneer has named one; else null
  */
-public record AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle) {
+public record AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle, Participant holder) {
     /** A note pads a bid or says something to all; it stays in the entry and is no part of the state. */
     public static final int NOTE_CHARS_MAX = 500;
     private static final int TYPE_CHARS_MAX = 20;
@@ -26,6 +29,11 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     private static final byte[] USUAL_BID = "{\"type\":\"bid\",\"amountCents\":".getBytes(StandardCharsets.US_ASCII);
     /** How {@link SaleWord#maximum} begins. */
     private static final byte[] MAXIMUM = "{\"type\":\"maximum\"".getBytes(StandardCharsets.US_ASCII);
+
+    /** Creates a command that names no holder of a paddle. */
+    public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle) {
+        this(type, name, amountCents, terms, word, paddle, null);
+    }
 
     /** Creates a command that asks for no paddle. */
     public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word) {
@@ -98,7 +106,27 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     /** Reads the body that extends from {@code start} to the end of the array. An ordinary bid is not copied. */
     static AuctionCommand parse(byte[] bytes, int start) throws MalformedException {
         AuctionCommand bid = parsePlainBid(new FlatJsonReader(bytes, start));
-        return bid != null ? bid : parseGeneral(JsonFields.parse(Arrays.copyOfRange(bytes, start, bytes.length), "the command"));
+        if (bid != null) {
+            return bid;
+        }
+        JsonFields in = JsonFields.parse(Arrays.copyOfRange(bytes, start, bytes.length), "the command");
+        AuctionCommand command = parseGeneral(in);
+        if (!in.has("holder") || !command.isForPaddle()) {
+            return command;
+        }
+        Participant holder = new Participant(in.uid("holder"), in.text("holderName", Participant.NAME_CHARS_MAX), 0, command.word.paddle());
+        return new AuctionCommand(command.type, command.name, command.amountCents, null, command.word, 0, holder);
+    }
+
+    /** Returns true if a clerk bids for a paddle or names one. */
+    public boolean isForPaddle() {
+        return word != null && word.paddle() > 0 && (word.bidKind() != null || type.equals("paddle"));
+    }
+
+    /** Returns the body of a command {@link #isForPaddle for a paddle}, with the guest who holds that paddle. */
+    public static byte[] withHolder(byte[] body, Uid guest, String name) throws MalformedException {
+        JsonObject json = JsonFields.element(new String(body, StandardCharsets.UTF_8), "the command").getAsJsonObject();
+        return JsonFields.bytes(Json.add(json, "holder", guest.toString(), "holderName", Participant.shortened(name)));
     }
 
     /** The hot path: null unless the body is a bid without anything unusual. */

@@ -64,6 +64,9 @@ public final class AuctionState {
         } catch (MalformedException e) {
             return outcome("unknown", Result.REJECTED, client, 0, ReasonCode.MALFORMED_COMMAND.with());
         }
+        if (command.holder() != null && !client.isNobody() && isNewHolder(command.holder())) {
+            return bidders.admitIfAccepted(command.holder(), () -> say(id, command.word()));
+        }
         switch (command.type()) {
             case "bid", "maximum", "buy-now" -> {
                 return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : bid(id, command);
@@ -88,6 +91,11 @@ public final class AuctionState {
                         ReasonCode.UNKNOWN_COMMAND.with()) : say(id, command.word());
             }
         }
+    }
+
+    private boolean isNewHolder(Participant guest) {
+        return sale != null && !guest.uid().isNobody() && bidders.of(guest.uid()) == null && bidders.ofPaddle(guest.paddle()) == null
+                && bidders.checkAdmission(guest.uid(), guest.name()).isEmpty();
     }
 
     private Outcome foreign(AuctionCommand command, Uid client, ReasonCode rule) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.gavel.protocol.identity.Uid;
 
 /** Holds the participants of an auction in the order in which they joined. */
@@ -53,6 +54,16 @@ final class Bidders {
             return Optional.of(ReasonCode.TOO_MANY_PARTICIPANTS.with(AuctionState.PARTICIPANTS_MAX));
         }
         return Participant.checkName(name);
+    }
+
+    /** Applies a guest's first command. The rules need the name and paddle, but the guest stays only if accepted. */
+    Outcome admitIfAccepted(Participant guest, Supplier<Outcome> command) {
+        put(guest);
+        Outcome outcome = command.get();
+        if (!outcome.accepted()) {
+            remove(guest.uid());
+        }
+        return outcome;
     }
 
     /**

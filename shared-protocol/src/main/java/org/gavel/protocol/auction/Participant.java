@@ -30,6 +30,12 @@ public record Participant(Uid uid, String name, long bids, int paddle) {
         return Bidders.isInTheRoom(uid);
     }
 
+    /** Cuts a name from the guest list, which allows longer ones, to the length that an auction allows. */
+    public static String shortened(String name) {
+        int end = NAME_CHARS_MAX;
+        return name.length() <= end ? name : name.substring(0, Character.isLowSurrogate(name.charAt(end)) ? end - 1 : end);
+    }
+
     static Optional<Reason> checkName(String name) {
         if (name.length() > NAME_CHARS_MAX) {
             return Optional.of(ReasonCode.NAME_TOO_LONG.with(NAME_CHARS_MAX, name.length()));

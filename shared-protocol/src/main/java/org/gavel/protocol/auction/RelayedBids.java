@@ -76,7 +76,6 @@ final class RelayedBids {
         return outcome;
     }
 
-    /** The rules need the bidder's name and paddle, so a new guest is admitted first, and stays only if accepted. */
     private Outcome place(CommandId id, RelayedBid bid) {
         if (bidders.of(bid.guest()) != null) {
             return auction.bid(id, bid.command());
@@ -85,12 +84,8 @@ final class RelayedBids {
         if (rejection.isPresent()) {
             return noBid(Result.REJECTED, bid.guest(), rejection.get());
         }
-        bidders.put(new Participant(bid.guest(), bid.name(), 0, bid.paddle()));
-        Outcome outcome = auction.bid(id, bid.command());
-        if (!outcome.accepted()) {
-            bidders.remove(bid.guest());
-        }
-        return outcome;
+        Participant guest = new Participant(bid.guest(), bid.name(), 0, bid.paddle());
+        return bidders.admitIfAccepted(guest, () -> auction.bid(id, bid.command()));
     }
 
     private Outcome noBid(Result result, Uid by, Reason why) {

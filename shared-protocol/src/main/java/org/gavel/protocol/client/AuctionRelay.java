@@ -56,6 +56,11 @@ public final class AuctionRelay {
         return bids.bid(bid);
     }
 
+    /** Returns true if {@link #bid} would answer this bid without submitting it again. */
+    public boolean isRepeat(RelayedBid bid) {
+        return bids.isRepeat(bid);
+    }
+
     /** Returns the latest place in the auction's order that has been applied. */
     public long seq() {
         return replica.seq();

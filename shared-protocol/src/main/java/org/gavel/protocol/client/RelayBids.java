@@ -56,6 +56,10 @@ final class RelayBids {
         return answer.copy();
     }
 
+    boolean isRepeat(RelayedBid bid) {
+        return inFlight.containsKey(bid) || replica.answerTo(bid).isPresent();
+    }
+
     private void submit(RelayedBid bid, int attempts) {
         if (ended || replica.isOver()) {
             withoutOutcome(bid, null);

@@ -8,6 +8,7 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.MalformedException;
@@ -63,28 +64,48 @@ final class AccessControl {
         }
     }
 
-    /**
-     * Returns the command to append. A relayed bid is replaced by its refusal if the guest is blocked or, in a secured
-     * cluster, is not in this node's copy of the ring's state. The web node submits the latter again, because the copy
-     * may lag behind a check-in.
-     */
+    /** Returns the command to append, which depends on what the ring knows about the guest whom it concerns. */
     Message.Submit screened(Message.Submit submit) {
-        RingState ring = RelayedBid.isRelayed(submit.bytes(), 0) ? ringState.get() : null;
+        boolean isRelayed = RelayedBid.isRelayed(submit.bytes(), 0);
+        RingState ring = isRelayed || machine.state().isClerk(submit.client()) ? ringState.get() : null;
         if (ring == null) {
             return submit;
         }
         try {
-            RelayedBid bid = RelayedBid.parse(submit.bytes());
-            Optional<WebGuest> guest = ring.web().guest(bid.guest());
-            if (guest.filter(WebGuest::blocked).isPresent()) {
-                return submit.withBytes(bid.refusal(ReasonCode.GUEST_BLOCKED));
-            }
-            boolean known = guest.filter(one -> one.paddle() == bid.paddle()).isPresent();
-            return known || !context.host().isSealed()
-                    ? submit
-                    : submit.withBytes(bid.refusal(ReasonCode.UNKNOWN_GUEST));
+            return isRelayed ? unlessRefused(submit, ring) : withHolder(submit, ring);
         } catch (MalformedException e) {
             return submit; // The state machine rejects it.
         }
+    }
+
+    /**
+     * Replaces a relayed bid by its refusal if the guest is blocked or, in a secured cluster, is not in this node's
+     * copy of the ring's state. The web node submits the latter again, because the copy may lag behind a check-in.
+     */
+    private Message.Submit unlessRefused(Message.Submit submit, RingState ring) throws MalformedException {
+        RelayedBid bid = RelayedBid.parse(submit.bytes());
+        Optional<WebGuest> guest = ring.web().guest(bid.guest());
+        if (guest.filter(WebGuest::blocked).isPresent()) {
+            return submit.withBytes(bid.refusal(ReasonCode.GUEST_BLOCKED));
+        }
+        boolean known = guest.filter(one -> one.paddle() == bid.paddle()).isPresent();
+        return known || !context.host().isSealed() ? submit : submit.withBytes(bid.refusal(ReasonCode.UNKNOWN_GUEST));
+    }
+
+    /**
+     * Names the guest in a clerk's command for a paddle from check-in that the sale does not know yet. The sale would
+     * otherwise take the paddle and the phone for two bidders, who could outbid each other.
+     */
+    private Message.Submit withHolder(Message.Submit submit, RingState ring) throws MalformedException {
+        if (!ring.web().hasGuests()) {
+            return submit;
+        }
+        AuctionCommand command = AuctionCommand.parse(submit.bytes());
+        WebGuest guest = command.isForPaddle() && command.word().paddle() >= SaleWord.FIRST_OWN_PADDLE
+                ? ring.webGuest(command.word().paddle()).orElse(null)
+                : null;
+        return guest == null || machine.state().participant(guest.uid()).isPresent()
+                ? submit
+                : submit.withBytes(AuctionCommand.withHolder(submit.bytes(), guest.uid(), guest.name()));
     }
 }

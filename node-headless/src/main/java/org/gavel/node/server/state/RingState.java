@@ -19,6 +19,7 @@ import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.DirectoryPage;
+import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.LogEntry;
@@ -329,6 +330,11 @@ public final class RingState implements StateMachine {
 
     public WebState web() {
         return web;
+    }
+
+    /** Returns the guest who may bid from a phone with this paddle. */
+    public Optional<WebGuest> webGuest(int paddle) {
+        return paddles.holder(paddle).flatMap(web::guest);
     }
 
     /** Returns the changes of the web directory that a client at this position lacks. */

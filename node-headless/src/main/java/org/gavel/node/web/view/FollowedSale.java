@@ -79,6 +79,10 @@ final class FollowedSale implements RelayListener {
         return relay.bid(bid);
     }
 
+    boolean isRepeat(RelayedBid bid) {
+        return relay.isRepeat(bid);
+    }
+
     void setDirectory(WebDirectory latest) {
         directory = latest;
         table.setPictures(

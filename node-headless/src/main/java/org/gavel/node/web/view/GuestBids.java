@@ -14,21 +14,21 @@ final class GuestBids {
 
     /** Places a bid in a sale that has a view. It throws a {@link GuestRefusal}, or fails with one. */
     static CompletableFuture<BidAnswer> place(FollowedSale sale, GuestView guest, String lot, Offer offer, String key) {
-        if (guest.blocked()) {
-            throw new GuestRefusal(GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());
-        }
         LotView known = sale.view()
                 .lots()
                 .find(lot)
                 .orElseThrow(() -> new GuestRefusal(GuestRefusal.Kind.UNKNOWN_LOT, "this sale has no such lot"));
         RelayedBid bid = new RelayedBid(
                 guest.uid(),
-                shortened(guest.name()),
+                Participant.shortened(guest.name()),
                 guest.paddle(),
                 RelayedBid.hashOf(key),
                 kind(offer),
                 known.lot(),
                 offer.cents());
+        if (guest.blocked() && !sale.isRepeat(bid)) {
+            throw new GuestRefusal(GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());
+        }
         return sale.bid(bid).thenApply(answer -> answer(sale.ownLots(), bid, answer));
     }
 
@@ -38,14 +38,6 @@ final class GuestBids {
             case MAXIMUM -> BidKind.MAXIMUM;
             case BUY_NOW -> BidKind.BUY_NOW;
         };
-    }
-
-    /** The guest list allows longer names than an auction does. */
-    private static String shortened(String name) {
-        int end = Participant.NAME_CHARS_MAX;
-        return name.length() <= end
-                ? name
-                : name.substring(0, Character.isLowSurrogate(name.charAt(end)) ? end - 1 : end);
     }
 
     private static BidAnswer answer(OwnLots own, RelayedBid bid, RelayAnswer answer) {
