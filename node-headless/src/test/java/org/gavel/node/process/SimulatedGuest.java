@@ -101,11 +101,11 @@ final class SimulatedGuest implements Closeable {
     void listen() {
         while (!closed) {
             String tried = server;
-            String after = screen.seq() < 0 ? "" : "?after=" + saleId + ":" + screen.seq();
+            String after = screen.seq() < 0 ? "" : "&after=" + saleId + ":" + screen.seq();
             try (PhoneConnection connection = new PhoneConnection(tried, STREAM_SILENCE_MS)) {
                 stream = connection;
-                PhoneConnection.Response response =
-                        connection.request(API + "/events" + after, Map.of("Authorization", "Bearer " + token), null);
+                PhoneConnection.Response response = connection.request(
+                        API + "/events?descriptions=false" + after, Map.of("Authorization", "Bearer " + token), null);
                 try (InputStream events = response.body()) {
                     if (!isUnanswered(response.status()) && !closed) {
                         assertThat(response.status()).as("the status of a stream").isEqualTo(200);

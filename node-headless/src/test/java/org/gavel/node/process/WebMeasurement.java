@@ -17,10 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.process.SimulatedGuest.Answer;
 import org.gavel.node.process.SimulatedGuest.Bid;
+import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.LocalNode;
 import org.gavel.node.tools.processes.NodeLaunch;
 import org.gavel.node.tools.processes.OwnProgram;
@@ -36,10 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 class WebMeasurement {
     /** All of them serve the page. Phones use the auctioneer and its followers, which have the most other work. */
     private static final int NODES = 4;
-    /** Like the README's command and the package, the nodes get no flags unless this property names some. */
-    private static final List<String> FLAGS = Stream.of(System.getProperty("gavel.nodeFlags", "").split(" "))
-            .filter(flag -> !flag.isEmpty())
-            .toList();
+    /** These are the flags that {@code --nodes} gives a web node. A node that is started alone gets none. */
+    private static final List<String> FLAGS = Boolean.getBoolean("gavel.noFlags") ? List.of() : JvmFlags.WEB_NODE;
 
     private static final int STEADY_PER_SECOND = 20;
     private static final int STEADY_SECONDS = Integer.getInteger("gavel.seconds", 50);
@@ -182,13 +180,9 @@ class WebMeasurement {
     private static void printMemory(ProcessCluster cluster) throws IOException {
         for (var status : cluster.watched().statuses()) {
             LocalNode node = cluster.process(status);
-            long peakKb = 0;
-            long cpuMs = 0;
-            for (ProcessHandle process : Stream.concat(Stream.of(node.handle()), node.handle().descendants()).toList()) {
-                peakKb += peakKb(process);
-                cpuMs += process.info().totalCpuDuration().orElseThrow().toMillis();
-            }
-            print("%s (%s): at most %d MB resident, %,d ms of CPU", node.name(), status.role(), peakKb / 1024, cpuMs);
+            long peakKb = peakKb(node.handle());
+            long cpuMs = node.handle().info().totalCpuDuration().orElseThrow().toMillis();
+            print("%s (%s): at most %d MB resident, %,d ms of CPU", node.name(), status.role(), peakKb * 1_024 / 1_000_000, cpuMs);
         }
     }
 

@@ -23,6 +23,7 @@ import org.gavel.node.runtime.NodeOutput;
 import org.gavel.node.runtime.NodeProcess;
 import org.gavel.node.runtime.NodeStartException;
 import org.gavel.node.text.BoundedCommand;
+import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.NodeSupervisor;
 import org.gavel.node.tools.processes.RepeatedCommand;
 import org.gavel.protocol.host.udp.BindAddress;
@@ -162,7 +163,7 @@ public final class NodeCommand extends BoundedCommand {
     private int superviseNodes() throws InterruptedException {
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
         String passphrase = cluster.readsStandardInput() ? StandardInput.readLine(context.in()) : null;
-        NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase),
+        NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase, web == null ? List.of() : JvmFlags.WEB_NODE),
                 NodeSupervisor.RESTART_DELAY_MS, context.lines()::out, context.lines()::err);
         Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop-nodes"));
         if (exitWithParent) {

@@ -18,9 +18,22 @@ public final class JvmFlags {
      */
     public static final List<String> FULL_SPEED = List.of("-Xms256m", "-Xmx256m", "-Xmn128m", "-XX:+UseSerialGC", "-XX:-UsePerfData");
 
+    /**
+     * For a node that serves the bidding page. Java's defaults let its memory grow with the machine's, to over 300 MB on
+     * one with 24 GB. This heap has no limit either, but it grows only when its live data does.
+     */
+    public static final List<String> WEB_NODE = List.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+        "-XX:MetaspaceSize=96m");
+
+    private static final Pattern TUNING = Pattern.compile("-Xm[snx].*|-XX:(Initial|Min|Max)?(RAM|Heap|New|Metaspace|Tiered).*|-XX:\\+Use\\w+GC");
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC");
 
     private JvmFlags() { }
+
+    /** Returns the wanted flags, or none if the given ones show that the user has tuned the heap or the compiler. */
+    static List<String> unlessTuned(List<String> given, List<String> wanted) {
+        return given.stream().anyMatch(TUNING.asMatchPredicate()) ? List.of() : wanted;
+    }
 
     /**
      * The wanted flags, less a collector if one is chosen already: Java does not start with two.

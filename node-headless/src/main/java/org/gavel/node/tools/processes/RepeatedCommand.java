@@ -16,8 +16,10 @@ import java.util.stream.Stream;
  *
  * @param options the arguments after {@code node}, as the user typed them
  * @param input a line for each node's standard input, or null for none
+ * @param defaultFlags Java's options for each node, unless the user has tuned Java
  */
-public record RepeatedCommand(List<String> options, String input) implements NodeSupervisor.Launcher {
+public record RepeatedCommand(List<String> options, String input, List<String> defaultFlags)
+        implements NodeSupervisor.Launcher {
     /** This hidden option tells a node which of its machine's nodes it is. */
     public static final String NUMBER_OPTION = "--node-number";
 
@@ -27,6 +29,7 @@ public record RepeatedCommand(List<String> options, String input) implements Nod
     @Override
     public Process start(int number, boolean restart) throws IOException {
         List<String> flags = new ArrayList<>(OwnProgram.commandLineFlags());
+        flags.addAll(JvmFlags.unlessTuned(OwnProgram.machineFlags(), defaultFlags));
         flags.add("-Dstdout.encoding=UTF-8");
         Process process = OwnProgram.process(OwnProgram.current().command(flags, arguments(number, restart)))
                 .start();
