@@ -22,6 +22,17 @@ test("a change keeps the lot's text and drops an offer that has ended", () => {
   assert.deepEqual([title, picture, buyNowCents], ["Clock", "p", undefined]);
 });
 
+test("a loaded description is found and kept, and does not bring back an older price", () => {
+  const sales = salesOf([{ priceCents: 7000 }]);
+  const search = searchFor("brass");
+  assert.equal(search(sales.lots[0]), 0);
+  sales.describe("s", [{ ...LOT, title: "Clock", description: "Brass" }]);
+  assert.equal(sales.lots[0].priceCents, 7000);
+  assert.equal(search(sales.lots[0]), 1);
+  sales.apply({ ...SALE, lots: [LOT] });
+  assert.equal(sales.lots[0].description, "Brass");
+});
+
 test("changes to an unknown sale are refused", () => {
   assert.equal(salesOf([]).apply({ ...SALE, saleId: "other", lots: [LOT] }), false);
 });

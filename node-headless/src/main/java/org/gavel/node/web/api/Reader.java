@@ -24,6 +24,7 @@ final class Reader {
     private final InetAddress address;
     private final Owner owner;
     private final String onlySale;
+    private final boolean descriptions;
     private final Map<String, SaleView> sentSales = new HashMap<>();
     private final Map<String, Long> resumeAfter;
     private List<String> sentSaleIds;
@@ -42,12 +43,20 @@ final class Reader {
      * @param owner the owner of the stream's token, or null
      * @param onlySale the ID of the one sale to follow, or null for all
      * @param resumeAfter the seq up to which the client knows each sale
+     * @param descriptions whether the lots' texts include their descriptions
      */
-    Reader(EventSink sink, InetAddress address, Owner owner, String onlySale, Map<String, Long> resumeAfter) {
+    Reader(
+            EventSink sink,
+            InetAddress address,
+            Owner owner,
+            String onlySale,
+            Map<String, Long> resumeAfter,
+            boolean descriptions) {
         this.sink = sink;
         this.address = address;
         this.owner = owner;
         this.onlySale = onlySale;
+        this.descriptions = descriptions;
         this.resumeAfter = new HashMap<>(resumeAfter);
         accountDue = owner != null;
     }
@@ -110,7 +119,9 @@ final class Reader {
         if (sent == sale || onlySale != null && !onlySale.equals(sale.saleId())) {
             return true;
         }
-        Event event = sent == null ? round.resumed(sale, resumeAfter.get(sale.saleId())) : round.changes(sale, sent);
+        Event event = sent == null
+                ? round.resumed(sale, resumeAfter.get(sale.saleId()), descriptions)
+                : round.changes(sale, sent, descriptions);
         if (event != null) {
             sentSales.put(sale.saleId(), sale);
             sink.send(event);

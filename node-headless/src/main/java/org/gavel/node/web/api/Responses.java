@@ -39,24 +39,31 @@ final class Responses {
     }
 
     static JsonObject saleWithLots(SaleView sale, long timeMs) {
-        return Json.add(sale(sale, timeMs), "lots", lots(sale.lots(), lot -> true));
+        return Json.add(sale(sale, timeMs), "lots", lots(sale.lots(), lot -> true, true));
     }
 
     /** Returns lots with all fields that bidding changes, and with their text where {@code withText} holds. */
-    static JsonArray lots(List<LotView> lots, Predicate<LotView> withText) {
-        return Json.array(lots, lot -> {
-            JsonObject json = Json.object("lot", lot.lot());
-            if (withText.test(lot)) {
-                addText(json, lot.text());
-            }
-            return addStatus(json, lot.status());
-        });
+    static JsonArray lots(List<LotView> lots, Predicate<LotView> withText, boolean descriptions) {
+        return Json.array(lots, lot -> lot(lot, withText.test(lot), descriptions));
     }
 
-    /** Writes null for what is missing, because an absent text field means that it has not changed. */
-    private static void addText(JsonObject json, LotView.Text text) {
+    static JsonObject lot(LotView lot, boolean withText, boolean withDescription) {
+        JsonObject json = Json.object("lot", lot.lot());
+        if (withText) {
+            addText(json, lot.text(), withDescription);
+        }
+        return addStatus(json, lot.status());
+    }
+
+    /**
+     * Writes null for what is missing, because an absent text field means that it has not changed. An empty description
+     * is always written, which saves the client a request for it.
+     */
+    private static void addText(JsonObject json, LotView.Text text, boolean withDescription) {
         json.addProperty("title", text.title());
-        json.addProperty("description", text.description());
+        if (withDescription || text.description() == null || text.description().isEmpty()) {
+            json.addProperty("description", text.description());
+        }
         json.addProperty("seller", text.seller());
         json.addProperty("picture", text.picture());
     }

@@ -41,12 +41,13 @@ final class Round {
     private Event beat;
 
     /** Names what a reader knows of a sale: an earlier view, which is compared by identity, or else only a seq. */
-    private record Known(String saleId, SaleView earlier, long seq) {
+    private record Known(String saleId, SaleView earlier, long seq, boolean descriptions) {
         @Override
         public boolean equals(Object other) {
             return other instanceof Known that
                     && earlier == that.earlier
                     && seq == that.seq
+                    && descriptions == that.descriptions
                     && saleId.equals(that.saleId);
         }
 
@@ -114,43 +115,48 @@ final class Round {
      *
      * @param seq the seq up to which the reader knows the sale, or null
      */
-    Event resumed(SaleView sale, Long seq) {
+    Event resumed(SaleView sale, Long seq, boolean descriptions) {
         if (seq == null || seq < sale.listSeq() || seq > sale.seq()) {
-            return whole(sale);
+            return whole(sale, descriptions);
         }
         return events.computeIfAbsent(
-                new Known(sale.saleId(), null, seq),
-                known -> encode(sale, sale.lots().changedAfter(seq), lot -> lot.textSeq() > seq, false));
+                new Known(sale.saleId(), null, seq, descriptions),
+                known -> encode(sale, known, sale.lots().changedAfter(seq), lot -> lot.textSeq() > seq));
     }
 
     /** Returns the event that takes a reader from an earlier view to this one, or null if that is put off. */
-    Event changes(SaleView sale, SaleView earlier) {
+    Event changes(SaleView sale, SaleView earlier, boolean descriptions) {
         LotViews before = earlier.lots();
         if (!sale.lots().hasSameLots(before)) {
-            return whole(sale);
+            return whole(sale, descriptions);
         }
         return events.computeIfAbsent(
-                new Known(sale.saleId(), earlier, earlier.seq()),
-                known -> encode(sale, sale.lots().changedSince(before), lot -> hasOtherText(lot, before), false));
+                new Known(sale.saleId(), earlier, earlier.seq(), descriptions),
+                known -> encode(sale, known, sale.lots().changedSince(before), lot -> hasOtherText(lot, before)));
     }
 
     private static boolean hasOtherText(LotView lot, LotViews before) {
         return !before.find(lot.lot()).orElseThrow().text().equals(lot.text());
     }
 
-    private Event whole(SaleView sale) {
+    private Event whole(SaleView sale, boolean descriptions) {
         return events.computeIfAbsent(
-                new Known(sale.saleId(), null, NOTHING), known -> encode(sale, sale.lots(), lot -> true, true));
+                new Known(sale.saleId(), null, NOTHING, descriptions),
+                known -> encode(sale, known, sale.lots(), lot -> true));
     }
 
-    private Event encode(SaleView sale, List<LotView> lots, Predicate<LotView> withText, boolean complete) {
+    private Event encode(SaleView sale, Known known, List<LotView> lots, Predicate<LotView> withText) {
         if (encodedLots >= LOTS_PER_ROUND && lots.size() > FEW_LOTS) {
             putOff = true;
             return null;
         }
         encodedLots += lots.size();
         JsonObject json = Json.add(
-                Responses.sale(sale, model.timeMs(sale)), "complete", complete, "lots", Responses.lots(lots, withText));
+                Responses.sale(sale, model.timeMs(sale)),
+                "complete",
+                known.seq() == NOTHING,
+                "lots",
+                Responses.lots(lots, withText, known.descriptions()));
         return new Event("sale", Long.toString(sale.seq()), json.toString());
     }
 }

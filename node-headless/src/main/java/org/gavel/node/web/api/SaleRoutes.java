@@ -6,6 +6,7 @@ import org.gavel.node.web.http.Body;
 import org.gavel.node.web.http.Call;
 import org.gavel.node.web.http.Problem;
 import org.gavel.node.web.http.Reply;
+import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.wire.Json;
@@ -50,10 +51,17 @@ final class SaleRoutes {
         return last.body();
     }
 
+    CompletableFuture<Reply> lot(Call call) {
+        return admittedLot(call).thenApply(lot -> Reply.json(200, Responses.lot(lot, true, true)));
+    }
+
     CompletableFuture<Reply> bids(Call call) {
+        return admittedLot(call).thenApply(lot -> Reply.json(200, Responses.bids(lot)));
+    }
+
+    private CompletableFuture<LotView> admittedLot(Call call) {
         return admittedSale(call).thenApply(sale -> sale.lots()
                 .find(call.param("lot"))
-                .map(lot -> Reply.json(200, Responses.bids(lot)))
                 .orElseThrow(() -> new Problem(404, "no-such-lot", "This sale has no such lot. Check the number.")));
     }
 

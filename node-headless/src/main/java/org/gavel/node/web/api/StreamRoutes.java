@@ -59,6 +59,15 @@ final class StreamRoutes {
 
     private Reply open(Call call, GuestView guest, String onlySale, Map<String, Long> positions) {
         Reader.Owner owner = guest == null ? null : new Reader.Owner(guest, credentials.staysValid(call));
-        return Reply.events(sink -> streams.add(new Reader(sink, call.address(), owner, onlySale, positions)));
+        boolean descriptions = wantsDescriptions(call.query("descriptions"));
+        return Reply.events(
+                sink -> streams.add(new Reader(sink, call.address(), owner, onlySale, positions, descriptions)));
+    }
+
+    private static boolean wantsDescriptions(String value) {
+        if (value != null && !value.matches("true|false")) {
+            throw Problem.badRequest("The parameter 'descriptions' is malformed. Write true or false.");
+        }
+        return !"false".equals(value);
     }
 }

@@ -68,6 +68,7 @@ public final class WebApi {
                 new Route("GET", API + "/sales/{saleId}", sales::sale),
                 new Route("GET", API + "/sales/{saleId}/events", events::ofSale),
                 new Route("POST", API + "/sales/{saleId}/bidders", guests::checkIn),
+                new Route("GET", API + "/sales/{saleId}/lots/{lot}", sales::lot),
                 new Route("GET", API + "/sales/{saleId}/lots/{lot}/bids", sales::bids),
                 new Route("POST", API + "/sales/{saleId}/lots/{lot}/bids", guests::bid));
     }

@@ -76,7 +76,7 @@ export class Connection {
     let isConnected = servers.event?.connected;
 
     try {
-      const path = "/events" + (after && "?after=" + encodeURIComponent(after));
+      const path = "/events?descriptions=false" + (after && "&after=" + encodeURIComponent(after));
       const response = await open(server, path, session.credentials, stream.signal);
       if (response.status === 401 || response.status === 403) session.noteRefusal();
       const reader = response.ok && response.body?.getReader();

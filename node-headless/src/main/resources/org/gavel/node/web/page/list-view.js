@@ -76,6 +76,7 @@ export class ListView {
 
     this.#renderChoices(all, chosen);
     const lots = all.filter(inScope).flatMap((sale) => [...sale.lots.values()]);
+    if (inputById("search").value.trim()) this.#page.descriptions.loadAll(lots, () => this.render(true));
     const lists = filterLots(sales, lots, this.#search);
     for (const filter in lists) {
       setAttribute(byId("filter-" + filter), "aria-pressed", filter === this.#filter);

@@ -46,6 +46,7 @@ export class LotView {
       sale.way !== "single" && lotName(lot) + (sales.byId.size > 1 ? ` · ${sale.title}` : ""),
     );
     renderBadge(byId("lot-badge"), this.#page, lot);
+    this.#page.descriptions.loadOne(lot, this.#page.render);
     setText(byId("lot-description"), lot.description);
     setText(byId("lot-seller"), lot.seller && `From ${lot.seller}`);
     setText(byId("lot-price-label"), lot.bids ? price : "Start price");

@@ -1,5 +1,6 @@
 // Connects the parts of the page to each other and to the browser.
 import { Connection } from "./connection.js";
+import { Descriptions } from "./descriptions.js";
 import { Dialog } from "./dialog.js";
 import { startHandover } from "./handover.js";
 import { Messages } from "./messages.js";
@@ -25,6 +26,7 @@ const page = /** @type {Page} */ ({ render });
 page.servers = new Servers(location.origin, store);
 page.session = new Session(store, page.servers, changeGuest);
 page.sales = new Sales(() => performance.now());
+page.descriptions = new Descriptions(page);
 page.connection = new Connection(page, () => renderIn(renderedAtMs + RENDER_GAP_MS - performance.now()));
 page.outbox = new Outbox(store, page, (bid, answer) => page.messages.report(bid, answer));
 page.touch = new Touch();

@@ -62,6 +62,19 @@ export class Sales {
     return true;
   }
 
+  /**
+   * Adds descriptions to the lots that lack them. Everything else comes from the stream, which may be newer.
+   * @param {string} saleId
+   * @param {LotFields[]} lots
+   */
+  describe(saleId, lots) {
+    for (const { lot, title, description } of lots) {
+      const known = this.find(saleId, lot);
+      const lacks = known && known.description === undefined && known.title === title;
+      if (lacks) known.sale.lots.set(lot, { ...known, description });
+    }
+  }
+
   /** @param {SaleClock} clock */
   setClock({ saleId, timeMs, clockRunning, connected }) {
     const sale = this.byId.get(saleId);

@@ -45,7 +45,7 @@
  * @typedef {object} LotFields
  * @property {string} lot
  * @property {string} title
- * @property {string} [description]
+ * @property {string} [description] absent until it is loaded
  * @property {"waiting" | "open" | "sold" | "passed" | "withdrawn"} state
  * @property {boolean | null} [reserveMet]
  * @property {number} priceCents
@@ -160,6 +160,7 @@
  * @property {import("./servers.js").Servers} servers
  * @property {import("./session.js").Session} session
  * @property {import("./sales.js").Sales} sales
+ * @property {import("./descriptions.js").Descriptions} descriptions
  * @property {import("./outbox.js").Outbox} outbox
  * @property {import("./connection.js").Connection} connection
  * @property {import("./router.js").Router} router

@@ -35,7 +35,8 @@ class OpenApiTest {
     private static final String NAME = "{\"name\":\"Anna\"}";
     private static final String TOO_LARGE = " ".repeat(Limits.JSON_BYTES + 1);
     private static final List<String> CHECK_INS = List.of(API + "/bidders", API + "/sales/" + SALE + "/bidders");
-    private static final List<String> READS = Stream.of("", "/" + SALE, "/" + SALE + "/lots/1/bids")
+    private static final List<String> READS = Stream.of(
+                    "", "/" + SALE, "/" + SALE + "/lots/1", "/" + SALE + "/lots/1/bids")
             .map(path -> API + "/sales" + path)
             .toList();
     private static final List<String> STREAMS = List.of(API + "/events", API + "/sales/" + SALE + "/events");
@@ -123,8 +124,9 @@ class OpenApiTest {
         }
         for (String path : STREAMS) {
             visitor.get(path + "?after=x");
+            assertThat(visitor.status(path + "?descriptions=no")).isEqualTo(400);
         }
-        for (String path : List.of("", "/events", "/lots/1/bids")) {
+        for (String path : List.of("", "/events", "/lots/1", "/lots/1/bids")) {
             visitor.get(API + "/sales/other-1" + path);
         }
         visitor.post(API + "/sales/other-1/bidders", NAME);

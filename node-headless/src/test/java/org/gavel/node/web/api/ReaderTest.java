@@ -76,7 +76,8 @@ class ReaderTest {
     }
 
     private static Reader reader(Sink to, String onlySale, Map<String, Long> after) {
-        return new Reader(to, InetAddress.getLoopbackAddress(), new Reader.Owner(GUEST, () -> true), onlySale, after);
+        Reader.Owner owner = new Reader.Owner(GUEST, () -> true);
+        return new Reader(to, InetAddress.getLoopbackAddress(), owner, onlySale, after, true);
     }
 
     private Reader upToDate(Sink to) {
@@ -90,6 +91,16 @@ class ReaderTest {
         Round round = new Round(model, Set.of(GUEST.paddle()), false);
         List.of(readers).forEach(reader -> reader.catchUp(round));
         return round;
+    }
+
+    @Test
+    void shouldLeaveDescriptionsOutOnlyForAReaderThatAsks() {
+        Sink brief = new Sink();
+        Reader asking = new Reader(brief, InetAddress.getLoopbackAddress(), null, null, Map.of(), false);
+        round(asking, reader(sink, null, Map.of()));
+
+        assertThat(brief.events.toString()).contains("Lamp", "Ben").doesNotContain("description");
+        assertThat(sink.events.toString()).contains("Brass");
     }
 
     @Test
