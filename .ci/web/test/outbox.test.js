@@ -20,27 +20,40 @@ function openTab(store, statuses, token = "token") {
   return { outbox, keys, answers };
 }
 
-/** Starts virtual time, and returns a store in a browser that forbids storage. */
-function prepare(context) {
-  context.mock.timers.enable({ apis: ["setTimeout", "Date"] });
+/** Starts virtual time, and returns the function that advances it. Node.js 18 cannot mock the date by itself. */
+function virtualTime(context) {
+  let nowMs = 0;
+  let timers = [];
+  context.mock.method(Date, "now", () => nowMs);
+  context.mock.method(globalThis, "setTimeout", (run, ms) => timers.push({ run, atMs: nowMs + ms }));
+  return (ms) => {
+    nowMs += ms;
+    const due = timers.filter(({ atMs }) => atMs <= nowMs);
+    timers = timers.filter(({ atMs }) => atMs > nowMs);
+    for (const { run } of due) run();
+  };
+}
+
+function forbiddenStore() {
   return new Store(() => {
     throw new Error("Storage is forbidden.");
   });
 }
 
 test("a bid is repeated with one key until it is answered", async (context) => {
-  const { outbox, keys, answers } = openTab(prepare(context), [0, 503, 429, 200]);
+  const advance = virtualTime(context);
+  const { outbox, keys, answers } = openTab(forbiddenStore(), [0, 503, 429, 200]);
   outbox.place(LOT, "amountCents", 500);
   outbox.place(LOT, "amountCents", 600);
   for (let i = 0; i < 6; i++) {
     await settle();
-    context.mock.timers.tick(1000);
+    advance(1000);
   }
   assert.deepEqual([keys.length, new Set(keys).size, answers, outbox.bids], [4, 1, [500], []]);
 });
 
-test("a reload repeats the bid with its key, but not for another guest", async (context) => {
-  const store = prepare(context);
+test("a reload repeats the bid with its key, but not for another guest", async () => {
+  const store = forbiddenStore();
   const first = openTab(store, []);
   first.outbox.place(LOT, "amountCents", 500);
   const stranger = openTab(store, [200], "other");
@@ -50,10 +63,11 @@ test("a reload repeats the bid with its key, but not for another guest", async (
 });
 
 test("an old bid is sent again only when the guest says so", async (context) => {
-  const { outbox, keys, answers } = openTab(prepare(context), [0, 200]);
+  const advance = virtualTime(context);
+  const { outbox, keys, answers } = openTab(forbiddenStore(), [0, 200]);
   outbox.place(LOT, "amountCents", 500);
   await settle();
-  context.mock.timers.tick(600_000);
+  advance(600_000);
   await settle();
   assert.deepEqual([keys.length, outbox.bids.map(isStale)], [1, [true]]);
   outbox.repeat(outbox.bids[0]);
