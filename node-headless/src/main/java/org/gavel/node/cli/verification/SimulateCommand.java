@@ -60,6 +60,9 @@ public final class SimulateCommand extends BoundedCommand {
     @Option(names = "--catalogue", description = "keep the items in a simulated database that is slow, fails and is shared with a rival cluster")
     boolean catalogue;
 
+    @Option(names = "--guests", description = "add guests who bid through web nodes that crash, and let all bidders use maximum bids and buy now")
+    boolean guests;
+
     @Option(names = "--faults", paramLabel = "LIST", description = "inject only these faults of the seed's plan, by number, or 'none' (default: all)")
     String faults;
 
@@ -126,7 +129,7 @@ public final class SimulateCommand extends BoundedCommand {
         require(threads >= 1 && threads <= Campaign.JOBS_MAX, "--jobs must be 1 to " + Campaign.JOBS_MAX);
         require(history == null || seeds.first() == seeds.last(), "--history needs a single seed, such as --seeds 17, because different runs use the same auction names");
         return new CampaignSettings(seeds.first(), seeds.last(), Math.round(minutes * 60_000), (int) nodes.first(), (int) nodes.last(), auctions, clients, faultNumbers(),
-            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales, nodesPerMachine == null ? 0 : nodesPerMachine, catalogue);
+            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales, nodesPerMachine == null ? 0 : nodesPerMachine, catalogue, guests);
     }
 
     private List<Integer> faultNumbers() {

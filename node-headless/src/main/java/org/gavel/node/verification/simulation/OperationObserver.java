@@ -1,7 +1,10 @@
 package org.gavel.node.verification.simulation;
 
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.web.WebGuest;
 
 /**
  * Hears all that the clients of a {@link World} ask and are told, in the order in which it happens: what a history (invoke, ok, fail, info) is written from.
@@ -30,6 +33,15 @@ public interface OperationObserver {
 
     /** A client shows how a sale of many lots stands. */
     default void onSale(String process, SaleInfo sale) { }
+
+    /** A web node has checked a guest in, perhaps not for the first time. */
+    default void onCheckIn(String token, WebGuest guest) { }
+
+    /** A web node relays one attempt of a guest's bid. */
+    default void onRelay(String auctionId, RelayedBid bid) { }
+
+    /** A web node answers one attempt of a guest's bid. */
+    default void onRelayAnswer(String process, String auctionId, RelayedBid bid, RelayAnswer answer) { }
 
     /** A client's stream of an auction ended for good. */
     default void onEnd(String process, String auctionId, boolean failed) { }

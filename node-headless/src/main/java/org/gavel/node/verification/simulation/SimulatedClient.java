@@ -1,15 +1,18 @@
 package org.gavel.node.verification.simulation;
 
 import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
+import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
@@ -17,6 +20,7 @@ import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.web.WebGuest;
 
 /**
  * One production {@link AuctionClient} on a machine of its own in a {@link World}; every call is told to the world's observers. A call waits for its answer
@@ -97,6 +101,21 @@ public final class SimulatedClient {
     /** Asks how a sale stands, or what became of it; the observers hear the answer like any other news of it. */
     public void askForSale(String saleId) {
         client.sale(saleId).thenAccept(sale -> world.observers().forEach(o -> o.onSale(name, sale)));
+    }
+
+    /** Checks a guest in, as a web node does. */
+    public CompletableFuture<WebGuest> checkIn(String guestName, String token) {
+        CompletableFuture<WebGuest> checkedIn = client.web().checkIn(guestName, token);
+        checkedIn.thenAccept(guest -> world.observers().forEach(o -> o.onCheckIn(token, guest)));
+        return checkedIn;
+    }
+
+    /** Bids for a guest through one of this client's relays. */
+    public CompletableFuture<RelayAnswer> relay(String auctionId, AuctionRelay relay, RelayedBid bid) {
+        world.observers().forEach(o -> o.onRelay(auctionId, bid));
+        CompletableFuture<RelayAnswer> answered = relay.bid(bid);
+        answered.thenAccept(answer -> world.observers().forEach(o -> o.onRelayAnswer(name, auctionId, bid, answer)));
+        return answered;
     }
 
     private interface Call<T> {

@@ -19,6 +19,7 @@ class SimulationSeedsTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(30, 300));
     private static final long SALE_SEEDS = Math.max(10, SEEDS / 15);
     private static final long CATALOGUE_SEEDS = Math.max(5, SEEDS / 15);
+    private static final long GUEST_SEEDS = Math.max(4, SEEDS / 15);
     private static final long MACHINE_SEEDS = Math.max(10, SEEDS / 5);
     private static final long DURATION_MS = 60_000;
 
@@ -66,6 +67,15 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("results in the database")).isPositive();
         assertThat(campaign.summary().coverage().of("database outages")).isPositive();
         assertThat(campaign.summary().coverage().of("database calls: late")).isPositive();
+    }
+
+    @Test
+    void shouldApplyEachKeyOfAGuestOnceWhileWebNodesCrash() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(1, GUEST_SEEDS, DURATION_MS, 9, 10, 1, 2, null, 2, true, 0, 1, 0, false, true));
+        for (String path : List.of("crash of a web node", "guests' bid accepted", "guests' maximum accepted", "guests' repeats answered", "guests' reused keys refused",
+            "maximum accepted")) {
+            assertThat(campaign.summary().coverage().of(path)).as(path).isPositive();
+        }
     }
 
     private static Campaign run(long first, long last) throws InterruptedException {

@@ -12,8 +12,11 @@ import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartResult;
 
 /**
@@ -46,6 +49,8 @@ final class Customers implements OperationObserver {
     private final Coverage coverage;
     private final Rivals rivals;
     private final SaleCustomers sales;
+    private final Offers offers;
+    private final Guests guests;
     private int nextItem;
     private int clients;
 
@@ -57,7 +62,9 @@ final class Customers implements OperationObserver {
         dice = new SplittableRandom(spec.seed() * 31 + 7);
         world.observe(this);
         rivals = new Rivals(world, spec.seed(), stopsAtMs, UNDER_WAY_MAX, joined, coverage);
-        sales = new SaleCustomers(world, spec, stopsAtMs, coverage);
+        offers = new Offers(spec);
+        sales = new SaleCustomers(world, spec, stopsAtMs, offers, coverage);
+        guests = new Guests(world, spec, stopsAtMs, offers, coverage, crashed -> replace(crashed, dice.split()));
         for (int i = 0; i < spec.clients() && spec.auctions() > 0; i++) {
             open(dice.split());
         }
@@ -73,7 +80,7 @@ final class Customers implements OperationObserver {
     /** Another process takes the place of one that crashed. */
     void replace(SimulatedClient ended, SplittableRandom own) {
         underWay.values().removeIf(o -> o.process().equals(ended.name()));
-        if (!sales.replace(ended)) {
+        if (!sales.replace(ended) && !guests.replace(ended)) {
             open(own);
         }
     }
@@ -132,7 +139,12 @@ final class Customers implements OperationObserver {
             case 1 -> minimum + own.nextLong(5_000);
             default -> minimum;
         };
-        client.bid(auctionId, amount);
+        SaleWord offer = offers.vary(SaleWord.bid("", amount, 0));
+        if (offer.bidKind() == BidKind.BID) {
+            client.bid(auctionId, amount);
+        } else {
+            client.say(auctionId, offer);
+        }
     }
 
     // ---------------------------------------------------------------- what they hear
@@ -146,6 +158,9 @@ final class Customers implements OperationObserver {
     public void onOk(Operation operation, Object result) {
         underWay.remove(operation.id());
         coverage.count("answered " + operation.kind());
+        if (result instanceof BidResult bid && bid.accepted() && operation.word() != null && operation.word().bidKind() != null) {
+            coverage.count(operation.word().type() + " accepted");
+        }
         if (operation.kind() == Operation.Kind.START && result instanceof StartResult started) {
             lots.putIfAbsent(started.auctionId(), new Lot());
         }
@@ -181,6 +196,11 @@ final class Customers implements OperationObserver {
 
     void over(String auctionId) {
         lots.computeIfAbsent(auctionId, id -> new Lot()).over = true;
+    }
+
+    /** Returns the auctions from which a guest still awaits an answer. */
+    List<String> awaitedByGuests() {
+        return guests.awaited();
     }
 
     /** Calls of living clients that nobody has answered. */

@@ -66,6 +66,7 @@ final class Healing {
                 problems.add("unanswered: " + operation);
             }
         }
+        customers.awaitedByGuests().stream().filter(auctionId -> !isExcused(auctionId)).forEach(auctionId -> problems.add("a guest has no answer from " + auctionId));
         return problems;
     }
 

@@ -76,10 +76,10 @@ public final class Run {
         return new DatabaseCheck(world, catalogue.tables());
     }
 
-    private static List<Item> items() {
+    private List<Item> items() {
         List<Item> items = new ArrayList<>();
         for (int i = 1; i <= ITEMS; i++) {
-            items.add(new Item("lot" + i, "Lot " + i, "", 10_00, 1_00, i % 4 == 0 ? 20_00L : null));
+            items.add(new Item("lot" + i, "Lot " + i, "", 10_00, 1_00, i % 4 == 0 ? 20_00L : null).withBuyNow(spec.guests() && i % 3 == 1 ? Offers.BUY_NOW_CENTS : null));
         }
         return items;
     }

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.gavel.node.verification.linearizability.AuctionVerdict;
+import org.gavel.node.verification.linearizability.GuestHistory;
 import org.gavel.node.verification.linearizability.HistoryChecker;
 import org.gavel.node.verification.linearizability.HistoryFormatException;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
@@ -23,7 +24,10 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.identity.Uid;
@@ -35,10 +39,14 @@ import org.gavel.protocol.identity.Uid;
 final class RunHistory implements OperationObserver {
     private record Listener(String process, String auctionId) { }
 
+    private record GuestBid(String auctionId, RelayedBid bid) { }
+
     private final World world;
     private final StringWriter text = new StringWriter();
     private final HistoryRecorder recorder;
     private final Map<Long, Call> calls = new HashMap<>();
+    private final GuestHistory guests;
+    private final Map<GuestBid, GuestHistory.Bid> guestBids = new HashMap<>();
     private final Map<Listener, Call> results = new HashMap<>();
     /** Answered; of a sale the lots follow. */
     private final Map<Listener, Call> answered = new HashMap<>();
@@ -50,6 +58,7 @@ final class RunHistory implements OperationObserver {
     RunHistory(World world) {
         this.world = world;
         recorder = new HistoryRecorder(text, () -> world.nowNs() / 1_000, "simulated", false);
+        guests = new GuestHistory(recorder);
         world.observe(this);
     }
 
@@ -118,6 +127,22 @@ final class RunHistory implements OperationObserver {
         }
     }
 
+    @Override
+    public void onRelay(String auctionId, RelayedBid bid) {
+        boolean sale = isSale(auctionId);
+        if (!sale) {
+            auctions.add(auctionId);
+        }
+        guestBids.computeIfAbsent(new GuestBid(auctionId, bid), any -> guests.begin(auctionId, sale ? bid.lot() : "", bid.guest(), bid.kind(), bid.cents()));
+    }
+
+    @Override
+    public void onRelayAnswer(String process, String auctionId, RelayedBid bid, RelayAnswer answer) {
+        if (answer.seq() > 0 && !answer.hasReason(ReasonCode.AUCTION_OVER)) {
+            guestBids.get(new GuestBid(auctionId, bid)).answered(answer.accepted(), answer.seq(), answer.priceCents(), answer.minimumCents());
+        }
+    }
+
     /** Its item is in no catalogue. */
     private boolean isSale(String auctionId) {
         return world.settings().items().stream().noneMatch(item -> auctionId.equals(item.id()) || auctionId.startsWith(item.id() + "-"));
@@ -125,7 +150,7 @@ final class RunHistory implements OperationObserver {
 
     private Terms terms(Operation start) {
         Item item = world.settings().items().stream().filter(i -> i.id().equals(start.auctionId())).findFirst().orElseThrow();
-        return new Terms(item.startPriceCents(), item.incrementCents(), item.reserveCents(), uid(start.process()));
+        return new Terms(item.startPriceCents(), item.incrementCents(), item.reserveCents(), uid(start.process()), item.buyNowCents());
     }
 
     @Override

@@ -48,6 +48,7 @@ final class SaleCustomers implements OperationObserver {
     private final World world;
     private final long stopsAtMs;
     private final long startsUntilMs;
+    private final Offers offers;
     private final Coverage coverage;
     private final Map<String, Person> people = new HashMap<>();
     private final Set<String> sales = new HashSet<>();
@@ -57,9 +58,10 @@ final class SaleCustomers implements OperationObserver {
 
     private int clientCount;
 
-    SaleCustomers(World world, RunSpec spec, long stopsAtMs, Coverage coverage) {
+    SaleCustomers(World world, RunSpec spec, long stopsAtMs, Offers offers, Coverage coverage) {
         this.world = world;
         this.stopsAtMs = stopsAtMs;
+        this.offers = offers;
         this.coverage = coverage;
         startsUntilMs = spec.quietFromMs();
         SplittableRandom random = new SplittableRandom(spec.seed() * 97 + 41);
@@ -147,12 +149,12 @@ final class SaleCustomers implements OperationObserver {
         } else if (sale != null) {
             SaleWord command = person.behaviour().next(sale);
             if (command != null) {
-                client.say(series.saleId, command);
+                client.say(series.saleId, offers.vary(command));
             }
         }
     }
 
-    private static void bid(SimulatedClient client, SaleInfo sale, SplittableRandom random) {
+    private void bid(SimulatedClient client, SaleInfo sale, SplittableRandom random) {
         List<LotInfo> open = sale.lots().stream().filter(LotInfo::isOpen).toList();
         List<LotInfo> among = open.isEmpty() || random.nextInt(20) == 0 ? sale.lots() : open;
         if (random.nextInt(40) == 0) {
@@ -160,10 +162,8 @@ final class SaleCustomers implements OperationObserver {
         } else if (!among.isEmpty()) {
             LotInfo lot = among.get(random.nextInt(among.size()));
             long above = random.nextInt(8) == 0 ? random.nextLong(30_00) : 0;
-            client.say(
-                    sale.saleId(),
-                    SaleWord.bid(
-                            lot.lot(), Math.max(1, lot.minimumCents() + above - (random.nextInt(10) == 0 ? 1 : 0)), 0));
+            long cents = Math.max(1, lot.minimumCents() + above - (random.nextInt(10) == 0 ? 1 : 0));
+            client.say(sale.saleId(), offers.vary(SaleWord.bid(lot.lot(), cents, 0)));
         }
     }
 

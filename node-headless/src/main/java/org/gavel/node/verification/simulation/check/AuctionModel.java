@@ -5,7 +5,12 @@ import com.google.gson.JsonParser;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import org.gavel.node.verification.prices.Lead;
+import org.gavel.node.verification.prices.Move;
+import org.gavel.node.verification.prices.ReferencePrices;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
@@ -21,17 +26,15 @@ final class AuctionModel {
     private final GroupKey key;
     private final Map<Session, Long> lastSequence = new HashMap<>();
     private final Map<String, Long> notes = new HashMap<>();
+    private final RelayedKeys relayedKeys = new RelayedKeys();
     private String auctionId = "";
     private Uid seller = Uid.NOBODY;
-    private long incrementCents;
-    private Long reserveCents;
+    private ReferencePrices prices;
     private long extendMs;
     private boolean opened;
     private boolean over;
     private boolean sold;
-    private long minimumCents;
-    private long priceCents;
-    private Uid leader = Uid.NOBODY;
+    private Lead lead = Lead.NONE;
     private long endsAtMs;
     private long endIndex;
     private long timeMs;
@@ -65,11 +68,11 @@ final class AuctionModel {
     }
 
     Uid winner() {
-        return sold ? leader : Uid.NOBODY;
+        return sold ? lead.bidder() : Uid.NOBODY;
     }
 
     long priceCents() {
-        return priceCents;
+        return sale == null ? lead.priceCents() : sale.soldCents();
     }
 
     /** Index of the entry that ended it, or 0. */
@@ -80,6 +83,11 @@ final class AuctionModel {
     /** Where the bid of this note stands, or 0. */
     long indexOf(String note) {
         return notes.getOrDefault(note, 0L);
+    }
+
+    /** Returns the entry that first held this bid's key, or null. */
+    RelayedKeys.First firstWithKeyOf(RelayedBid bid) {
+        return relayedKeys.first(bid);
     }
 
     void apply(Committed committed) {
@@ -102,13 +110,26 @@ final class AuctionModel {
         if (!entry.client().isNobody()) {
             checkOrder(entry, body);
         }
+        if (!body.get("type").getAsString().equals(RelayedBid.TYPE)) {
+            command(entry, entry.client(), body, outcome);
+            return;
+        }
+        JsonObject own = body.has("refused") ? null : relayedKeys.unwrap(entry.index(), body, outcome);
+        if (own != null) {
+            command(entry, Uid.parseHex(body.get("guest").getAsString()), own, outcome);
+        } else if (!outcome.type().equals(RelayedBid.TYPE) && (!over || outcome.accepted())) {
+            throw new Violation(InvariantNames.KEY_ONCE, key + ": " + text(entry) + " at " + entry + " must have no effect, but its outcome is " + outcome);
+        }
+    }
+
+    private void command(LogEntry entry, Uid sender, JsonObject body, Outcome outcome) {
         if (sale != null) {
-            word(entry, body, outcome);
+            word(entry, sender, body, outcome);
             return;
         }
         switch (body.get("type").getAsString()) {
             case "open" -> open(entry, body, outcome);
-            case "bid" -> bid(entry, body.get("amountCents").getAsLong(), outcome);
+            case "bid", "maximum", "buy-now" -> bid(entry, sender, body, outcome);
             case "close" -> close(entry, outcome);
             default -> { }
         }
@@ -150,19 +171,22 @@ final class AuctionModel {
         opened = true;
         auctionId = body.get("auctionId").getAsString();
         JsonObject item = body.getAsJsonObject("item");
-        incrementCents = item.get("incrementCents").getAsLong();
-        priceCents = item.get("startPriceCents").getAsLong();
-        minimumCents = Math.max(1, priceCents);
-        reserveCents = item.has("reserveCents") && !item.get("reserveCents").isJsonNull() ? item.get("reserveCents").getAsLong() : null;
+        long incrementCents = item.get("incrementCents").getAsLong();
+        prices = new ReferencePrices(cents(item, "reserveCents"), cents(item, "buyNowCents"), price -> incrementCents);
+        lead = Lead.opening(cents(item, "startPriceCents"));
         seller = Uid.parseHex(body.get("seller").getAsString());
         extendMs = body.get("extendWindowMs").getAsLong();
         endsAtMs = entry.timeMs() + body.get("durationMs").getAsLong();
         sale = item.has("sale") ? new SaleModel(body, entry.timeMs()) : null;
     }
 
-    private void word(LogEntry entry, JsonObject body, Outcome outcome) {
-        SaleModel.Ruling ruling = sale.apply(entry, body);
-        boolean bid = outcome.type().equals("bid");
+    private static long cents(JsonObject item, String name) {
+        return item.has(name) && !item.get(name).isJsonNull() ? item.get(name).getAsLong() : 0;
+    }
+
+    private void word(LogEntry entry, Uid sender, JsonObject body, Outcome outcome) {
+        SaleModel.Ruling ruling = sale.apply(sender, entry.timeMs(), body);
+        boolean bid = BidKind.ofType(outcome.type()) != null;
         expect(ruling.accepted(), entry, outcome, bid ? InvariantNames.HIGHEST_WINS : InvariantNames.LOT_BY_LOT);
         LotModel lot = ruling.lot();
         Standing told = outcome.standing();
@@ -176,23 +200,22 @@ final class AuctionModel {
             over = true;
             endIndex = entry.index();
         }
-        priceCents = sale.soldCents();
     }
 
     private static String text(LogEntry entry) {
         return new String(entry.body(), StandardCharsets.UTF_8);
     }
 
-    private void bid(LogEntry entry, long amountCents, Outcome outcome) {
-        boolean valid = opened && !over && entry.timeMs() < endsAtMs && !entry.client().equals(seller) && amountCents >= minimumCents;
-        expect(valid, entry, outcome, over || entry.timeMs() >= endsAtMs ? InvariantNames.ONE_CLOSE : InvariantNames.HIGHEST_WINS);
-        if (valid) {
-            priceCents = amountCents;
-            leader = entry.client();
-            minimumCents = amountCents + incrementCents;
-            if (endsAtMs - entry.timeMs() < extendMs) {
-                endsAtMs = entry.timeMs() + extendMs;
+    private void bid(LogEntry entry, Uid sender, JsonObject body, Outcome outcome) {
+        BidKind kind = BidKind.ofType(body.get("type").getAsString());
+        boolean mayBid = opened && !over && entry.timeMs() < endsAtMs && !sender.equals(seller);
+        Move move = mayBid ? prices.apply(lead, kind, sender, body.get("amountCents").getAsLong()) : null;
+        expect(move != null, entry, outcome, over || entry.timeMs() >= endsAtMs ? InvariantNames.ONE_CLOSE : InvariantNames.HIGHEST_WINS);
+        if (move != null) {
+            if (move.lead().bids() > lead.bids()) {
+                endsAtMs = kind == BidKind.BUY_NOW ? entry.timeMs() : Math.max(endsAtMs, entry.timeMs() + extendMs);
             }
+            lead = move.lead();
         }
         if (opened) {
             checkStanding(entry, outcome); // a rejected one changes nothing
@@ -200,11 +223,12 @@ final class AuctionModel {
     }
 
     private void checkStanding(LogEntry entry, Outcome outcome) {
-        boolean same = outcome.standing().priceCents() == priceCents && outcome.standing().leader().equals(leader)
-            && outcome.standing().minimumCents() == minimumCents && outcome.standing().endsAtMs() == endsAtMs;
+        Standing told = outcome.standing();
+        boolean same = told.priceCents() == lead.priceCents() && told.leader().equals(lead.bidder()) && told.bids() == lead.bids()
+            && told.minimumCents() == lead.minimumCents() && told.endsAtMs() == endsAtMs;
         if (!same) {
-            throw new Violation(InvariantNames.HIGHEST_WINS, key + ": after the bid at " + entry + " the standing is " + outcome.standing() + ", but it should be "
-                + priceCents + " by " + leader + ", minimum bid " + minimumCents + ", until " + endsAtMs + " ms");
+            throw new Violation(InvariantNames.HIGHEST_WINS, key + ": after the bid at " + entry + " the standing is " + told + ", but it should be "
+                + lead.priceCents() + " by " + lead.bidder() + " after " + lead.bids() + " bids, minimum bid " + lead.minimumCents() + ", until " + endsAtMs + " ms");
         }
     }
 
@@ -214,10 +238,10 @@ final class AuctionModel {
         if (valid) {
             over = true;
             endIndex = entry.index();
-            sold = !leader.isNobody() && (reserveCents == null || priceCents >= reserveCents);
-            if (outcome.sold() != sold || !outcome.winner().equals(winner()) || outcome.standing().priceCents() != priceCents) {
-                throw new Violation(InvariantNames.HIGHEST_WINS, key + ": it closes with " + outcome + ", but it should be " + (sold ? "sold to " + leader : "unsold")
-                    + " at " + priceCents);
+            sold = prices.isReserveMet(lead);
+            if (outcome.sold() != sold || !outcome.winner().equals(winner()) || outcome.standing().priceCents() != lead.priceCents()) {
+                throw new Violation(InvariantNames.HIGHEST_WINS, key + ": it closes with " + outcome + ", but it should be " + (sold ? "sold to " + lead.bidder() : "unsold")
+                    + " at " + lead.priceCents());
             }
         }
     }

@@ -27,7 +27,7 @@ final class ClientStreams implements OperationObserver {
 
     @Override
     public void onOk(Operation operation, Object result) {
-        if (operation.kind() != Operation.Kind.BID) {
+        if (note(operation).isEmpty()) {
             return;
         }
         if (result instanceof BidResult bid && bid.seq() > 0) {
@@ -37,13 +37,18 @@ final class ClientStreams implements OperationObserver {
         }
     }
 
+    /** Returns the note by which a bid of any kind is found in the log, or an empty string. */
+    private static String note(Operation operation) {
+        return operation.word() != null && operation.word().bidKind() != null ? operation.word().text() : operation.note();
+    }
+
     /** Its answer never came: the client judged it by the auction's result. */
     private void checkByTheResult(Operation operation, BidResult bid) {
         AuctionRecord auction = auctions.apply(operation.auctionId());
-        Committed entry = auction == null ? null : auction.log().at(auction.model().indexOf(operation.note()));
+        Committed entry = auction == null ? null : auction.log().at(auction.model().indexOf(note(operation)));
         boolean accepted = entry != null && new String(entry.outcome(), StandardCharsets.UTF_8).contains("\"result\":\"accepted\"");
         if (accepted != bid.accepted()) {
-            complain(InvariantNames.BID_KEPT, operation.process() + " was told by the result of " + operation.auctionId() + " that its bid " + operation.note() + " of "
+            complain(InvariantNames.BID_KEPT, operation.process() + " was told by the result of " + operation.auctionId() + " that its bid " + note(operation) + " of "
                 + operation.amountCents() + " was " + (bid.accepted() ? "accepted" : "rejected") + ", which is false");
         }
     }
@@ -51,9 +56,9 @@ final class ClientStreams implements OperationObserver {
     private void checkBid(Operation operation, BidResult bid) {
         AuctionRecord auction = auctions.apply(operation.auctionId());
         Committed entry = auction == null ? null : auction.log().at(bid.seq());
-        long place = auction == null ? 0 : auction.model().indexOf(operation.note());
+        long place = auction == null ? 0 : auction.model().indexOf(note(operation));
         if (entry == null || place != bid.seq()) {
-            complain(InvariantNames.BID_KEPT, operation.process() + " was told that its bid " + operation.note() + " of " + operation.amountCents() + " is at position "
+            complain(InvariantNames.BID_KEPT, operation.process() + " was told that its bid " + note(operation) + " of " + operation.amountCents() + " is at position "
                 + bid.seq() + " of " + operation.auctionId() + ", " + (place == 0 ? "but it is in no committed log" : "but it is at position " + place));
         } else if (!entry.hasOutcome(bid.outcome())) {
             complain(InvariantNames.BID_KEPT, operation.process() + " was told " + bid + ", but the outcome is "
@@ -125,7 +130,8 @@ final class ClientStreams implements OperationObserver {
         }
         String outcome = new String(committed.outcome(), StandardCharsets.UTF_8);
         boolean isVoid = outcome.contains("\"result\":\"void\"");
-        return !isVoid && !outcome.startsWith("{\"type\":\"unknown\"") && !outcome.startsWith("{\"type\":\"close\"") && !outcome.startsWith("{\"type\":\"cancel\"");
+        boolean isPrivate = outcome.startsWith("{\"type\":\"maximum\"") || outcome.startsWith("{\"type\":\"relay\"");
+        return !isVoid && !isPrivate && !outcome.startsWith("{\"type\":\"unknown\"") && !outcome.startsWith("{\"type\":\"close\"") && !outcome.startsWith("{\"type\":\"cancel\"");
     }
 
     @Override

@@ -60,6 +60,10 @@ public final class InvariantNames {
     public static final String RESULT_WRITTEN = "database-result-written-once";
     /** 12. After healing, neither the database nor the ring holds anything for an auction that gave up its item. */
     public static final String NO_CLAIM_LEFT = "no-database-claim-left";
+    /** 13. A guest's idempotency key takes effect at most once, and every web node gives it the same answer. */
+    public static final String KEY_ONCE = "one-answer-per-key";
+    /** 13. A token always checks in the same guest, whose paddle nobody else has. */
+    public static final String ONE_GUEST = "one-guest-per-token";
     /** Nothing unexpected is thrown on a host's thread. */
     public static final String NO_EXCEPTION = "no-exception";
     /** One seed, run twice, is the same run. */

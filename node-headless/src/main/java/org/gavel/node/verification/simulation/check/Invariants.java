@@ -63,6 +63,7 @@ public final class Invariants {
         world.afterStepOfNode(this::look);
         world.network().afterStep(this::afterStep);
         world.observe(new ClientStreams(auctions::get, this::complain));
+        world.observe(new GuestCheck(auctions::get, this::complain));
         world.traces(electionCost::traced);
         world.traces(event -> {
             if (event.kind().equals("assigned")) {

@@ -77,11 +77,13 @@ public final class LedgerCheck implements OperationObserver {
         ledger.sales().stream()
                 .filter(one -> one.finished() && finished.containsKey(one.saleId()))
                 .forEach(this::checkSale);
-        List<LedgerModel.Account> expected = LedgerModel.bills(ledger.sales(), ledger.entries());
+        List<LedgerModel.Account> expected = LedgerModel.bills(ledger.sales(), ledger.entries(), ledger.checkedIn());
         List<LedgerModel.Account> actual =
                 ledger.bills().stream().map(LedgerCheck::account).toList();
         if (actual.size() != expected.size() || !actual.containsAll(expected)) {
-            throw new Violation(InvariantNames.BILLS_RIGHT, "the bills are " + actual + ", but should be " + expected);
+            throw new Violation(
+                    InvariantNames.BILLS_RIGHT,
+                    "the bills are " + actual + ", but should be " + expected + " after " + ledger.entries());
         }
     }
 

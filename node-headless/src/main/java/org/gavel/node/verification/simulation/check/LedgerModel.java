@@ -17,13 +17,14 @@ import java.util.stream.Stream;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.CheckedIn;
 import org.gavel.protocol.ledger.Hammer;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
 
 /**
- * Computes the bills a second time, as the reference for the ledger. It reads the same sales and entries, but uses none
- * of the ledger's code. It knows only the plain names and the currency codes that the simulation uses.
+ * Computes the bills a second time, as the reference for the ledger. It reads the same sales, entries and checked-in
+ * guests, but uses none of the ledger's code. It knows only the plain names and currency codes of the simulation.
  */
 final class LedgerModel {
     /** The content of one bill: its lines in alphabetical order, and what is left to pay. */
@@ -51,11 +52,14 @@ final class LedgerModel {
                 .toList();
     }
 
-    static List<Account> bills(List<SaleResult> sales, List<LedgerEntry> entries) {
+    static List<Account> bills(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn) {
         LedgerModel model = new LedgerModel(entries);
         List<SaleResult> billed =
                 sales.stream().filter(one -> model.counts(one.saleId())).toList();
         billed.forEach(model::meetBidders);
+        checkedIn.stream()
+                .filter(one -> !Participant.isInTheRoom(one.id()))
+                .forEach(one -> model.meet(new Bidder("", one.id(), one.paddle(), one.name()), true));
         model.valid.forEach(model::postMoney);
         model.newNames()
                 .filter(one -> model.counts(one.bidder().saleId()))

@@ -1,30 +1,38 @@
 package org.gavel.node.verification.simulation.check;
 
 import com.google.gson.JsonObject;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
+import org.gavel.node.verification.prices.Lead;
+import org.gavel.node.verification.prices.Move;
+import org.gavel.node.verification.prices.ReferencePrices;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.identity.Uid;
 
-/** One lot in the {@link SaleModel}, with all its valid bids in order. */
+/** One lot in the {@link SaleModel}, with its state after each command that placed bids. */
 final class LotModel {
     /** This many of the most recent bids can be undone. */
     private static final int UNDO_DEPTH_MAX = 3;
 
-    /** A valid bid, and the minimum for the next one. */
-    private record Bid(Uid by, long cents, long nextCents) {}
+    /** Is the state after a command that placed bids, or before the first one. */
+    private record Stage(Lead lead, Uid sender, String runnerUp) {}
 
-    private final List<Bid> validBids = new ArrayList<>();
+    private final LongUnaryOperator saleIncrement;
+    private final Deque<Stage> stages = new ArrayDeque<>();
     private JsonObject terms;
-    private String state = "waiting";
-    private long firstCents;
+    private String state;
     private int undoableBids;
     private int calls;
     private long endsAtMs;
     private boolean closedEarly;
 
-    LotModel(JsonObject terms) {
+    /** @param saleIncrement gives the increment at a price, for a lot without its own */
+    LotModel(JsonObject terms, LongUnaryOperator saleIncrement) {
         this.terms = terms;
+        this.saleIncrement = saleIncrement;
+        reset();
     }
 
     String number() {
@@ -35,9 +43,19 @@ final class LotModel {
         return terms.has("seller") ? terms.get("seller").getAsString() : "";
     }
 
-    /** Returns the lot's own increment, or 0 if it has none. */
-    long incrementCents() {
-        return cents("incrementCents");
+    private ReferencePrices prices() {
+        long own = cents("incrementCents");
+        return new ReferencePrices(cents("reserveCents"), cents("buyNowCents"), own > 0 ? price -> own : saleIncrement);
+    }
+
+    private Lead lead() {
+        return stages.peek().lead();
+    }
+
+    /** Changes the present stage without placing a bid. */
+    private void replaceLead(Lead lead) {
+        Stage now = stages.pop();
+        stages.push(new Stage(lead, now.sender(), now.runnerUp()));
     }
 
     private long cents(String name) {
@@ -51,8 +69,8 @@ final class LotModel {
         }
         JsonObject before = terms;
         terms = now.deepCopy();
-        if (is("open") && !validBids.isEmpty()) {
-            for (String price : List.of("startPriceCents", "incrementCents", "reserveCents")) {
+        if (is("open") && bids() > 0) {
+            for (String price : List.of("startPriceCents", "incrementCents", "reserveCents", "buyNowCents")) {
                 terms.addProperty(price, before.has(price) ? before.get(price).getAsLong() : 0);
             }
         } else if (is("open")) {
@@ -61,18 +79,16 @@ final class LotModel {
     }
 
     void open(long untilMs) {
-        state = "open";
-        validBids.clear();
-        firstCents = Math.max(1, cents("startPriceCents"));
-        undoableBids = 0;
-        calls = 0;
-        endsAtMs = untilMs;
+        reset();
+        replaceLead(Lead.opening(cents("startPriceCents")));
+        reopen(untilMs);
     }
 
     /** Lets the lot wait for its turn again, without bids. */
     void reset() {
         state = "waiting";
-        validBids.clear();
+        stages.clear();
+        stages.push(new Stage(Lead.NONE, Uid.NOBODY, ""));
         undoableBids = 0;
         calls = 0;
     }
@@ -83,10 +99,30 @@ final class LotModel {
         closedEarly = true;
     }
 
-    void bid(Uid by, long amountCents, long stepCents) {
-        validBids.add(new Bid(by, amountCents, amountCents + stepCents));
+    /** Applies a bid of any kind, or returns false if its amount is not acceptable. */
+    boolean bid(BidKind kind, Uid sender, long amountCents) {
+        Move move = prices().apply(lead(), kind, sender, amountCents);
+        if (move != null) {
+            advance(move.lead(), sender, SaleDigest.runnerUp(move.outbid().toString(), move.outbidCents()));
+        }
+        return move != null;
+    }
+
+    /** @param runnerUp the digest of the new runner-up, or an empty string if it stays the same */
+    private void advance(Lead lead, Uid sender, String runnerUp) {
+        if (lead.bids() == bids()) {
+            replaceLead(lead);
+            return;
+        }
+        stages.push(new Stage(lead, sender, runnerUp.isEmpty() ? stages.peek().runnerUp() : runnerUp));
         undoableBids = Math.min(undoableBids + 1, UNDO_DEPTH_MAX);
         calls = 0;
+    }
+
+    /** Brings a withdrawn lot back with its bids. A maximum may meet a reserve that has changed in the meantime. */
+    void restore(long untilMs) {
+        reopen(untilMs);
+        advance(prices().liftedToReserve(lead()), leader(), "");
     }
 
     boolean canUndoBid() {
@@ -94,7 +130,8 @@ final class LotModel {
     }
 
     void undoBid() {
-        validBids.remove(validBids.size() - 1);
+        Stage undone = stages.pop();
+        replaceLead(undone.lead().undoneTo(lead(), undone.sender()));
         undoableBids--;
         calls = 0;
     }
@@ -111,6 +148,9 @@ final class LotModel {
 
     void end(String how) {
         state = how;
+        if (!is("withdrawn")) {
+            replaceLead(lead().withMaximum(0));
+        }
     }
 
     /** Makes the bids so far final, so that they cannot be undone. */
@@ -137,32 +177,28 @@ final class LotModel {
     }
 
     boolean reachesReserve() {
-        return !validBids.isEmpty() && priceCents() >= cents("reserveCents");
+        return prices().isReserveMet(lead());
     }
 
     long endsAtMs() {
         return endsAtMs;
     }
 
-    int bids() {
-        return validBids.size();
+    long bids() {
+        return lead().bids();
     }
 
     /** Returns the price, or 0 if there is no bid. */
     long priceCents() {
-        return validBids.isEmpty() ? 0 : validBids.get(validBids.size() - 1).cents();
+        return bids() == 0 ? 0 : lead().priceCents();
     }
 
     long minimumCents() {
-        return validBids.isEmpty()
-                ? firstCents
-                : validBids.get(validBids.size() - 1).nextCents();
+        return lead().minimumCents();
     }
 
     Uid leader() {
-        return validBids.isEmpty()
-                ? Uid.NOBODY
-                : validBids.get(validBids.size() - 1).by();
+        return lead().bidder();
     }
 
     /** @param leaderName the high bidder's current name */
@@ -170,21 +206,13 @@ final class LotModel {
         return SaleDigest.lot(
                         number(),
                         state,
-                        validBids.size(),
+                        bids(),
                         priceCents(),
                         minimumCents(),
                         leader(),
                         leaderName,
                         calls,
                         clocked ? endsAtMs : 0)
-                + runnerUpDigest();
-    }
-
-    private String runnerUpDigest() {
-        return validBids.stream()
-                .filter(bid -> !bid.by().equals(leader()))
-                .max(Comparator.comparingLong(Bid::cents))
-                .map(bid -> SaleDigest.runnerUp(bid.by().toString(), bid.cents()))
-                .orElse("");
+                + stages.peek().runnerUp();
     }
 }

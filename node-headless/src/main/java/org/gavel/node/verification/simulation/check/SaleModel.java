@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.LogEntry;
 
 /**
  * The reference model of a multi-lot sale: an independent implementation of what each committed command must do. It
@@ -105,10 +105,8 @@ final class SaleModel {
         return !way.equals("live");
     }
 
-    Ruling apply(LogEntry entry, JsonObject command) {
+    Ruling apply(Uid by, long nowMs, JsonObject command) {
         String type = command.get("type").getAsString();
-        Uid by = entry.client();
-        long nowMs = entry.timeMs();
         endedByClock = null;
         if (by.isNobody()) {
             return over
@@ -126,7 +124,7 @@ final class SaleModel {
                 participants.join(by, text(command, "name"), (int) number(command, "paddle"));
                 yield DONE;
             }
-            case "bid" -> bid(by, command, nowMs);
+            case "bid", "maximum", "buy-now" -> bid(by, command, nowMs);
             case "clerk" -> {
                 boolean may = !deskClosed || isClerk(by);
                 if (may) {
@@ -170,22 +168,28 @@ final class SaleModel {
     private Ruling bid(Uid by, JsonObject command, long nowMs) {
         int paddle = command.has("paddle") ? command.get("paddle").getAsInt() : 0;
         LotModel lot = text(command, "lot").isEmpty() ? paddle > 0 ? front : null : lot(text(command, "lot"));
-        long amountCents = command.get("amountCents").getAsLong();
+        BidKind kind = BidKind.ofType(text(command, "type"));
         if (lot == null || paddle != 0 && !isClerk(by)) {
             return new Ruling(false, paddle != 0 && !isClerk(by) ? null : lot);
         }
         Uid bidder = paddle == 0 ? by : participants.paddleHolder(paddle);
-        boolean sells = !lot.seller().isEmpty() && participants.isCalled(lot.seller(), bidder, paddle);
+        boolean guest = command.has("guestPaddle");
+        int ownPaddle = guest ? (int) number(command, "guestPaddle") : paddle;
+        boolean sells = !lot.seller().isEmpty() && participants.isCalled(lot.seller(), bidder, ownPaddle);
         boolean inTime = lot.is("open") && pausedAtMs < 0 && nowMs < lot.endsAtMs();
-        if (!inTime || sells || amountCents < lot.minimumCents()) {
+        long bidsBefore = lot.bids();
+        boolean allowed = inTime && !sells && (isClocked() || kind == BidKind.BID);
+        if (!allowed || !lot.bid(kind, bidder, number(command, "amountCents"))) {
             return new Ruling(false, lot);
         }
-        participants.bids(bidder, paddle);
-        lot.bid(bidder, amountCents, lot.incrementCents() > 0 ? lot.incrementCents() : stepAbove(amountCents));
-        if (isClocked()) {
-            lot.endsAtMs(Math.max(lot.endsAtMs(), nowMs + softCloseMs));
+        if (guest) {
+            participants.admit(bidder, text(command, "guestName"), ownPaddle);
         }
-        return new Ruling(true, lot);
+        if (lot.bids() > bidsBefore) {
+            participants.bids(bidder, paddle);
+            lot.endsAtMs(isClocked() ? Math.max(lot.endsAtMs(), nowMs + softCloseMs) : lot.endsAtMs());
+        }
+        return kind == BidKind.BUY_NOW ? end(lot, true) : new Ruling(true, lot);
     }
 
     private long stepAbove(long priceCents) {
@@ -267,7 +271,7 @@ final class SaleModel {
         for (JsonElement one : given) {
             LotModel known = lot(one.getAsJsonObject().get("lot").getAsString());
             if (known == null) {
-                lots.add(place, new LotModel(one.getAsJsonObject()));
+                lots.add(place, new LotModel(one.getAsJsonObject(), this::stepAbove));
             } else {
                 known.correct(one.getAsJsonObject());
                 place = lots.indexOf(known);
@@ -352,7 +356,7 @@ final class SaleModel {
             return REFUSED;
         }
         boolean keepsBids = lot.bids() > 0 && (lot == front || way.equals("silent"));
-        return keepsBids ? act(lot, one -> one.reopen(endOnReturnMs(nowMs))) : startOver(lot, nowMs);
+        return keepsBids ? act(lot, one -> one.restore(endOnReturnMs(nowMs))) : startOver(lot, nowMs);
     }
 
     private Ruling startOver(LotModel lot, long nowMs) {

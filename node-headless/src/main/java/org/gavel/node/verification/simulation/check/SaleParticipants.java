@@ -40,6 +40,11 @@ final class SaleParticipants {
         join(who, name);
     }
 
+    /** Adds a guest of a web node, unless that guest already takes part. */
+    void admit(Uid who, String name, int paddle) {
+        people.putIfAbsent(who, new Person(paddle, name));
+    }
+
     /** Returns true if this ID belongs to a participant with a client of its own. */
     boolean hasClient(Uid who) {
         return people.containsKey(who) && who.value() != (ROOM_BIDDER_PREFIX | people.get(who).paddle);

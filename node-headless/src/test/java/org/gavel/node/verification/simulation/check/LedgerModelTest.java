@@ -45,7 +45,7 @@ class LedgerModelTest {
                         ledger.bills().stream().map(LedgerCheck::account).toList();
                 assertThat(bills)
                         .as("seed %d", seed)
-                        .containsExactlyInAnyOrderElementsOf(LedgerModel.bills(sales, entries));
+                        .containsExactlyInAnyOrderElementsOf(LedgerModel.bills(sales, entries, List.of()));
                 assertThat(bills.stream()
                                 .mapToLong(LedgerModel.Account::balanceCents)
                                 .sum())

@@ -10,9 +10,11 @@ import java.util.SplittableRandom;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -29,7 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class SaleModelTest {
     private static final int SALES = Integer.getInteger("gavel.sales", 40);
-    private static final int COMMANDS = 150;
+    private static final int COMMANDS = 250;
+    private static final long BUY_NOW_CENTS = 10_000;
     private static final String[] NUMBERS = {"1", "2", "2A", "2a", "3", "7"};
 
     private final long[] sequences = new long[5];
@@ -69,7 +72,8 @@ class SaleModelTest {
                     onceIn(3) ? random.nextLong(500) : 0,
                     onceIn(3) ? random.nextLong(9_000) : 0,
                     onceIn(4) ? List.of("Anna", "501", "7").get(random.nextInt(3)) : "",
-                    ""));
+                    "",
+                    onceIn(2) ? BUY_NOW_CENTS : 0));
         }
         return SaleWord.lots(lots);
     }
@@ -78,7 +82,7 @@ class SaleModelTest {
         if (who == 0) {
             return onceIn(5) ? AuctionCommand.goOn() : AuctionCommand.close();
         }
-        return switch (random.nextInt(24)) {
+        return switch (random.nextInt(36)) {
             case 0, 1 -> list().toBytes();
             case 2, 3 -> SaleWord.begin().toBytes();
             case 4, 5 -> SaleWord.next(lot()).toBytes();
@@ -92,10 +96,27 @@ class SaleModelTest {
                 SaleWord.paddle(random.nextInt(9), onceIn(3) ? "Anna" : "Hall").toBytes();
             case 16 -> (onceIn(9) ? SaleWord.clerk() : onceIn(9) ? SaleWord.end() : SaleWord.call()).toBytes();
             case 17 -> onceIn(2) ? AuctionCommand.leave() : AuctionCommand.join(onceIn(2) ? "Anna" : "");
+            case 18 -> (onceIn(2) ? SaleWord.accept(lot()) : SaleWord.reoffer(lot(), "")).toBytes();
+            case 19, 20 -> SaleWord.restore(NUMBERS[random.nextInt(NUMBERS.length)]).toBytes();
+            case 21 -> SaleWord.buyNow(lot(), BUY_NOW_CENTS - (onceIn(4) ? 1 : 0), 0).toBytes();
+            case 22, 23, 24, 25 ->
+                SaleWord.maximum(lot(), 500 * random.nextLong(1, 24), onceIn(3) ? random.nextInt(9) : 0)
+                        .toBytes();
+            case 26, 27, 28, 29 -> relayedBid().toBytes();
             default ->
                 SaleWord.bid(lot(), random.nextLong(12_000), onceIn(3) ? random.nextInt(9) : 0)
                         .toBytes();
         };
+    }
+
+    /** Returns a guest's bid. There are so few keys that many are repeated or reused. */
+    private RelayedBid relayedBid() {
+        int guest = random.nextInt(2);
+        int key = random.nextInt(16);
+        BidKind kind = key == 0 ? BidKind.BUY_NOW : key % 2 == 0 ? BidKind.BID : BidKind.MAXIMUM;
+        long cents = key == 0 ? BUY_NOW_CENTS : 700L * key;
+        String lot = onceIn(2) ? "1" : lot();
+        return new RelayedBid(new Uid(70 + guest), "Guest " + guest, 700 + guest, key, kind, lot, cents);
     }
 
     @ParameterizedTest
