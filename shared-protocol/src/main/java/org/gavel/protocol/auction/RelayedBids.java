@@ -71,7 +71,7 @@ final class RelayedBids {
         if (guests.size() >= AuctionState.PARTICIPANTS_MAX && !guests.containsKey(guest)) {
             return noBid(Result.REJECTED, guest, ReasonCode.TOO_MANY_PARTICIPANTS.with(AuctionState.PARTICIPANTS_MAX));
         }
-        Outcome outcome = place(new CommandId(guest, id.session(), id.sequence()), bid);
+        Outcome outcome = aboutTheLot(place(new CommandId(guest, id.session(), id.sequence()), bid), bid);
         remember(guest, FirstAnswer.of(bid, seq, outcome), outcome.lot());
         return outcome;
     }
@@ -86,6 +86,26 @@ final class RelayedBids {
         }
         Participant guest = new Participant(bid.guest(), bid.name(), 0, bid.paddle());
         return bidders.admitIfAccepted(guest, () -> auction.bid(id, bid.command()));
+    }
+
+    /** A rejection that names no lot holds the total of the sale, which a guest would take for the price of the lot. */
+    private Outcome aboutTheLot(Outcome outcome, RelayedBid bid) {
+        if (!auction.isSale() || !outcome.lot().isEmpty()) {
+            return outcome;
+        }
+        Optional<LotState> lot = auction.lot(bid.lot());
+        return new Outcome(
+                outcome.type(),
+                outcome.result(),
+                outcome.by(),
+                outcome.name(),
+                outcome.amountCents(),
+                lot.map(LotState::standing).orElse(Standing.NONE),
+                false,
+                outcome.why(),
+                CommandId.NONE,
+                lot.map(known -> known.lot().number()).orElse(""),
+                0);
     }
 
     private Outcome noBid(Result result, Uid by, Reason why) {

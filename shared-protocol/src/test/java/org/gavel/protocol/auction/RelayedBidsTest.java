@@ -94,6 +94,22 @@ class RelayedBidsTest {
         assertThat(state.snapshot()).isEqualTo(before);
     }
 
+    @Test
+    void shouldNeverAnswerWithTheTotalOfTheSaleAsThePriceOfALot() {
+        open(true);
+        relay(bid(ANNA, 1, BidKind.BUY_NOW, "2", 90_00));
+        relay(bid(ANNA, 2, 12_00));
+        assertThat(relay(bid(BEN, 1, BidKind.BID, "no such", 20_00)).standing()).isEqualTo(Standing.NONE);
+
+        timeMs = 86_400_000;
+        RelayedBid late = bid(BEN, 2, 20_00);
+        Outcome outcome = relay(late);
+
+        assertThat(outcome.accepted()).isFalse();
+        assertThat(outcome.standing().priceCents()).isEqualTo(12_00);
+        assertThat(state.answerTo(late).orElseThrow().priceCents()).isEqualTo(12_00);
+    }
+
     @ParameterizedTest
     @EnumSource(BidKind.class)
     void shouldGiveARelayedBidTheOutcomeOfTheGuestsOwnBid(BidKind kind) {
