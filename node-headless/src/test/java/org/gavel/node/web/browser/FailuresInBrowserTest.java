@@ -1,0 +1,130 @@
+package org.gavel.node.web.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.web.Phone.API;
+
+import java.util.Set;
+import org.gavel.node.web.Phone;
+import org.gavel.node.web.WebCluster;
+import org.junit.jupiter.api.Test;
+
+/** Bids on the real page while its servers fail and its tab sleeps. */
+class FailuresInBrowserTest extends SharedSale {
+    private static final String OUT_OF_DATE = "Prices may be out of date.";
+
+    /** Leaves the page no other server than its own until the test says so, however slow the machine is. */
+    private int arriveThroughEast(String name) throws Exception {
+        venue.west.die();
+        int paddle = arriveAtLot(name);
+        page.find("button", "Bid €10");
+        return paddle;
+    }
+
+    private void assertRepeatedAndCountedOnce(String name) throws Exception {
+        page.awaitAnnounced("Your bid of €10 was accepted.");
+        assertThat(page.announced()).doesNotContain("not accepted");
+        assertThat(venue.bidKeys()).hasSizeGreaterThan(1);
+        assertThat(Set.copyOf(venue.bidKeys())).hasSize(1);
+        assertBids(name + " 1000");
+    }
+
+    @Test
+    void shouldCountABidOnceWhenItsServerDiesBeforeItArrives() throws Exception {
+        arriveThroughEast("Anna");
+        venue.east.holdBids();
+        page.tap("Bid €10");
+        page.until("the bid is on its way", () -> !venue.east.bidKeys().isEmpty());
+        venue.east.die();
+        assertBids();
+        venue.west.recover();
+
+        assertRepeatedAndCountedOnce("Anna");
+    }
+
+    @Test
+    void shouldCountABidOnceWhenItsNodeStopsBetweenTheCommitAndTheAnswer() throws Exception {
+        WebCluster.Node node = venue.cluster.add(true);
+        Phone direct = new Phone(node.url());
+        WebCluster.until("the new node knows the sale", () -> direct.status(API + "/sales/" + sale) == 200);
+        venue.east.reset(node.url());
+        arriveThroughEast("Ben");
+        venue.east.dropAnswersToBids();
+        page.tap("Bid €10");
+        page.until("the bid is committed", () -> !bids().isEmpty());
+        assertThat(page.announced()).doesNotContain("Your bid");
+        node.stop();
+        venue.west.recover();
+
+        assertRepeatedAndCountedOnce("Ben");
+        assertThat(venue.west.bidKeys()).isNotEmpty();
+    }
+
+    @Test
+    void shouldRepeatAnUnansweredBidAfterAReload() throws Exception {
+        arriveThroughEast("Chris");
+        venue.east.dropAnswersToBids();
+        page.tap("Bid €10");
+        page.until("the bid is committed", () -> !bids().isEmpty());
+        page.reload();
+        page.awaitIn("article", title, "Unconfirmed");
+        venue.east.recover();
+        venue.east.dropConnections();
+
+        assertRepeatedAndCountedOnce("Chris");
+    }
+
+    @Test
+    void shouldSayThatItIsOutOfDateAndMoveOnWhenItsServerFallsSilent() throws Exception {
+        arriveThroughEast("Dana");
+        venue.east.fallSilent();
+        rivalBids("amountCents", 25_00);
+        page.awaitText(OUT_OF_DATE);
+        page.awaitAnnounced(OUT_OF_DATE);
+        page.awaitIn("article", title, "Start price €10");
+
+        venue.west.recover();
+        page.awaitIn("article", title, "Current bid €25");
+        page.awaitNoText(OUT_OF_DATE);
+        page.bidAgain("€26");
+        page.awaitAnnounced("Your bid of €26 was accepted.");
+        assertBids("Mika 2500", "Dana 2600");
+    }
+
+    @Test
+    void shouldCatchUpAfterSleepingWithADeadStream() throws Exception {
+        arriveAtLot("Emil");
+        page.tap("Bid €10");
+        page.awaitAnnounced("Your bid of €10 was accepted.");
+        page.script("document.onfreeze = () => (window.hasSlept = true)");
+        venue.servers().forEach(FaultyProxy::silenceOpenConnections);
+        venue.browser.freeze();
+        rivalBids("amountCents", 35_00);
+        venue.browser.wake();
+
+        page.awaitIn("article", title, "Outbid", "Current bid €35");
+        page.awaitIn("region", "Message", "Outbid on " + title);
+        page.awaitNoText(OUT_OF_DATE);
+        assertThat(page.script("return window.hasSlept")).isEqualTo(true);
+    }
+
+    @Test
+    void shouldOpenALotFromTheCacheWhileItsServerIsDeadAndThenMoveToALivingAddress() throws Exception {
+        int paddle = arriveThroughEast("Finn");
+        addLot("Globe", "", "");
+        venue.east.die();
+        venue.west.recover();
+
+        page.open(venue.east.url() + "/#lot=" + lot);
+        page.tap("Bid €10");
+        page.awaitAnnounced("You are winning Globe.");
+        assertThat(venue.west.bidKeys()).isNotEmpty();
+
+        page.until("the page has moved", () -> page.address().startsWith(venue.west.url()));
+        page.find("link", "Paddle " + paddle);
+        page.assertNotSecure();
+        assertThat(page.address()).isEqualTo(venue.west.url() + "/#lot=" + lot);
+        page.reload();
+        page.awaitIn("article", "Globe", "Winning");
+        assertBids("Finn 1000");
+    }
+}

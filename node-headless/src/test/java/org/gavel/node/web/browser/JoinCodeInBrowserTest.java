@@ -1,0 +1,50 @@
+package org.gavel.node.web.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Locale;
+import org.gavel.node.client.web.WebLinks;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.seal.ClusterKey;
+import org.gavel.protocol.seal.JoinCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Checks in on the real page of a cluster that has a passphrase. */
+@Tag("full")
+class JoinCodeInBrowserTest {
+    @Test
+    void shouldAdmitOnlyGuestsWhoTypeOrScanTheJoinCode() throws Exception {
+        ClusterKey key = Venue.key();
+        String code = JoinCode.of(key);
+        try (Venue venue = new Venue(key)) {
+            String sale = venue.cluster.startSale(List.of(new SaleLot("1", "Lamp", "", 10_00, 1_00, 0, "", "")));
+            Page page = venue.page;
+
+            venue.reset();
+            venue.expectStatus(401);
+            venue.expectStatus(403);
+            page.open(venue.east.url());
+            page.type("textbox", "Your name", "Anna");
+            page.type("textbox", "Join code", "AAAAAAAAAA");
+            page.tap("Check in");
+            page.awaitIn("alert", "*", "The join code is not right.");
+            assertThat(page.text()).doesNotContain("Lamp", "Evening", "Look at the lots");
+            page.type("textbox", "Join code", code.toLowerCase(Locale.ROOT));
+            page.tap("Check in");
+            page.find("link", "Lamp*");
+            venue.assertCleanConsole();
+
+            venue.reset();
+            page.open(new WebLinks(venue.east.url(), code).lot(sale, "1"));
+            page.find("heading", "Evening");
+            assertThat(page.has("textbox", "Join code")).isFalse();
+            assertThat(page.address()).doesNotContain(code);
+            page.checkIn("Ben");
+            page.tap("Bid EUR 10");
+            page.awaitAnnounced("You are winning Lamp.");
+            venue.assertCleanConsole();
+        }
+    }
+}

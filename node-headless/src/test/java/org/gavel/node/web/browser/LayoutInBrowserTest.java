@@ -1,0 +1,41 @@
+package org.gavel.node.web.browser;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Measures every state of the real page on the narrowest phone. */
+@Tag("full")
+class LayoutInBrowserTest {
+    private static final int WIDTH = 320;
+    /** A phone widens its viewport to fit what overflows, so the limit is not read from the window. */
+    private static final String OVERFLOWING = """
+            const width = arguments[0];
+            const sticksOut = (one) => {
+              const box = one.getBoundingClientRect();
+              const scrolls = /auto|scroll/.test(getComputedStyle(one).overflowX) && one.scrollWidth > one.clientWidth;
+              return one.checkVisibility() && (scrolls || box.left < -0.5 || box.right > width + 0.5);
+            };
+            const parts = [...document.querySelectorAll("body *:not([aria-live], [aria-live] *)")].filter(sticksOut);
+            if (document.documentElement.scrollWidth > width) parts.push(document.documentElement);
+            return parts.map((one) => `${one.localName}#${one.id}.${one.className}`).join(" ");
+            """;
+
+    @Test
+    void shouldFitEveryStateInto320PixelsInLightAndDark(@TempDir Path folder) throws Exception {
+        SoftAssertions softly = new SoftAssertions();
+        PageTour.take(new PageTour.Screen(WIDTH, 568, Map.of()), folder, (state, venue) -> {
+            for (String theme : List.of("dark", "light")) {
+                venue.browser.setTheme(theme);
+                softly.assertThat((String) venue.page.script(OVERFLOWING, WIDTH))
+                        .as("what overflows in the state %s, %s", state, theme)
+                        .isEmpty();
+            }
+        });
+        softly.assertAll();
+    }
+}

@@ -1,0 +1,328 @@
+package org.gavel.node.web.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.node.web.WebCluster.until;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.gavel.node.catalogue.pictures.PictureFolder;
+import org.gavel.node.catalogue.pictures.PicturePublisher;
+import org.gavel.node.client.GavelClient;
+import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.web.Phone;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.ledger.PaymentMethod;
+
+/** Leads one guest through an evening on a real cluster, and stops at every state of the page. */
+final class PageTour {
+    private static final long MINUTE_MS = 60_000;
+    private static final String LONG_WORD = "Donaudampfschifffahrtsgesellschaftskapitänsmütze";
+    private static final List<SaleLot> LOTS = List.of(
+            new SaleLot("1", "Seascape in oils", "Framed, 60 × 40 cm.", 120_00, 5_00, 0, "", ""),
+            new SaleLot("2", "Three cookbooks", "", 15_00, 5_00, 0, "", "", 35_00),
+            new SaleLot("3", "Mantel clock", "Walnut case, about 1930. The key is included.", 40_00, 5_00, 0, "", ""),
+            new SaleLot("4", "Film camera", "With a 50 mm lens.", 85_00, 5_00, 0, "The photo club", "", 300_00),
+            new SaleLot("5", "Stoneware teapot", "", 20_00, 5_00, 0, "", ""),
+            new SaleLot("6", "City bicycle", "Three gears, new tyres.", 140_00, 10_00, 200_00, "", ""),
+            new SaleLot("7", "Banker’s lamp", "", 40_00, 5_00, 0, "", ""),
+            new SaleLot("8", "Jazz records", "", 35_00, 5_00, 0, "", ""));
+
+    /** Looks at the page while it is in a state. */
+    interface Visitor {
+        void visit(String state, Venue venue) throws Exception;
+    }
+
+    private final Venue venue;
+    private final Page page;
+    private final GavelClient clerk;
+    private final Visitor visitor;
+    private String sale;
+    private Phone rival;
+    private int paddle;
+
+    private PageTour(Venue venue, Visitor visitor) {
+        this.venue = venue;
+        this.visitor = visitor;
+        page = venue.page;
+        clerk = venue.cluster.clerk();
+    }
+
+    /** Takes the tour on a screen of this size. The lots' pictures are written to the empty folder. */
+    static void take(Screen screen, Path folder, Visitor visitor) throws Exception {
+        try (Venue venue = new Venue(null, screen.environment())) {
+            PageTour tour = new PageTour(venue, visitor);
+            tour.open(screen);
+            tour.arrive(folder);
+            tour.bid();
+            tour.lookAround();
+            tour.meetLongTexts();
+            tour.meetTrouble();
+            tour.pay();
+            tour.attendLiveSale();
+            tour.attendSingleAuction();
+            venue.assertCleanConsole();
+        }
+        try (Venue venue = new Venue(Venue.key(), screen.environment())) {
+            PageTour tour = new PageTour(venue, visitor);
+            tour.open(screen);
+            venue.page.find("textbox", "Join code");
+            tour.at("join-code");
+        }
+    }
+
+    /**
+     * Describes the phone.
+     *
+     * @param environment further environment variables for the browser
+     */
+    record Screen(int width, int height, Map<String, String> environment) {}
+
+    private void open(Screen screen) throws Exception {
+        venue.reset();
+        page.open(venue.east.url());
+        venue.browser.resize(screen.width(), screen.height());
+    }
+
+    private void arrive(Path folder) throws Exception {
+        page.tap("Look at the lots first");
+        at("no-lots", "There are no lots yet.");
+        start("School fundraiser", new SaleTerms(SaleWay.SILENT, 20 * MINUTE_MS, MINUTE_MS, 0, 100, "€", Steps.USUAL), LOTS);
+        LotDrawings.write(folder);
+        new PicturePublisher(clerk).publishFolder(sale, PictureFolder.read(folder), (done, total) -> {});
+        at("prepared", "Bidding has not started yet.", "Jazz records");
+        command(SaleWord.begin());
+        rival = venue.cluster.phone(1).checkIn("Mika");
+        rivalBids("3", "amountCents", 40_00);
+        rivalBids("5", "maximumCents", 60_00);
+        page.tap("link", "Mantel clock*");
+        at("lot-without-paddle", "Check in to bid", "Mika");
+        page.tap("Check in to bid");
+        at("check-in", "Your name");
+        page.tap("Check in");
+        at("check-in-error", "Please type your name.");
+        page.checkIn("Sam Lee");
+        paddle = page.paddle();
+        page.awaitAnnounced("Welcome, Sam Lee.");
+        at("welcome");
+        page.tap("link", "Paddle *");
+        at("bill-empty", "You have not won anything yet.");
+    }
+
+    private void bid() throws Exception {
+        goTo("1");
+        at("lot-without-bids", "No bids yet.");
+        page.tap("Bid €120");
+        page.awaitAnnounced("You are winning Seascape");
+        at("winning", "Winning");
+        page.tap("Bid €125");
+        at("question-own-bid", "This raises your own bid.");
+        page.tap("Cancel");
+        command(SaleWord.closeLots("1"));
+        at("won", "You won Seascape");
+
+        goTo("2");
+        page.tap("Buy now €35");
+        at("question-buy-now", "This ends the bidding at once.");
+        page.tap("Buy for €35");
+        page.awaitAnnounced("You bought Three cookbooks");
+
+        goTo("4");
+        page.tap("Set a maximum");
+        at("maximum", "Gavel bids for you");
+        page.type("textbox", "Your maximum*", "150");
+        page.tap("Set maximum to €150");
+        at("maximum-set", "Your maximum is €150");
+
+        goTo("5");
+        page.tap("Bid €25");
+        at("outbid-at-once", "Outbid at once");
+
+        goTo("6");
+        page.bidOtherAmount("a lot");
+        at("amount-error", "Type the full amount");
+        page.type("textbox", "Your bid*", "1500");
+        page.tap("Bid €1,500");
+        at("question-large-amount", "more than ten times");
+        page.tap("Cancel");
+        page.type("textbox", "Your bid*", "150");
+        at("other-amount", "Bid €150");
+        page.tap("Bid €150");
+        at("reserve-not-met", "below the reserve");
+    }
+
+    private void lookAround() throws Exception {
+        goTo("3");
+        page.tap("Bid €45");
+        page.awaitAnnounced("You are winning Mantel clock");
+        page.tap("link", "Paddle *");
+        page.tap("link", "Lots");
+        dismissMessages();
+        command(SaleWord.moveEnd("8", -23 * MINUTE_MS));
+        rivalBids("3", "amountCents", 50_00);
+        at("list", "Outbid on Mantel clock");
+        page.tap("Bid again");
+        at("outbid", "Bid €55", "You Paddle");
+        page.tap("link", "Paddle *");
+        at("bill", "You won 2 lots");
+        page.tap("link", "Lots");
+        page.tap("Ending soon*");
+        at("ending-soon", "Jazz records");
+        page.tap("Mine*");
+        page.tap("Ended*");
+        at("mine", "Three cookbooks");
+        page.tap("All*");
+        page.type("searchbox", "Search lots", "piano");
+        at("search-without-match", "No lot matches your search.");
+        page.type("searchbox", "Search lots", "");
+        goTo("3");
+        command(SaleWord.closeLots("3"));
+        at("lost", "Not won");
+        page.follow(new WebLinks(venue.east.url(), "").lot(sale, "99"));
+        at("unknown-lot", "This lot is not on sale");
+    }
+
+    private void meetLongTexts() throws Exception {
+        String title = LONG_WORD + " with its original box, papers and a letter from the captain";
+        command(SaleWord.lots(List.of(
+                new SaleLot("123456789abc", title, LONG_WORD.repeat(3), 1_234_567_89, 0, 0, LONG_WORD, "", 9_876_543_21))));
+        goTo("123456789abc");
+        page.tap("Buy now*");
+        at("long-question", "This ends the bidding at once.");
+        page.tap("Cancel");
+        page.tap("Bid €1,234,567.89");
+        page.awaitAnnounced("Your bid of €1,234,567.89 was accepted.");
+        rival = venue.cluster.phone(1).checkIn("W".repeat(40));
+        rivalBids("123456789abc", "amountCents", 2_345_678_90);
+        at("long-lot", "Outbid on " + LONG_WORD);
+        page.bidAgain("€2,545,678.90");
+        page.awaitAnnounced("Your bid of €2,545,678.90 was accepted.");
+        command(SaleWord.closeLots("123456789abc"));
+        page.tap("link", "Paddle *");
+        at("long-bill", "You won 3 lots");
+        page.tap("link", "Lots");
+        page.type("searchbox", "Search lots", "captain");
+        at("long-list", "Ended 1 lot");
+        page.type("searchbox", "Search lots", "");
+        await(clerk.voidSale(sale, "123456789abc", "a joke"));
+    }
+
+    private void meetTrouble() throws Exception {
+        goTo("7");
+        command(SaleWord.pause());
+        at("paused", "The sale is paused.");
+        command(SaleWord.resume());
+        await(clerk.block(paddle, true));
+        at("blocked", "Your paddle is blocked.");
+        await(clerk.block(paddle, false));
+
+        venue.servers().forEach(FaultyProxy::holdBids);
+        page.tap("Bid €40");
+        at("sending", "Still sending your bid");
+        venue.servers().forEach(FaultyProxy::die);
+        at("out-of-date", "Connection lost.");
+        page.script("const now = Date.now; Date.now = () => now() + arguments[0]", 2 * MINUTE_MS);
+        at("unconfirmed", "is not confirmed");
+        rivalBids("7", "amountCents", 45_00);
+        venue.servers().forEach(FaultyProxy::recover);
+        page.tap("Send again");
+        at("rejected", "Someone else was quicker.");
+    }
+
+    private void pay() throws Exception {
+        command(SaleWord.closeLots(""));
+        goTo("6");
+        at("not-sold", "Not sold");
+        finishSale();
+        page.tap("Lots");
+        dismissMessages();
+        at("finished", "This sale has finished.");
+        await(clerk.checkout("" + paddle, PaymentMethod.CASH));
+        page.tap("link", "My bill");
+        at("bill-paid", "Nothing is left to pay.");
+        page.tap("Sign out");
+        at("question-sign-out", "Sign out?");
+        page.tap("Cancel");
+        page.follow(new WebLinks(venue.east.url(), "")
+                .signIn(await(clerk.addTokens(List.of(23))).get(0).token()));
+        at("question-switch-paddle", "Switch to paddle 23");
+        page.tap("Cancel");
+    }
+
+    private void attendLiveSale() throws Exception {
+        start("Grand finale", new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL), List.of(
+                new SaleLot("1", "Dinner for two", "", 60_00, 5_00, 0, "", ""),
+                new SaleLot("2", "Balloon ride", "", 150_00, 10_00, 0, "", "")));
+        command(SaleWord.begin());
+        page.tap("link", "Lots");
+        at("two-sales", "Open now");
+        page.tap("link", "Dinner for two*");
+        command(SaleWord.bid("1", 60_00, 7));
+        command(SaleWord.call());
+        at("live-lot", "Going once");
+        command(SaleWord.sold("1"));
+        command(SaleWord.next("2"));
+        at("live-next-lot", "Lot 2 is open");
+        command(SaleWord.passed("2"));
+        finishSale();
+    }
+
+    private void attendSingleAuction() throws Exception {
+        awaitIdleNodes();
+        ItemInfo item = await(clerk.list()).items().get(0);
+        sale = await(clerk.start(StartRequest.of(item.id(), 30 * MINUTE_MS))).auctionId();
+        goTo("1");
+        at("single-auction", "Min bid");
+    }
+
+    private void start(String title, SaleTerms terms, List<SaleLot> lots) throws Exception {
+        awaitIdleNodes();
+        sale = await(clerk.startSale(SaleRequest.of(terms.way().name().toLowerCase(Locale.ROOT), title, terms))).auctionId();
+        command(SaleWord.lots(lots));
+    }
+
+    private void awaitIdleNodes() throws Exception {
+        until("three nodes are idle", () -> await(clerk.status()).nodes().stream()
+                        .filter(node -> node.role().equals("idle"))
+                        .count()
+                >= 3);
+    }
+
+    private void finishSale() throws Exception {
+        until("the sale can end", () -> await(clerk.say(sale, SaleWord.end())).accepted());
+    }
+
+    private void command(SaleWord word) throws Exception {
+        venue.cluster.command(sale, word);
+    }
+
+    private void rivalBids(String lot, String field, long cents) throws Exception {
+        assertThat(rival.bid(sale, lot, field, cents).text()).contains("\"accepted\"");
+    }
+
+    private void goTo(String lot) throws Exception {
+        page.follow(new WebLinks(venue.east.url(), "").lot(sale, lot));
+        dismissMessages();
+    }
+
+    /** A message may go away by itself at any moment, so a script finds and presses the button in one step. */
+    private void dismissMessages() throws Exception {
+        page.until("no message is left", () -> !page.clickIfShown("Dismiss"));
+    }
+
+    private void at(String state, String... texts) throws Exception {
+        for (String text : texts) {
+            page.until("the state " + state + " shows '" + text + "'", () -> page.text().contains(text));
+        }
+        visitor.visit(state, venue);
+    }
+}

@@ -1,0 +1,119 @@
+package org.gavel.node.web.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.node.web.WebCluster.until;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.gavel.node.web.Phone;
+import org.gavel.node.web.WebCluster;
+import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.ClusterKey;
+import org.gavel.protocol.seal.Phrase;
+
+/** Joins a browser to a real cluster with two web nodes, each behind a proxy with a made-up host name. */
+final class Venue implements AutoCloseable {
+    private static final String CLUSTER = "hall";
+    private static final String FAILED_REQUEST = "Failed to load resource: net::ERR_";
+
+    final FaultyProxy east;
+    final FaultyProxy west;
+    final WebCluster cluster;
+    final Chromium browser;
+    final Page page;
+
+    private final List<Integer> expectedStatuses = new ArrayList<>();
+
+    /** Returns a key for a secured cluster. */
+    static ClusterKey key() {
+        return ClusterKey.of(new Phrase(Phrase.list().subList(0, Phrase.WORDS)), CLUSTER);
+    }
+
+    /** Starts everything. The key is null for an open cluster. */
+    Venue(ClusterKey key) throws Exception {
+        this(key, Map.of());
+    }
+
+    /** Starts everything, with further environment variables for the browser. */
+    Venue(ClusterKey key, Map<String, String> environment) throws Exception {
+        Chromium.assumeInstalled();
+        east = new FaultyProxy("east.test");
+        west = new FaultyProxy("west.test");
+        cluster = new WebCluster(CLUSTER, key, WebCluster.NODES_FOR_ONE_SALE, 2);
+        try {
+            if (key == null) {
+                list(east, cluster.node(2));
+                list(west, cluster.node(3));
+            }
+            browser = new Chromium(servers(), environment);
+        } catch (Exception | AssertionError e) {
+            cluster.close();
+            throw e;
+        }
+        page = new Page(browser);
+    }
+
+    /**
+     * Adds a proxy to the cluster's list of servers, under a node that has no web address of its own. The web nodes
+     * list their loopback addresses too, which the browser cannot reach.
+     */
+    private void list(FaultyProxy proxy, WebCluster.Node holder) throws Exception {
+        NodeInfo node = await(cluster.clerk().status()).nodes().stream()
+                .filter(one -> one.name().equals(holder.name()))
+                .findFirst()
+                .orElseThrow();
+        await(cluster.clerk().announceWebAddress(Uid.parseHex(node.uid()), proxy.url()));
+        for (Phone phone : List.of(cluster.phone(0), cluster.phone(1))) {
+            until(proxy.url() + " is listed", () -> phone.servers().contains(proxy.url()));
+        }
+    }
+
+    List<FaultyProxy> servers() {
+        return List.of(east, west);
+    }
+
+    /** Returns the idempotency key of each bid that the browser has sent, repeats included. */
+    List<String> bidKeys() {
+        return servers().stream().flatMap(server -> server.bidKeys().stream()).toList();
+    }
+
+    /** Provides a phone that has never seen the page, and servers that work. */
+    void reset() throws Exception {
+        east.reset(cluster.node(0).url());
+        west.reset(cluster.node(1).url());
+        browser.reset();
+        expectedStatuses.clear();
+    }
+
+    /** Allows the browser to log responses with this status. */
+    void expectStatus(int status) {
+        expectedStatuses.add(status);
+    }
+
+    /** Fails on any script error, CSP violation or failed request that the test has not caused itself. */
+    void assertCleanConsole() {
+        assertThat(browser.console().stream().filter(line -> !isExpected(line)))
+                .as("the browser's console")
+                .isEmpty();
+    }
+
+    private boolean isExpected(String line) {
+        boolean isUnreachable = line.startsWith("http://127.0.0.1:")
+                || servers().stream().anyMatch(proxy -> proxy.hasFailed() && line.startsWith(proxy.url()));
+        return isUnreachable && line.contains(FAILED_REQUEST)
+                || expectedStatuses.stream().anyMatch(status -> line.contains("responded with a status of " + status));
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (cluster;
+                east;
+                west) {
+            browser.close();
+        }
+    }
+}
