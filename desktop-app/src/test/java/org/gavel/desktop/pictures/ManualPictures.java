@@ -30,7 +30,7 @@ class ManualPictures {
     private static final String REVIEW = "gavel.review";
     private static final Path PROJECT = Path.of("..");
     private static final Path PICTURES = PROJECT.resolve("docs/pictures");
-    private static final Pattern REFERENCE = Pattern.compile("pictures/([\\w-]+\\.png)");
+    private static final Pattern REFERENCE = Pattern.compile("pictures/([\\w-]+-\\w+\\.png)");
     /** Transitions that a change of screen or theme starts are over after this time. */
     private static final long SETTLE_MS = 400;
 

@@ -38,6 +38,18 @@ class BiddingInBrowserTest extends SharedSale {
     }
 
     @Test
+    void shouldFindALotByAWordOfItsDescription() throws Exception {
+        addLot("Chest", "It is made of mahogany.", "");
+        page.open(links().event());
+        page.tap("Look at the lots first");
+        page.find("link", "Teapot*");
+        page.type("searchbox", "Search lots", "mahogany");
+
+        page.awaitNoText("Teapot");
+        page.find("link", "Chest*");
+    }
+
+    @Test
     void shouldBidUpToAMaximumAndNoFurther() throws Exception {
         arriveAtLot("Ben");
         page.setMaximum("50");
