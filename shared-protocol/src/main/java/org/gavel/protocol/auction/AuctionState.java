@@ -47,7 +47,7 @@ public final class AuctionState {
         return apply(0, entryTimeMs, id, bytes, start);
     }
 
-    /** Applies the command of a log entry. Only this form knows the index, which a repeat of a relayed bid is told as its seq. */
+    /** Applies the command of a log entry. Only this form knows the index, which a repeat of a relayed bid receives as its seq. */
     public Outcome apply(LogEntry entry) {
         return apply(entry.index(), entry.timeMs(), new CommandId(entry.client(), entry.session(), entry.sequence()), entry.bytes(), LogEntry.HEADER_BYTES);
     }

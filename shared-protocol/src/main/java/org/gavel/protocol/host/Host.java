@@ -16,6 +16,11 @@ public interface Host {
         return nowNs() / 1_000_000;
     }
 
+    /** Reads the clock behind {@link #nowMs}, which also runs while the loop waits. Any thread may call this; protocols do not. */
+    default long readClockMs() {
+        return nowMs();
+    }
+
     /** Monotonic time in ns, same origin as {@link #nowMs}; for round-trip estimates. */
     long nowNs();
 

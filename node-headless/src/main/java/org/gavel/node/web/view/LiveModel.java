@@ -70,7 +70,7 @@ public final class LiveModel implements WebModel {
 
     @Override
     public long timeMs(SaleView sale) {
-        return sale.clock().at(client.host().nowMs());
+        return sale.clock().at(client.host().readClockMs());
     }
 
     @Override

@@ -181,6 +181,11 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
     }
 
     @Override
+    public long readClockMs() {
+        return loop.sinceOrigin() / 1_000_000;
+    }
+
+    @Override
     public long wallClockMs() {
         return System.currentTimeMillis();
     }
