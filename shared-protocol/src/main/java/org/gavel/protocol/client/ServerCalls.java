@@ -65,6 +65,8 @@ final class ServerCalls {
         final CompletableFuture<String> answer = new CompletableFuture<>();
         /** Sent to the servers of an answered lookup, and not silent since. */
         boolean placed;
+        /** Whether it was told to ask again, and is pausing before it does. */
+        boolean turnedAway;
         /** Who was asked, and the foundation of its ring; without those of rings that have refused. */
         final Map<PeerId, Long> asked = new LinkedHashMap<>();
         /** When it was first said that there is no manager, in ms of the host's clock; -1: never. */
@@ -235,7 +237,19 @@ final class ServerCalls {
     /** An INM that hands over turns starts away for up to 2 s and is still whom every lookup finds: asked again at once, both would talk as fast as the network can. */
     private void onTurnedAway(Call call) {
         call.repeat.cancel();
-        call.repeat = host.schedule(Attachment.TURNED_AWAY_MS, () -> onSilence(call));
+        call.turnedAway = true;
+        call.repeat = host.schedule(Attachment.TURNED_AWAY_MS, this::repeatTurnedAway);
+    }
+
+    /** Repeats all such calls together, because otherwise each of a web node's hundreds would broadcast its own lookup ten times a second. */
+    private void repeatTurnedAway() {
+        for (Call call : calls.values()) {
+            if (call.turnedAway) {
+                call.turnedAway = false;
+                call.repeat.cancel();
+                onSilence(call);
+            }
+        }
     }
 
     /** The request may still take effect, so the client keeps asking until there is just enough time left to report why. */

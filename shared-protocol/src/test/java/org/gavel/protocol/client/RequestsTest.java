@@ -83,6 +83,22 @@ class RequestsTest {
         assertThat(requests(node)).hasSizeBetween(2, 20);
     }
 
+    /** A web node has a request for each guest who checks in, and every node must answer each of its lookups. */
+    @Test
+    void shouldShareOneLookupAmongAllRequestsThatWaitForAManager() {
+        FakeHouse.Node node = house.node("amber").manages();
+        node.replyCode = "not-inm";
+        TestClient client = new TestClient(network, "mika");
+        for (int i = 0; i < 30; i++) {
+            client.call(c -> c.start(StartRequest.of("lamp", 60_000)));
+            network.run(7);
+        }
+        node.got.clear();
+        network.run(2_000);
+        assertThat(node.got).filteredOn(m -> m instanceof Message.Lookup).hasSizeBetween(10, 21);
+        assertThat(requests(node)).hasSizeGreaterThan(30 * 10);
+    }
+
     @Test
     void shouldFailWithTheReasonWhenTheManagerRefuses() {
         FakeHouse.Node node = house.node("amber").manages();
