@@ -5,6 +5,7 @@ import static org.gavel.node.web.WebCluster.await;
 
 import java.util.List;
 import java.util.Set;
+import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.auction.SaleWord;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
@@ -163,6 +164,18 @@ class BiddingInBrowserTest extends SharedSale {
         page.reload();
         page.tap("link", "Paddle 23");
         page.awaitIn("main", "*", title, "Total so far €33.00");
+    }
+
+    @Test
+    void shouldGiveAGuestTheSamePaddleAtAnotherAddress() throws Exception {
+        int paddle = arriveAtLot("Lena");
+        venue.expectStatus(409);
+        page.open(new WebLinks(venue.west.url(), "").lot(sale, lot));
+        page.checkIn("Lena");
+
+        assertThat(page.paddle()).isEqualTo(paddle);
+        assertThat(page.address()).startsWith(venue.west.url());
+        page.find("heading", title);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.gavel.node.web.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,13 +15,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Forwards the browser's TCP connections to a web node on loopback, and fails in the ways that a server does. */
+/**
+ * Forwards the browser's TCP connections to a web node on loopback, and fails in the ways that a server does. In the
+ * lists of servers that pass through it, the proxies' addresses replace those of the nodes.
+ */
 final class FaultyProxy implements AutoCloseable {
     /** The browser writes a request's head at once, so it arrives in one piece. */
     private static final Pattern BID = Pattern.compile("(?is)^POST \\S+/bids .*?\r\nIdempotency-Key: (\\S+)");
+    /** Finds the header that would get a list of servers compressed. */
+    private static final Pattern COMPRESSION =
+            Pattern.compile("(?is)^(GET /api/v1/event.*?\r\n)Accept-Encoding:.*?\r\n");
 
     private enum Fault {
         NONE,
@@ -30,17 +39,26 @@ final class FaultyProxy implements AutoCloseable {
     }
 
     private final String host;
+    private final UnaryOperator<String> renameAll;
     private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
     private final List<String> bidKeys = new CopyOnWriteArrayList<>();
-    private volatile int targetPort;
+    private volatile URI target;
+    private volatile boolean allowsCompression;
     private volatile Fault fault = Fault.NONE;
     private volatile CompletableFuture<Void> faultOver = new CompletableFuture<>();
     private volatile boolean hasFailed;
 
-    /** Creates a proxy that the browser knows by this host name. */
-    FaultyProxy(String host) throws IOException {
+    /**
+     * Starts to listen.
+     *
+     * @param host the name by which the browser knows the proxy; as long as "127.0.0.1", so that responses keep their
+     *     length
+     * @param renameAll applies {@link #rename} of every proxy
+     */
+    FaultyProxy(String host, UnaryOperator<String> renameAll) throws IOException {
         this.host = host;
+        this.renameAll = renameAll;
         start(this::accept);
     }
 
@@ -56,10 +74,22 @@ final class FaultyProxy implements AutoCloseable {
         return "http://" + host + ":" + port();
     }
 
+    /** Replaces the node's address with the proxy's. */
+    String rename(String response) {
+        return response.replace(target.toString(), url());
+    }
+
+    /** Lets event streams be compressed, as they are for a phone. The browser then knows no other server. */
+    void allowCompression() {
+        allowsCompression = true;
+    }
+
     /** Forgets all connections, bids and faults, and forwards to the web node at this address. */
     void reset(String nodeUrl) {
         die();
-        targetPort = URI.create(nodeUrl).getPort();
+        assertThat(url()).hasSameSizeAs(nodeUrl);
+        target = URI.create(nodeUrl);
+        allowsCompression = false;
         bidKeys.clear();
         recover();
         hasFailed = false;
@@ -164,7 +194,7 @@ final class FaultyProxy implements AutoCloseable {
                 return;
             }
             try {
-                node.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort));
+                node.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target.getPort()));
                 start(() -> pump(node, browser));
                 pump(browser, node);
             } catch (IOException nodeIsDown) {
@@ -177,13 +207,15 @@ final class FaultyProxy implements AutoCloseable {
             try {
                 to.setTcpNoDelay(true);
                 for (int count; (count = from.getInputStream().read(bytes)) > 0; ) {
-                    Matcher bid = BID.matcher(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
+                    String text = new String(bytes, 0, count, StandardCharsets.ISO_8859_1);
+                    Matcher bid = BID.matcher(text);
                     boolean losesAnswer = bid.find() && admit(bid.group(1)) == Fault.DROP_ANSWERS;
                     if (!isSilent) {
                         if (losesAnswer) {
                             isSilent = true;
                         }
-                        to.getOutputStream().write(bytes, 0, count);
+                        String edited = from == node ? renameAll.apply(text) : editRequest(text);
+                        to.getOutputStream().write(edited.getBytes(StandardCharsets.ISO_8859_1));
                     }
                 }
             } catch (IOException closed) {
@@ -192,6 +224,10 @@ final class FaultyProxy implements AutoCloseable {
             if (from == browser || !isSilent) {
                 close();
             }
+        }
+
+        private String editRequest(String request) {
+            return allowsCompression ? request : COMPRESSION.matcher(request).replaceFirst("$1");
         }
 
         /** Notes a bid, waits for as long as it is held, and returns the fault that it has met. */

@@ -24,7 +24,6 @@ class JoinCodeInBrowserTest {
 
             venue.reset();
             venue.expectStatus(401);
-            venue.expectStatus(403);
             page.open(venue.east.url());
             page.type("textbox", "Your name", "Anna");
             page.type("textbox", "Join code", "AAAAAAAAAA");
@@ -37,6 +36,7 @@ class JoinCodeInBrowserTest {
             venue.assertCleanConsole();
 
             venue.reset();
+            venue.east.allowCompression();
             page.open(new WebLinks(venue.east.url(), code).lot(sale, "1"));
             page.find("heading", "Evening");
             assertThat(page.has("textbox", "Join code")).isFalse();

@@ -110,6 +110,10 @@ final class PageTour {
         at("check-in", "Your name");
         page.tap("Check in");
         at("check-in-error", "Please type your name.");
+        venue.expectStatus(409);
+        page.type("textbox", "Your name", "Mika");
+        page.tap("Check in");
+        at("name-in-use", "I am another Mika");
         page.checkIn("Sam Lee");
         paddle = page.paddle();
         page.awaitAnnounced("Welcome, Sam Lee.");

@@ -1,17 +1,12 @@
 package org.gavel.node.web.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.gavel.node.web.WebCluster.await;
-import static org.gavel.node.web.WebCluster.until;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.web.Phone;
 import org.gavel.node.web.WebCluster;
-import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.Phrase;
 
@@ -41,35 +36,20 @@ final class Venue implements AutoCloseable {
     /** Starts everything, with further environment variables for the browser. */
     Venue(ClusterKey key, Map<String, String> environment) throws Exception {
         Chromium.assumeInstalled();
-        east = new FaultyProxy("east.test");
-        west = new FaultyProxy("west.test");
+        east = new FaultyProxy("east.test", this::renameAll);
+        west = new FaultyProxy("west.test", this::renameAll);
         cluster = new WebCluster(CLUSTER, key, WebCluster.NODES_FOR_ONE_SALE, 2);
         try {
-            if (key == null) {
-                list(east, cluster.node(2));
-                list(west, cluster.node(3));
-            }
             browser = new Chromium(servers(), environment);
-        } catch (Exception | AssertionError e) {
+        } catch (RuntimeException e) {
             cluster.close();
             throw e;
         }
         page = new Page(browser);
     }
 
-    /**
-     * Adds a proxy to the cluster's list of servers, under a node that has no web address of its own. The web nodes
-     * list their loopback addresses too, which the browser cannot reach.
-     */
-    private void list(FaultyProxy proxy, WebCluster.Node holder) throws Exception {
-        NodeInfo node = await(cluster.clerk().status()).nodes().stream()
-                .filter(one -> one.name().equals(holder.name()))
-                .findFirst()
-                .orElseThrow();
-        await(cluster.clerk().announceWebAddress(Uid.parseHex(node.uid()), proxy.url()));
-        for (Phone phone : List.of(cluster.phone(0), cluster.phone(1))) {
-            until(proxy.url() + " is listed", () -> phone.servers().contains(proxy.url()));
-        }
+    private String renameAll(String response) {
+        return west.rename(east.rename(response));
     }
 
     List<FaultyProxy> servers() {
@@ -102,6 +82,7 @@ final class Venue implements AutoCloseable {
     }
 
     private boolean isExpected(String line) {
+        // A node's own address gets through in a compressed stream, and from a node without a proxy.
         boolean isUnreachable = line.startsWith("http://127.0.0.1:")
                 || servers().stream().anyMatch(proxy -> proxy.hasFailed() && line.startsWith(proxy.url()));
         return isUnreachable && line.contains(FAILED_REQUEST)
