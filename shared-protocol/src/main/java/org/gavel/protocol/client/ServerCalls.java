@@ -65,7 +65,7 @@ final class ServerCalls {
         final CompletableFuture<String> answer = new CompletableFuture<>();
         /** Sent to the servers of an answered lookup, and not silent since. */
         boolean placed;
-        /** Whether it was told to ask again, and is pausing before it does. */
+        /** Whether a node has turned it away, so that it pauses before it is repeated. */
         boolean turnedAway;
         /** Who was asked, and the foundation of its ring; without those of rings that have refused. */
         final Map<PeerId, Long> asked = new LinkedHashMap<>();

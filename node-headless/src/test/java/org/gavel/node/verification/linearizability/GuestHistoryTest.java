@@ -110,8 +110,9 @@ class GuestHistoryTest {
         Standing end = lot.standing();
         String state = lot.phase() == LotPhase.SOLD ? "sold" : "passed";
         String leader = end.leader().toString();
+        String number = lot.lot().number();
         return new LotInfo(
-                lot.lot().number(), "", "", state, null, end.priceCents(), 0, end.bids(), leader, "", 0, 0, 0, "", "", null, 0);
+                number, "", "", state, null, end.priceCents(), 0, end.bids(), leader, "", 0, 0, 0, "", "", null, 0);
     }
 
     private List<AuctionVerdict> check() throws Exception {

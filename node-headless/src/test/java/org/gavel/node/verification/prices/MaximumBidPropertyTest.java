@@ -124,7 +124,8 @@ class MaximumBidPropertyTest {
             LongUnaryOperator step = price -> increment > 0 ? increment : price < 20 ? 2 : price < 50 ? 5 : 10;
             model = new OfferList(start, reserve, buyNow, step, List.of());
             story.add("start " + start + ", increment " + increment + ", reserve " + reserve + ", buy now " + buyNow);
-            open(start, increment, reserve > 0 && mistake == Mistake.RESERVE_IS_ONE_CENT_HIGHER ? reserve + 1 : reserve);
+            boolean wrongReserve = reserve > 0 && mistake == Mistake.RESERVE_IS_ONE_CENT_HIGHER;
+            open(start, increment, wrongReserve ? reserve + 1 : reserve);
         }
 
         private void open(long start, long increment, long reserve) {
@@ -138,7 +139,8 @@ class MaximumBidPropertyTest {
             }
             SaleTerms terms = new SaleTerms(SaleWay.valueOf(format.name()), DURATION_MS, 0, softMs, 0, "", TABLE);
             open(new AuctionTerms("sale-1", Item.ofSale("sale", "Sale", terms), ORGANISER, "Clara", 9_000_000, 0));
-            send(ORGANISER, SaleWord.lots(List.of(new SaleLot(lot, "Lamp", "", start, increment, reserve, "", "", buyNow))));
+            SaleLot lamp = new SaleLot(lot, "Lamp", "", start, increment, reserve, "", "", buyNow);
+            send(ORGANISER, SaleWord.lots(List.of(lamp)));
             send(ORGANISER, SaleWord.begin());
         }
 

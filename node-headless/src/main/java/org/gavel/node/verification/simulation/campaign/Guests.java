@@ -189,7 +189,8 @@ final class Guests {
                     return;
                 }
                 if (open.answer.seq() > 0 && random.nextInt(10) == 0) {
-                    RelayedBid other = relayed(open.bid.key(), SaleWord.bid(open.bid.lot(), open.bid.cents() + 5_00, 0));
+                    RelayedBid other =
+                            relayed(open.bid.key(), SaleWord.bid(open.bid.lot(), open.bid.cents() + 5_00, 0));
                     send(node -> node.bid(open.auctionId, other).thenAccept(answer -> count(answer, other)));
                 }
                 think();
