@@ -86,6 +86,9 @@ public final class AuctionState {
             case "go-on" -> {
                 return client.isNobody() ? goOn() : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
+            case EndMaximums.TYPE -> {
+                return client.isNobody() ? endMaximums(bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
+            }
             default -> {
                 return sale == null || client.isNobody() ? outcome("unknown", Result.REJECTED, client, 0,
                         ReasonCode.UNKNOWN_COMMAND.with()) : say(id, command.word());
@@ -201,6 +204,28 @@ public final class AuctionState {
         return outcome("go-on", Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
     }
 
+    private Outcome endMaximums(byte[] bytes, int start) {
+        Uid bidder;
+        try {
+            bidder = EndMaximums.parse(bytes, start).bidder();
+        } catch (MalformedException e) {
+            return outcome("unknown", Result.REJECTED, Uid.NOBODY, 0, ReasonCode.MALFORMED_COMMAND.with());
+        }
+        if (phase != AuctionPhase.RUNNING) {
+            return notRunning(EndMaximums.TYPE);
+        }
+        if (sale != null) {
+            sale.endMaximums(bidder);
+        } else if (bidder.equals(standing.leader())) {
+            highBid = highBid.withoutMaximum();
+        }
+        return outcome(EndMaximums.TYPE, Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
+    }
+
+    private Outcome notRunning(String type) {
+        return outcome(type, Result.VOID, Uid.NOBODY, 0, (phase == AuctionPhase.PENDING ? ReasonCode.NOT_OPEN_YET : ReasonCode.ALREADY_CLOSED).with());
+    }
+
     private Outcome close() {
         if (phase == AuctionPhase.RUNNING && sale != null) {
             CommandResult ruling = timeMs < standing.endsAtMs() ? sale.tick(timeMs) : sale.closeOne(timeMs);
@@ -212,7 +237,7 @@ public final class AuctionState {
             }
         }
         if (phase != AuctionPhase.RUNNING) {
-            return outcome("close", Result.VOID, Uid.NOBODY, 0, (phase == AuctionPhase.PENDING ? ReasonCode.NOT_OPEN_YET : ReasonCode.ALREADY_CLOSED).with());
+            return notRunning("close");
         }
         if (timeMs < standing.endsAtMs()) {
             return outcome("close", Result.VOID, Uid.NOBODY, 0, ReasonCode.CLOSE_TOO_EARLY.with(timeMs, standing.endsAtMs()));
@@ -266,6 +291,11 @@ public final class AuctionState {
      */
     public long maximumOf(Uid bidder, String lot) {
         return sale != null ? sale.maximumOf(bidder, lot) : bidder.equals(standing.leader()) ? highBid.maximumCents() : 0;
+    }
+
+    /** Returns the bidders who have a maximum, or whose maximum an undo or a restored lot would bring back. */
+    public List<Uid> maximumHolders() {
+        return sale != null ? sale.maximumHolders() : highBid.maximumCents() > 0 ? List.of(standing.leader()) : List.of();
     }
 
     /** Returns true if the single item was bought at its buy-now price. The auction then waits only for its close. */

@@ -3,6 +3,8 @@ package org.gavel.protocol.auction;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -108,10 +110,25 @@ public record LotState(
 
     /** Returns this lot without any maximum, including those in its undo history. */
     LotState withoutMaximums() {
-        List<Lead> plain = earlier.stream()
-                .map(one -> new Lead(one.standing(), one.bid(), one.runnerUp()))
+        return withoutMaximums(anybody -> true);
+    }
+
+    /** Returns this lot without the maxima of some bidders, including those in its undo history. */
+    LotState withoutMaximums(Predicate<Uid> ofBidder) {
+        List<Lead> leads = earlier.stream()
+                .map(one -> ofBidder.test(one.standing().leader())
+                        ? new Lead(one.standing(), one.bid(), one.runnerUp())
+                        : one)
                 .toList();
-        return new LotState(lot, phase, standing, leadingBid, calls, plain, runnerUp);
+        long keptCents = ofBidder.test(standing.leader()) ? 0 : maximumCents;
+        return new LotState(lot, phase, standing, leadingBid, calls, leads, runnerUp, keptCents);
+    }
+
+    /** Returns the bidders who have a maximum on this lot or in its undo history. */
+    Stream<Uid> maximumHolders() {
+        return Stream.concat(Stream.of(lead()), earlier.stream())
+                .filter(one -> one.maximumCents() > 0)
+                .map(one -> one.standing().leader());
     }
 
     /** Returns the maximum of this bidder, or 0 if the bidder is not winning or has none, or the lot is not open. */

@@ -44,6 +44,14 @@ final class Sale {
         return lot == null ? 0 : lot.maximumOf(bidder);
     }
 
+    List<Uid> maximumHolders() {
+        return lots.all().stream().flatMap(LotState::maximumHolders).distinct().toList();
+    }
+
+    void endMaximums(Uid bidder) {
+        lots.change(lot -> lot.maximumHolders().anyMatch(bidder::equals) ? lot.withoutMaximums(bidder::equals) : lot);
+    }
+
     /** Returns the lot with this number, or null. */
     LotState lot(String number) {
         return lots.lot(number);

@@ -19,9 +19,11 @@ import java.util.List;
  * @param winner     uid of who bought it (16 hex digits); null until it is sold
  * @param way        of a sale of many lots live, timed or silent: price and bids are those of all lots together; null: one item
  * @param buyNowCents the buy-now price of a single item while it is offered, or null
+ * @param leaderId   the ID of the high bidder of a running single auction (16 hex digits), or null
  */
 public record AuctionInfo(String auctionId, long group, String itemId, String title, String state, String active, List<String> followers, long priceCents,
-                          String leader, long bids, long endsInMs, String notice, Copies copies, String winner, String way, Long buyNowCents) {
+                          String leader, long bids, long endsInMs, String notice, Copies copies, String winner, String way, Long buyNowCents,
+                          String leaderId) {
     /**
      * Which copies of an auction are in reach. Until most of them are, nobody can bid, and its clock stands.
      *
@@ -30,6 +32,12 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
      * @param missing names of the nodes that are out of reach
      */
     public record Copies(int here, int total, List<String> missing) { }
+
+    /** Creates an auction without the ID of its high bidder. */
+    public AuctionInfo(String auctionId, long group, String itemId, String title, String state, String active, List<String> followers, long priceCents,
+                       String leader, long bids, long endsInMs, String notice, Copies copies, String winner, String way, Long buyNowCents) {
+        this(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way, buyNowCents, null);
+    }
 
     /** Creates an auction without a buy-now price. */
     public AuctionInfo(String auctionId, long group, String itemId, String title, String state, String active, List<String> followers, long priceCents,
@@ -63,7 +71,7 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
     /** Returns the same auction with the buy-now price that is offered, or without one for 0. */
     public AuctionInfo withBuyNow(long cents) {
         return new AuctionInfo(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way,
-            cents == 0 ? null : cents);
+            cents == 0 ? null : cents, leaderId);
     }
 
     public boolean isSale() {

@@ -2,10 +2,12 @@ package org.gavel.protocol.client;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.EndMaximums;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
@@ -50,8 +52,17 @@ final class QuoteCache {
                 && AuctionCommand.isMaximum(entry.bytes(), LogEntry.HEADER_BYTES);
         if ((opens || setsMaximum) && outcome.result().equals("accepted")) {
             read(entry.body());
+        } else if (endsOwnMaximum(entry, outcome)) {
+            maximumCents = 0;
         }
         onOutcome(outcome);
+    }
+
+    private boolean endsOwnMaximum(LogEntry entry, Outcome outcome) {
+        return !outcome.isBid()
+                && outcome.type().equals(EndMaximums.TYPE)
+                && outcome.result().equals("accepted")
+                && Arrays.equals(entry.body(), new EndMaximums(bidder).toBytes());
     }
 
     private void read(byte[] body) {

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.EndMaximums;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.text.PlainText;
@@ -129,7 +130,7 @@ final class StoredText {
     }
 
     /** Describes an entry that the leader appended by itself, without a client's request. */
-    private static String describeInternal(JsonObject entry) {
+    private String describeInternal(JsonObject entry) {
         if (!entry.has("body") || !entry.get("body").isJsonObject()) {
             return text(entry, "kind");
         }
@@ -145,6 +146,10 @@ final class StoredText {
         String type = text(body, "type");
         if (type.equals("web") && body.get("change") instanceof JsonObject change) {
             return WebEntryText.of(change);
+        }
+        if (type.equals(EndMaximums.TYPE)) {
+            String guest = text(body, "bidder");
+            return "end of the maxima of " + names.getOrDefault(guest, guest) + ", who is blocked";
         }
         body.remove("type");
         return type + (body.size() == 0 ? "" : " " + body);

@@ -1,10 +1,13 @@
 package org.gavel.node.cli.ledger;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.GuestList;
@@ -14,12 +17,14 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ListOptions;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.HighBids;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.Json;
@@ -54,7 +59,7 @@ public final class GuestsCommand extends EntryCommand {
     @Option(names = "--import", paramLabel = "FILE", description = "a spreadsheet with paddles and names")
     Path file;
 
-    @Option(names = "--block", paramLabel = "PADDLE", description = "refuse further bids from this guest's phone")
+    @Option(names = "--block", paramLabel = "PADDLE", description = "refuse this guest's bids by phone, and end the maxima")
     Integer block;
 
     @Option(names = "--unblock", paramLabel = "PADDLE", description = "let a blocked guest bid again")
@@ -107,22 +112,41 @@ public final class GuestsCommand extends EntryCommand {
             throw CliException.usage("a paddle number must be 1 to " + SaleWord.PADDLE_MAX + ", not " + paddle);
         }
         await(signOut != null ? house.signOut(paddle) : house.block(paddle, block != null));
-        String name =
-                await(house.currentWebDirectory()).guest(paddle).map(WebGuest::name).orElse("");
+        Optional<WebGuest> holder = await(house.currentWebDirectory()).guest(paddle);
+        String name = holder.map(WebGuest::name).orElse("");
         String guest = "paddle " + paddle + (name.isEmpty() ? "" : " (" + name + ")");
         JsonObject json = Json.object("paddle", paddle, "name", name.isEmpty() ? null : name);
         if (signOut != null) {
             out(
                     Json.add(json, "signedOut", true),
                     guest + " is signed out; 'web-address --paddle " + paddle + "' shows a new code");
+        } else if (unblock != null) {
+            out(Json.add(json, "blocked", false), guest + " can bid again");
         } else {
-            out(
-                    Json.add(json, "blocked", block != null),
-                    block != null
-                            ? guest + " is blocked; earlier bids and maxima stand, and 'guests --unblock " + paddle
-                                    + "' lifts the block"
-                            : guest + " can bid again");
+            showBlocked(house, holder, guest + " is blocked, and any maxima end; 'guests --unblock " + paddle
+                    + "' lifts the block", Json.add(json, "blocked", true));
         }
+    }
+
+    /** The block has taken effect, so the command succeeds even if the guest's bids cannot be looked up. */
+    private void showBlocked(AuctionHouse house, Optional<WebGuest> guest, String done, JsonObject json) {
+        HighBids bids = guest.map(one -> await(HighBids.of(house, one.uid()).exceptionally(failure -> null)))
+                .orElse(null);
+        if (bids == null) {
+            out(json, done);
+            notice("the guest's bids stand, but could not be looked up; find them with 'sale'");
+            return;
+        }
+        JsonArray winning = Json.array(
+                bids.auctions(), one -> Json.object("auctionId", one.auctionId(), "lots", texts(one.lots())));
+        out(Json.add(json, "highBids", winning, "unread", texts(bids.unread())), done);
+        if (!json()) {
+            out(PlainText.line(bids.clause()));
+        }
+    }
+
+    private static JsonArray texts(List<String> values) {
+        return Json.array(values, JsonPrimitive::new);
     }
 
     private void importList(AuctionHouse house, Ledger before, GuestList guests) {

@@ -214,7 +214,14 @@ final class ClusterReporter {
                 report == null || report.leaderName().isEmpty() ? null : report.leaderName(),
                 report == null ? 0 : report.bids(),
                 report == null ? 0 : report.endsInMs(),
-                notice);
+                notice,
+                null,
+                null,
+                null,
+                null,
+                report == null || report.leader().isNobody()
+                        ? null
+                        : report.leader().toString());
     }
 
     /** Describes a paused auction as its reachable replicas report it. */

@@ -231,6 +231,7 @@ public final class AuctionGroup {
 
     void onRingChanged() {
         retirement.stepDownIfSuperseded();
+        auctioneer.endMaximumsOfBlockedGuests();
         auctioneer.onRingChanged();
     }
 

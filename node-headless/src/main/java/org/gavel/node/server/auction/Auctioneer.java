@@ -60,6 +60,7 @@ public final class Auctioneer {
     private final Timers<Timer> timers;
     private final BidTrace trace;
     private final AccessControl access;
+    private final BlockedMaximums blockedMaximums;
 
     /** The attached clients, under the names that they gave. */
     private final Map<PeerId, NodeRef> attached = new LinkedHashMap<>();
@@ -108,6 +109,7 @@ public final class Auctioneer {
         timers = new Timers<>(context.host(), this::onTimer);
         trace = new BidTrace(context, replica, attached::get);
         access = new AccessControl(context, replica.machine(), node::ringState);
+        blockedMaximums = new BlockedMaximums(replica, node::ringState);
     }
 
     // ---------------------------------------------------------------- starting and stopping
@@ -476,6 +478,7 @@ public final class Auctioneer {
         if (owesExtension) {
             extendLotsAfterInterruption(); // The queue was full of commands that arrived during the interruption.
         }
+        endMaximumsOfBlockedGuests();
         setEndTimer();
         heartbeats.sendToFollowers();
         attached.values().forEach(heartbeats::sendToClient);
@@ -491,6 +494,13 @@ public final class Auctioneer {
             replacement.reconfigureIfNeeded();
         }
         onRingChanged();
+    }
+
+    /** Runs after each change of the ring's state and with each heartbeat, and never for a bid. */
+    void endMaximumsOfBlockedGuests() {
+        if (serving) {
+            blockedMaximums.check();
+        }
     }
 
     /**

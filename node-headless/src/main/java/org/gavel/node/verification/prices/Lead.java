@@ -29,6 +29,11 @@ public record Lead(long priceCents, Uid bidder, long bids, long minimumCents, lo
         return new Lead(priceCents, bidder, bids, minimumCents, cents);
     }
 
+    /** Returns the state after a guest was blocked. */
+    public Lead withoutMaximumOf(Uid guest) {
+        return bidder.equals(guest) ? withMaximum(0) : this;
+    }
+
     /**
      * Returns the state after a clerk has undone the last command that placed bids.
      *

@@ -11,6 +11,7 @@ import org.gavel.node.cli.Program;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.WebChange;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.EndMaximums;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleWord;
@@ -34,6 +35,13 @@ class LogSecretsTest {
     Path data;
 
     private final Program program = new Program();
+
+    @Test
+    void shouldDescribeTheEndOfABlockedGuestsMaxima() throws IOException {
+        store(Uid.NOBODY, new EndMaximums(GUEST).toBytes());
+
+        assertThat(entries()).containsExactly("end of the maxima of " + GUEST + ", who is blocked");
+    }
 
     @Test
     void shouldDescribeBidsOfEveryKindWithoutAMaximum() throws IOException {

@@ -166,7 +166,10 @@ class PhoneCommandsTest {
         int paddle = house.checkIn("Zoë", new NewTokens().get()).join().paddle();
 
         assertThat(terminal.run("guests")).containsPattern(paddle + " +Zoë +yes");
-        assertThat(terminal.run("guests --block " + paddle)).startsWith("paddle " + paddle + " (Zoë) is blocked");
+        assertThat(terminal.run("guests --block " + paddle))
+                .startsWith("paddle " + paddle + " (Zoë) is blocked")
+                .contains("the guest is not the high bidder on any open lot");
+        assertThat(terminal.run("guests --json --block " + paddle)).contains("\"blocked\":true,\"highBids\":[]");
         assertThat(terminal.run("guests")).containsPattern("Zoë +blocked");
         assertThat(terminal.run("guests --json")).contains("\"signIn\":true,\"blocked\":true");
         assertThat(terminal.run("guests --json --unblock " + paddle)).endsWith("\"blocked\":false}");

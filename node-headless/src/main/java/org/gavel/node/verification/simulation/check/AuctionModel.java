@@ -131,6 +131,7 @@ final class AuctionModel {
             case "open" -> open(entry, body, outcome);
             case "bid", "maximum", "buy-now" -> bid(entry, sender, body, outcome);
             case "close" -> close(entry, outcome);
+            case "end-maximums" -> endMaximums(entry, sender, body, outcome);
             default -> { }
         }
     }
@@ -219,6 +220,15 @@ final class AuctionModel {
         }
         if (opened) {
             checkStanding(entry, outcome); // a rejected one changes nothing
+        }
+    }
+
+    private void endMaximums(LogEntry entry, Uid sender, JsonObject body, Outcome outcome) {
+        boolean valid = opened && !over && sender.isNobody();
+        expect(valid, entry, outcome, InvariantNames.HIGHEST_WINS);
+        if (valid) {
+            lead = lead.withoutMaximumOf(Uid.parseHex(body.get("bidder").getAsString()));
+            checkStanding(entry, outcome);
         }
     }
 

@@ -125,6 +125,13 @@ final class LotModel {
         advance(prices().liftedToReserve(lead()), leader(), "");
     }
 
+    /** Removes a bidder's maximum from every stage, so that no undo brings it back. */
+    void endMaximums(Uid bidder) {
+        List<Stage> before = List.copyOf(stages);
+        stages.clear();
+        before.forEach(one -> stages.add(new Stage(one.lead().withoutMaximumOf(bidder), one.sender(), one.runnerUp())));
+    }
+
     boolean canUndoBid() {
         return is("open") && undoableBids > 0;
     }

@@ -109,9 +109,7 @@ final class SaleModel {
         String type = command.get("type").getAsString();
         endedByClock = null;
         if (by.isNobody()) {
-            return over
-                    ? REFUSED
-                    : type.equals("close") ? clock(nowMs) : type.equals("go-on") ? resumeAfterOutage(nowMs) : REFUSED;
+            return over ? REFUSED : auctioneer(type, command, nowMs);
         }
         if (type.equals("leave")) {
             return participants.leave(by) ? DONE : REFUSED;
@@ -134,6 +132,18 @@ final class SaleModel {
             }
             case "close-desk", "open-desk" -> by.equals(organiser) ? desk(type.equals("close-desk")) : REFUSED;
             default -> isClerk(by) ? clerk(type, command, nowMs) : REFUSED;
+        };
+    }
+
+    private Ruling auctioneer(String type, JsonObject command, long nowMs) {
+        return switch (type) {
+            case "close" -> clock(nowMs);
+            case "go-on" -> resumeAfterOutage(nowMs);
+            case "end-maximums" -> {
+                lots.forEach(lot -> lot.endMaximums(Uid.parseHex(text(command, "bidder"))));
+                yield DONE;
+            }
+            default -> REFUSED;
         };
     }
 
