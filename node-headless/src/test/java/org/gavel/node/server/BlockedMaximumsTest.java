@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
-import org.gavel.node.client.web.HighBids;
+import org.gavel.node.client.HighBids;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.web.view.BidAnswer;
 import org.gavel.node.web.view.GuestView;

@@ -17,7 +17,7 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ListOptions;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.web.HighBids;
+import org.gavel.node.client.HighBids;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;

@@ -10,9 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.results.ScanPoster;
 import org.gavel.node.cli.Terminal;
 import org.gavel.node.client.AuctionHouse;
@@ -88,8 +90,10 @@ class PhoneCommandsTest {
 
     @Test
     void shouldShowALivingAddress() throws IOException {
-        String first = serve();
-        String second = serve();
+        List<String> urls = Stream.of(serve(), serve()).sorted().toList();
+        servers.sort(Comparator.comparingInt(server -> server.getAddress().getPort()));
+        String first = urls.get(0);
+        String second = urls.get(1);
 
         assertThat(terminal.run("web-address"))
                 .startsWith(first + "/\n")

@@ -9,8 +9,10 @@ import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.CommandId;
+import org.gavel.protocol.auction.EndMaximums;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
@@ -80,6 +82,16 @@ class AuctionModelTest {
         assertThat(model.isOver() && model.isSold()).isTrue();
         assertThat(model.winner()).isEqualTo(NORA);
         assertThat(model.indexOf("n3")).isEqualTo(4);
+    }
+
+    @Test
+    void shouldEndAMaximumOnlyForTheAuctioneerAndTheNamedBidder() {
+        right(2_000, MIKA, SaleWord.maximum("", 90_00, 0).toBytes());
+        assertThat(right(2_001, NORA, new EndMaximums(MIKA).toBytes()).accepted()).isFalse();
+        right(2_002, Uid.NOBODY, new EndMaximums(NORA).toBytes());
+        assertThat(right(2_003, NORA, bid(20_00, "n1")).standing().leader()).isEqualTo(MIKA);
+        right(2_004, Uid.NOBODY, new EndMaximums(MIKA).toBytes());
+        assertThat(right(2_005, NORA, bid(22_00, "n2")).standing().leader()).isEqualTo(NORA);
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.CommandId;
+import org.gavel.protocol.auction.EndMaximums;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.RelayedBid;
@@ -79,6 +80,11 @@ class SaleModelTest {
     }
 
     private byte[] command(int who) {
+        if (who == 0 && onceIn(4)) {
+            List<Uid> holders = production.maximumHolders();
+            return new EndMaximums(holders.isEmpty() ? new Uid(2) : holders.get(random.nextInt(holders.size())))
+                    .toBytes();
+        }
         if (who == 0) {
             return onceIn(5) ? AuctionCommand.goOn() : AuctionCommand.close();
         }

@@ -1,11 +1,10 @@
-package org.gavel.node.client.web;
+package org.gavel.node.client;
 
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.identity.Uid;
