@@ -169,7 +169,7 @@ class BiddingInBrowserTest extends SharedSale {
     @Test
     void shouldGiveAGuestTheSamePaddleAtAnotherAddress() throws Exception {
         int paddle = arriveAtLot("Lena");
-        venue.expectStatus(409);
+        venue.expectStatus(409, "/bidders");
         page.open(new WebLinks(venue.west.url(), "").lot(sale, lot));
         page.checkIn("Lena");
 

@@ -25,9 +25,6 @@ import org.openqa.selenium.remote.http.ClientConfig;
 
 /** Runs Debian's Chromium without a display, as a phone with a touch screen that reaches only the given servers. */
 final class Chromium implements AutoCloseable {
-    static final int WIDTH = 390;
-    static final int HEIGHT = 844;
-
     private static final File BROWSER = new File("/usr/bin/chromium");
     private static final File DRIVER = new File("/usr/bin/chromedriver");
     /** Keeps what a screen reader is told. The page removes it after a few seconds, and a test may be slower. */
@@ -48,7 +45,7 @@ final class Chromium implements AutoCloseable {
         assumeTrue(BROWSER.canExecute() && DRIVER.canExecute(), BROWSER + " or " + DRIVER + " is not installed");
     }
 
-    Chromium(List<FaultyProxy> servers, Map<String, String> environment) {
+    Chromium(List<FaultyProxy> servers, Device device) {
         this.servers = servers;
         String names = servers.stream()
                 .map(server -> "MAP " + server.host() + " 127.0.0.1, ")
@@ -73,12 +70,12 @@ final class Chromium implements AutoCloseable {
                 "--force-renderer-accessibility",
                 "--enable-blink-features=ComputedAccessibilityInfo");
         options.setExperimentalOption(
-                "mobileEmulation", Map.of("deviceMetrics", Map.of("width", WIDTH, "height", HEIGHT, "pixelRatio", 1)));
+                "mobileEmulation", Map.of("deviceMetrics", Map.of("width", device.width(), "height", device.height(), "pixelRatio", 1)));
         options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
         options.setPageLoadTimeout(Duration.ofMillis(WebCluster.PATIENCE_MS));
         ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(DRIVER)
-                .withEnvironment(environment)
+                .withEnvironment(device.environment())
                 .withTimeout(Duration.ofMillis(WebCluster.PATIENCE_MS))
                 .build();
         // The class ChromeDriver needs Selenium Manager, which downloads browsers and is left out of the build.
@@ -120,12 +117,6 @@ final class Chromium implements AutoCloseable {
     void wake() {
         devTools("Page.setWebLifecycleState", Map.of("state", "active"));
         devTools("Emulation.setFocusEmulationEnabled", Map.of("enabled", true));
-    }
-
-    void resize(int width, int height) {
-        devTools(
-                "Emulation.setDeviceMetricsOverride",
-                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", true));
     }
 
     /** Chooses the theme "light" or "dark", and turns animations off. */

@@ -18,12 +18,12 @@ class JoinCodeInBrowserTest {
     void shouldAdmitOnlyGuestsWhoTypeOrScanTheJoinCode() throws Exception {
         ClusterKey key = Venue.key();
         String code = JoinCode.of(key);
-        try (Venue venue = new Venue(key)) {
+        try (Venue venue = new Venue(key, Device.USUAL)) {
             String sale = venue.cluster.startSale(List.of(new SaleLot("1", "Lamp", "", 10_00, 1_00, 0, "", "")));
             Page page = venue.page;
 
             venue.reset();
-            venue.expectStatus(401);
+            venue.expectStatus(401, "/bidders");
             page.open(venue.east.url());
             page.type("textbox", "Your name", "Anna");
             page.type("textbox", "Join code", "AAAAAAAAAA");

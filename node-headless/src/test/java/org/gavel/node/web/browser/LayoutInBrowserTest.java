@@ -2,7 +2,6 @@ package org.gavel.node.web.browser;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Measures every state of the real page on the narrowest phone. */
 @Tag("full")
 class LayoutInBrowserTest {
-    private static final int WIDTH = 320;
     /** A phone widens its viewport to fit what overflows, so the limit is not read from the window. */
     private static final String OVERFLOWING = """
             const width = arguments[0];
@@ -28,10 +26,10 @@ class LayoutInBrowserTest {
     @Test
     void shouldFitEveryStateInto320PixelsInLightAndDark(@TempDir Path folder) throws Exception {
         SoftAssertions softly = new SoftAssertions();
-        PageTour.take(new PageTour.Screen(WIDTH, 568, Map.of()), folder, (state, venue) -> {
+        PageTour.take(Device.SMALLEST, folder, (state, venue) -> {
             for (String theme : List.of("dark", "light")) {
                 venue.browser.setTheme(theme);
-                softly.assertThat((String) venue.page.script(OVERFLOWING, WIDTH))
+                softly.assertThat((String) venue.page.script(OVERFLOWING, Device.SMALLEST.width()))
                         .as("what overflows in the state %s, %s", state, theme)
                         .isEmpty();
             }

@@ -12,21 +12,23 @@ import java.util.List;
 import java.util.function.Consumer;
 import javax.imageio.ImageIO;
 
-/** Draws flat pictures of the tour's lots, on a canvas of 400 by 300 units. */
+/** Draws flat pictures of the tour's lots, on a canvas of 400 by 300 units with a margin at each side. */
 final class LotDrawings {
     private static final int SCALE = 3;
+    private static final int MARGIN = 45;
     private static final int INK = 0x353d4a;
     private static final int BRASS = 0xd9a842;
     private static final int RED = 0xc8553d;
     private static final int BLUE = 0x4f86b8;
     private static final int CREAM = 0xfffaf0;
 
-    private final BufferedImage image = new BufferedImage(400 * SCALE, 300 * SCALE, BufferedImage.TYPE_INT_RGB);
+    private final BufferedImage image = new BufferedImage((400 + 2 * MARGIN) * SCALE, 300 * SCALE, BufferedImage.TYPE_INT_RGB);
     private final Graphics2D canvas = image.createGraphics();
 
     private LotDrawings() {
         canvas.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
         canvas.scale(SCALE, SCALE);
+        canvas.translate(MARGIN, 0);
     }
 
     /** Writes the pictures of lots 1 to 8 into a folder, named by their lots. */
@@ -141,7 +143,7 @@ final class LotDrawings {
     }
 
     private void background(int colour) {
-        box(colour, 0, 0, 400, 300, 0);
+        box(colour, -MARGIN, 0, 400 + 2 * MARGIN, 300, 0);
     }
 
     private void box(int colour, int x, int y, int width, int height, int corner) {

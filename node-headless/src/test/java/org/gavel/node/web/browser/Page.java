@@ -115,7 +115,7 @@ final class Page {
 
     void tap(String role, String name) throws Exception {
         WebElement target = find(role, name);
-        script("arguments[0].scrollIntoView({ block: 'center' })", target);
+        script("if (!arguments[0].closest('header, footer')) arguments[0].scrollIntoView({ block: 'center' })", target);
         target.click();
     }
 

@@ -26,11 +26,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PagePictures {
     private static final String REVIEW = "gavel.review";
     private static final List<String> MANUAL_STATES = List.of("list", "outbid", "bill");
+    private static final int WIDTH = Device.USUAL.width();
+    private static final int HEIGHT = Device.USUAL.height();
     private static final int MARGIN = 32;
     private static final int CORNER = 44;
     private static final String PICTURES_ARE_SHOWN = """
             const inSight = (one) => one.checkVisibility() && one.getBoundingClientRect().top < innerHeight;
-            return [...document.images].filter(inSight).every((one) => one.complete);
+            return [...document.images].filter(inSight).every((one) => one.naturalWidth > 0);
             """;
 
     @TempDir
@@ -43,7 +45,7 @@ class PagePictures {
     @DisabledIfSystemProperty(named = REVIEW, matches = ".+")
     void manual() throws Exception {
         Map<String, byte[]> screens = new HashMap<>();
-        PageTour.take(screen(Chromium.WIDTH, Chromium.HEIGHT), lotPictures, (state, venue) -> {
+        PageTour.take(device(WIDTH, HEIGHT), lotPictures, (state, venue) -> {
             if (MANUAL_STATES.contains(state)) {
                 screens.put(state, screenshot(venue, "light"));
             }
@@ -59,7 +61,7 @@ class PagePictures {
     @EnabledIfSystemProperty(named = REVIEW, matches = ".+")
     void review(int width, int height) throws Exception {
         Path folder = Files.createDirectories(Path.of(System.getProperty(REVIEW), "phone-" + width + "x" + height));
-        PageTour.take(screen(width, height), lotPictures, (state, venue) -> {
+        PageTour.take(device(width, height), lotPictures, (state, venue) -> {
             for (String theme : List.of("dark", "light")) {
                 Files.write(folder.resolve(state + "-" + theme + ".png"), screenshot(venue, theme));
             }
@@ -67,7 +69,7 @@ class PagePictures {
     }
 
     /** The page uses the system's font. Inter, which the desktop app ships, is close to those of phones. */
-    private PageTour.Screen screen(int width, int height) throws IOException {
+    private Device device(int width, int height) throws IOException {
         for (String name : List.of("Inter-Regular.otf", "Inter-SemiBold.otf", "Inter-Bold.otf")) {
             try (InputStream font = getClass().getResourceAsStream("/com/formdev/flatlaf/fonts/inter/" + name)) {
                 Files.copy(font, fonts.resolve(name));
@@ -76,7 +78,7 @@ class PagePictures {
         Path settings = Files.writeString(
                 fonts.resolve("fonts.conf"),
                 "<fontconfig><dir>%s</dir><cachedir>%<s</cachedir></fontconfig>".formatted(fonts));
-        return new PageTour.Screen(width, height, Map.of("FONTCONFIG_FILE", settings.toString()));
+        return new Device(width, height, Map.of("FONTCONFIG_FILE", settings.toString()));
     }
 
     private static byte[] screenshot(Venue venue, String theme) throws Exception {
@@ -87,15 +89,15 @@ class PagePictures {
 
     private static BufferedImage sideBySide(List<byte[]> screens) throws IOException {
         BufferedImage all = new BufferedImage(
-                MARGIN + screens.size() * (Chromium.WIDTH + MARGIN),
-                Chromium.HEIGHT + 2 * MARGIN,
+                MARGIN + screens.size() * (WIDTH + MARGIN),
+                HEIGHT + 2 * MARGIN,
                 BufferedImage.TYPE_INT_RGB);
         Graphics2D canvas = all.createGraphics();
         canvas.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
         canvas.setColor(new Color(0xeaeef2));
         canvas.fillRect(0, 0, all.getWidth(), all.getHeight());
         for (int i = 0; i < screens.size(); i++) {
-            Rectangle at = new Rectangle(MARGIN + i * (Chromium.WIDTH + MARGIN), MARGIN, Chromium.WIDTH, Chromium.HEIGHT);
+            Rectangle at = new Rectangle(MARGIN + i * (WIDTH + MARGIN), MARGIN, WIDTH, HEIGHT);
             canvas.setColor(new Color(0xd0d7de));
             canvas.fillRoundRect(at.x - 1, at.y - 1, at.width + 2, at.height + 2, CORNER + 2, CORNER + 2);
             canvas.setPaint(new TexturePaint(ImageIO.read(new ByteArrayInputStream(screens.get(i))), at));

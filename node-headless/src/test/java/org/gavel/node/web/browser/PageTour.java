@@ -7,7 +7,6 @@ import static org.gavel.node.web.WebCluster.until;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.catalogue.pictures.PicturePublisher;
 import org.gavel.node.client.GavelClient;
@@ -57,11 +56,11 @@ final class PageTour {
         clerk = venue.cluster.clerk();
     }
 
-    /** Takes the tour on a screen of this size. The lots' pictures are written to the empty folder. */
-    static void take(Screen screen, Path folder, Visitor visitor) throws Exception {
-        try (Venue venue = new Venue(null, screen.environment())) {
+    /** Takes the tour on this phone. The lots' pictures are written to the empty folder. */
+    static void take(Device device, Path folder, Visitor visitor) throws Exception {
+        try (Venue venue = new Venue(null, device)) {
             PageTour tour = new PageTour(venue, visitor);
-            tour.open(screen);
+            tour.open();
             tour.arrive(folder);
             tour.bid();
             tour.lookAround();
@@ -72,31 +71,25 @@ final class PageTour {
             tour.attendSingleAuction();
             venue.assertCleanConsole();
         }
-        try (Venue venue = new Venue(Venue.key(), screen.environment())) {
+        try (Venue venue = new Venue(Venue.key(), device)) {
             PageTour tour = new PageTour(venue, visitor);
-            tour.open(screen);
+            tour.open();
             venue.page.find("textbox", "Join code");
             tour.at("join-code");
         }
     }
 
-    /**
-     * Describes the phone.
-     *
-     * @param environment further environment variables for the browser
-     */
-    record Screen(int width, int height, Map<String, String> environment) {}
-
-    private void open(Screen screen) throws Exception {
+    private void open() throws Exception {
         venue.reset();
         page.open(venue.east.url());
-        venue.browser.resize(screen.width(), screen.height());
     }
 
     private void arrive(Path folder) throws Exception {
         page.tap("Look at the lots first");
         at("no-lots", "There are no lots yet.");
         start("School fundraiser", new SaleTerms(SaleWay.SILENT, 20 * MINUTE_MS, MINUTE_MS, 0, 100, "€", Steps.USUAL), LOTS);
+        // An open page hears of a picture just before its upload, and asks again later.
+        venue.expectStatus(404, "/pictures");
         LotDrawings.write(folder);
         new PicturePublisher(clerk).publishFolder(sale, PictureFolder.read(folder), (done, total) -> {});
         at("prepared", "Bidding has not started yet.", "Jazz records");
@@ -110,7 +103,7 @@ final class PageTour {
         at("check-in", "Your name");
         page.tap("Check in");
         at("check-in-error", "Please type your name.");
-        venue.expectStatus(409);
+        venue.expectStatus(409, "/bidders");
         page.type("textbox", "Your name", "Mika");
         page.tap("Check in");
         at("name-in-use", "I am another Mika");
@@ -149,7 +142,7 @@ final class PageTour {
 
         goTo("5");
         page.tap("Bid €25");
-        at("outbid-at-once", "Outbid at once");
+        at("outbid-at-once", "Outbid at once", "You Paddle");
 
         goTo("6");
         page.bidOtherAmount("a lot");
@@ -239,7 +232,7 @@ final class PageTour {
         rivalBids("7", "amountCents", 45_00);
         venue.servers().forEach(FaultyProxy::recover);
         page.tap("Send again");
-        at("rejected", "Someone else was quicker.");
+        at("rejected", "Someone else was quicker.", "Bid €50");
     }
 
     private void pay() throws Exception {
@@ -302,7 +295,11 @@ final class PageTour {
     }
 
     private void finishSale() throws Exception {
-        until("the sale can end", () -> await(clerk.say(sale, SaleWord.end())).accepted());
+        until("the sale has finished", () -> {
+            // The command fails while a lot is closing, and after the sale has ended.
+            await(clerk.say(sale, SaleWord.end()).exceptionally(over -> null));
+            return rival.get(Phone.API + "/sales/" + sale).text().contains("\"state\":\"finished\"");
+        });
     }
 
     private void command(SaleWord word) throws Exception {

@@ -41,7 +41,7 @@ abstract class SharedSale {
 
     @BeforeAll
     void startSale() throws Exception {
-        venue = new Venue(null);
+        venue = new Venue(null, Device.USUAL);
         page = venue.page;
         sale = venue.cluster.startSale(
                 new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 100, "€", Steps.USUAL),

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Pattern;
+import org.gavel.node.web.Phone;
 import org.gavel.node.web.WebCluster;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.Phrase;
@@ -21,7 +22,7 @@ final class Venue implements AutoCloseable {
     final Chromium browser;
     final Page page;
 
-    private final List<Integer> expectedStatuses = new ArrayList<>();
+    private final List<Pattern> expectedStatuses = new ArrayList<>();
 
     /** Returns a key for a secured cluster. */
     static ClusterKey key() {
@@ -29,18 +30,13 @@ final class Venue implements AutoCloseable {
     }
 
     /** Starts everything. The key is null for an open cluster. */
-    Venue(ClusterKey key) throws Exception {
-        this(key, Map.of());
-    }
-
-    /** Starts everything, with further environment variables for the browser. */
-    Venue(ClusterKey key, Map<String, String> environment) throws Exception {
+    Venue(ClusterKey key, Device device) throws Exception {
         Chromium.assumeInstalled();
         east = new FaultyProxy("east.test", this::renameAll);
         west = new FaultyProxy("west.test", this::renameAll);
         cluster = new WebCluster(CLUSTER, key, WebCluster.NODES_FOR_ONE_SALE, 2);
         try {
-            browser = new Chromium(servers(), environment);
+            browser = new Chromium(servers(), device);
         } catch (RuntimeException e) {
             cluster.close();
             throw e;
@@ -69,9 +65,9 @@ final class Venue implements AutoCloseable {
         expectedStatuses.clear();
     }
 
-    /** Allows the browser to log responses with this status. */
-    void expectStatus(int status) {
-        expectedStatuses.add(status);
+    /** Allows the browser to log responses with this status, for the API's paths that begin like this. */
+    void expectStatus(int status, String path) {
+        expectedStatuses.add(Pattern.compile(Phone.API + path + ".* responded with a status of " + status));
     }
 
     /** Fails on any script error, CSP violation or failed request that the test has not caused itself. */
@@ -86,7 +82,7 @@ final class Venue implements AutoCloseable {
         boolean isUnreachable = line.startsWith("http://127.0.0.1:")
                 || servers().stream().anyMatch(proxy -> proxy.hasFailed() && line.startsWith(proxy.url()));
         return isUnreachable && line.contains(FAILED_REQUEST)
-                || expectedStatuses.stream().anyMatch(status -> line.contains("responded with a status of " + status));
+                || expectedStatuses.stream().anyMatch(status -> status.matcher(line).find());
     }
 
     @Override
