@@ -17,6 +17,9 @@ import org.gavel.protocol.identity.Uid;
  * @param unread the IDs of the auctions that could not be read
  */
 public record HighBids(List<InAuction> auctions, List<String> unread) {
+    /** The clause to show if the lookup fails. */
+    public static final String UNKNOWN = "placed bids stand, but the guest's lots could not be looked up";
+
     private static final Set<String> UNDER_WAY = Set.of("electing", "running", "paused");
 
     /** The numbers of the lots of one sale. A single auction has none. */
@@ -35,8 +38,13 @@ public record HighBids(List<InAuction> auctions, List<String> unread) {
         unread = List.copyOf(unread);
     }
 
-    /** Looks through all auctions that are under way. */
-    public static CompletableFuture<HighBids> of(AuctionHouse house, Uid guest) {
+    /** Looks through all auctions that are under way, for a guest who is in the web directory. */
+    public static CompletableFuture<HighBids> of(AuctionHouse house, int paddle) {
+        return house.currentWebDirectory()
+                .thenCompose(directory -> of(house, directory.guest(paddle).orElseThrow().uid()));
+    }
+
+    private static CompletableFuture<HighBids> of(AuctionHouse house, Uid guest) {
         return house.list().thenCompose(list -> list.auctions().stream()
                 .filter(auction -> UNDER_WAY.contains(auction.state()))
                 .map(auction -> in(house, auction, guest.toString()))

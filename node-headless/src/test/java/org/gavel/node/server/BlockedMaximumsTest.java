@@ -120,10 +120,10 @@ class BlockedMaximumsTest {
         cluster.run(3_000);
         AuctionHouse house = new ConfinedClient(evening.clerk.host, evening.clerk.client, "closed");
 
-        assertThat(evening.await(HighBids.of(house, joker.uid())).clause())
+        assertThat(evening.await(HighBids.of(house, joker.paddle())).clause())
                 .endsWith("the high bidder on lots 1, 3 of fair-1 and on " + lamp);
-        assertThat(evening.await(HighBids.of(house, anna.uid())).clause()).endsWith("on lot 2 of fair-1");
-        assertThat(evening.await(HighBids.of(house, idle.uid())).clause())
+        assertThat(evening.await(HighBids.of(house, anna.paddle())).clause()).endsWith("on lot 2 of fair-1");
+        assertThat(evening.await(HighBids.of(house, idle.paddle())).clause())
                 .isEqualTo("the guest is not the high bidder on any open lot");
     }
 

@@ -15,11 +15,13 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.node.client.HighBids;
 import org.gavel.protocol.ledger.Guest;
 
 /** The dialog in which a clerk signs a guest's phone in or out, or blocks it. */
 final class GuestPhone {
     static final String ID = "guest-phone";
+    static final String BLOCKED_ID = "guest-blocked";
     private static final double WIDTH_EM = 40;
     private static final double GAP_PX = 14;
 
@@ -52,9 +54,13 @@ final class GuestPhone {
                 "Use this after a phone or a paddle card is lost. All earlier codes stop working.",
                 () -> change(desk.house().signOut(guest.paddle()), "is signed out on all phones"));
         if (source.ledger().isBlocked(guest)) {
-            row("block", "Unblock", "The guest is blocked and cannot bid from a phone.", () -> block(false));
+            row(
+                    "block",
+                    "Unblock",
+                    "The guest is blocked and cannot bid from a phone.",
+                    () -> change(desk.house().block(guest.paddle(), false), "can bid again"));
         } else {
-            row("block", "Block", "Stops further bids from a phone. Earlier bids and maxima stand.", () -> block(true))
+            row("block", "Block", "Stops bids from a phone and ends all maxima. Placed bids stand.", this::block)
                     .getStyleClass()
                     .add("danger");
         }
@@ -88,18 +94,33 @@ final class GuestPhone {
                 "No sign-in code for " + guest.label());
     }
 
-    private void block(boolean blocked) {
-        change(desk.house().block(guest.paddle(), blocked), blocked ? "is blocked" : "can bid again");
+    private void block() {
+        afterwards(desk.house().block(guest.paddle(), true), () -> HighBids.of(desk.house(), guest.paddle())
+                .handleAsync((bids, failure) -> failure == null ? bids.clause() : HighBids.UNKNOWN, desk.ui())
+                .thenAccept(this::showBlocked));
+    }
+
+    /** Uses a dialog, because a notice would vanish before the clerk has noted the lots. */
+    private void showBlocked(String clause) {
+        Node text = Labels.wrapping("Any maxima have ended. " + LedgerModel.sentence(clause));
+        text.setId(BLOCKED_ID + "-text");
+        Overlay result = new Overlay(BLOCKED_ID, ReadingOrder.leftToRight(guest.label() + " is blocked"), text, WIDTH_EM);
+        result.setDefault(result.addButton("Close", () -> {}));
+        desk.overlays().show(result);
     }
 
     private void change(CompletableFuture<Void> request, String result) {
+        afterwards(request, () -> desk.notify(Notice.of(guest.label(), "This guest " + result + ".")));
+    }
+
+    private void afterwards(CompletableFuture<Void> request, Runnable report) {
         desk.notifyFailure(
                 request.thenRunAsync(
-                                () -> {
-                                    source.reload();
-                                    desk.notify(Notice.of(guest.label(), "This guest " + result + "."));
-                                },
-                                desk.ui()),
+                        () -> {
+                            source.reload();
+                            report.run();
+                        },
+                        desk.ui()),
                 "The change for " + guest.label() + " was not confirmed");
     }
 }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.GuestList;
@@ -112,8 +111,8 @@ public final class GuestsCommand extends EntryCommand {
             throw CliException.usage("a paddle number must be 1 to " + SaleWord.PADDLE_MAX + ", not " + paddle);
         }
         await(signOut != null ? house.signOut(paddle) : house.block(paddle, block != null));
-        Optional<WebGuest> holder = await(house.currentWebDirectory()).guest(paddle);
-        String name = holder.map(WebGuest::name).orElse("");
+        String name =
+                await(house.currentWebDirectory()).guest(paddle).map(WebGuest::name).orElse("");
         String guest = "paddle " + paddle + (name.isEmpty() ? "" : " (" + name + ")");
         JsonObject json = Json.object("paddle", paddle, "name", name.isEmpty() ? null : name);
         if (signOut != null) {
@@ -123,18 +122,17 @@ public final class GuestsCommand extends EntryCommand {
         } else if (unblock != null) {
             out(Json.add(json, "blocked", false), guest + " can bid again");
         } else {
-            showBlocked(house, holder, guest + " is blocked, and any maxima end; 'guests --unblock " + paddle
+            showBlocked(house, paddle, guest + " is blocked, and any maxima end; 'guests --unblock " + paddle
                     + "' lifts the block", Json.add(json, "blocked", true));
         }
     }
 
     /** The block has taken effect, so the command succeeds even if the guest's bids cannot be looked up. */
-    private void showBlocked(AuctionHouse house, Optional<WebGuest> guest, String done, JsonObject json) {
-        HighBids bids = guest.map(one -> await(HighBids.of(house, one.uid()).exceptionally(failure -> null)))
-                .orElse(null);
+    private void showBlocked(AuctionHouse house, int paddle, String done, JsonObject json) {
+        HighBids bids = await(HighBids.of(house, paddle).exceptionally(failure -> null));
         if (bids == null) {
             out(json, done);
-            notice("the guest's bids stand, but could not be looked up; find them with 'sale'");
+            notice(HighBids.UNKNOWN);
             return;
         }
         JsonArray winning = Json.array(
