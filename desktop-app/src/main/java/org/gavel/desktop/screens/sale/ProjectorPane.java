@@ -41,7 +41,8 @@ final class ProjectorPane extends VBox {
     private final Label clock = Labels.untruncated("", "room-clock");
     private final Label title = Labels.of("", "room-title");
     private final Label price = Labels.untruncated("", "room-price");
-    private final Label who = Labels.wrapping("", "room-who");
+    private final Label paddle = Labels.untruncated("", "room-paddle");
+    private final Label bidder = Labels.of("", "room-bidder");
     private final Label call = Labels.of("", "room-call");
     private final Label next = Labels.of("", "room-next");
     private final ImageView picture = new ImageView();
@@ -58,6 +59,7 @@ final class ProjectorPane extends VBox {
         head.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(head, Priority.ALWAYS);
         title.setWrapText(true);
+        bidder.setWrapText(true);
         picture.setPreserveRatio(true);
         picture.setSmooth(true);
         frame.setMinHeight(0);
@@ -65,7 +67,7 @@ final class ProjectorPane extends VBox {
         board.getStyleClass().add("room-board");
         HBox top = new HBox(head, clock);
         top.setAlignment(Pos.BASELINE_LEFT);
-        VBox details = new VBox(title, price, who, call);
+        VBox details = new VBox(title, price, new VBox(paddle, bidder), call);
         details.getStyleClass().add("room-told");
         details.setAlignment(Pos.CENTER_LEFT);
         details.setPrefWidth(0); // The price keeps its width, and the picture shrinks if it must.
@@ -106,7 +108,8 @@ final class ProjectorPane extends VBox {
         clock.setText(view.clock());
         title.setText(ReadingOrder.leftToRight(view.title()));
         price.setText(view.price());
-        who.setText(ReadingOrder.leftToRight(view.who()));
+        paddle.setText(view.paddle());
+        bidder.setText(ReadingOrder.leftToRight(view.name()));
         call.setText(view.call());
         next.setText(ReadingOrder.leftToRight(view.next()));
         picture.setImage(image);

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.client.LotInfo;
@@ -14,7 +15,8 @@ import org.gavel.protocol.client.SaleInfo;
  * @param head the heading, such as "Lot 12"
  * @param title the lot's title, or a status message
  * @param price the price with its currency; empty if there is none
- * @param who the high bidder or buyer, by paddle and name
+ * @param paddle the paddle of the high bidder or buyer, such as "Paddle 47"; empty if there is none
+ * @param name that bidder's name, or empty
  * @param clock the remaining time; empty if no clock is running
  * @param call a call such as "Going once" or "Sold"; empty during normal bidding
  * @param next the next lot
@@ -25,7 +27,8 @@ record ProjectorView(
         String head,
         String title,
         String price,
-        String who,
+        String paddle,
+        String name,
         String clock,
         String call,
         String next,
@@ -64,7 +67,8 @@ record ProjectorView(
                 "Lot " + lot.lot(),
                 lot.title(),
                 money(info, lot.priceCents()),
-                who(lot),
+                lot.leader() == null ? "" : "Paddle " + lot.paddle(),
+                Objects.requireNonNullElse(lot.leaderName(), "").strip(),
                 leftMs < 0 ? "" : Durations.clock(leftMs),
                 call(info, lot),
                 next,
@@ -72,18 +76,11 @@ record ProjectorView(
     }
 
     private static ProjectorView message(String head, String title, String next) {
-        return new ProjectorView(null, head, title, "", "", "", "", next, List.of());
+        return new ProjectorView(null, head, title, "", "", "", "", "", next, List.of());
     }
 
     private static String money(SaleInfo info, long cents) {
         return new MoneyFormat(info.currency()).format(cents);
-    }
-
-    private static String who(LotInfo lot) {
-        return lot.leader() == null
-                ? ""
-                : "Paddle " + lot.paddle()
-                        + (lot.leaderName() == null || lot.leaderName().isBlank() ? "" : " · " + lot.leaderName());
     }
 
     private static String call(SaleInfo info, LotInfo lot) {
@@ -119,6 +116,7 @@ record ProjectorView(
         return new ProjectorView(
                 null,
                 sale.info().title(),
+                "",
                 "",
                 "",
                 "",

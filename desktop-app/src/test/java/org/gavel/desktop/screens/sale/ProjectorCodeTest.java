@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Label;
 import javafx.scene.image.Image;
 import javafx.scene.image.PixelFormat;
 import org.gavel.desktop.model.PhoneStatus;
@@ -74,6 +75,25 @@ class ProjectorCodeTest {
         Image picture = snapshot(Optional.empty());
 
         assertThatThrownBy(() -> decode(picture)).isInstanceOf(ReaderException.class);
+    }
+
+    @Test
+    void shouldPutTheNameBelowThePaddle() {
+        open("timed", true, 1_024, 768);
+        sale.update(
+                List.of(),
+                SampleSale.waiting("timed", 3, SampleSale.ME)
+                        .open(1)
+                        .bid(1, SampleSale.NOA, 20_00)
+                        .info(),
+                0);
+
+        snapshot(Optional.of(FIRST));
+
+        Label paddle = TestWindow.call(() -> (Label) pane.lookup(".room-paddle"));
+        Label name = TestWindow.call(() -> (Label) pane.lookup(".room-bidder"));
+        assertThat(List.of(paddle.getText(), name.getText())).containsExactly("Paddle 17", "noa");
+        assertThat(name.getLayoutY()).isGreaterThanOrEqualTo(paddle.getLayoutY() + paddle.getHeight());
     }
 
     private void open(String way, boolean dark, int width, int height) {
