@@ -72,6 +72,15 @@ public final class ItemSummary extends VBox {
         description.setTooltip(wholeDescription);
     }
 
+    /** Sets what a click on the picture does, if that is a photo. */
+    public void setOnPhotoClicked(Runnable action) {
+        picture.setOnMouseClicked(event -> {
+            if (shown != null && shown.about().photo() != Photo.NONE) {
+                action.run();
+            }
+        });
+    }
+
     /** Chooses a layout with a small picture and no description, or the full one. */
     public void brief(boolean brief) {
         BiddingStyles.set(this, "item-summary", brief ? "brief" : "full");

@@ -5,28 +5,25 @@ import java.util.function.Consumer;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.image.ImageView;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidHistory;
 import org.gavel.desktop.screens.bidform.ItemSummary;
 import org.gavel.desktop.screens.bidform.ItemView;
+import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
 
-/** The detail panel of one lot: its status, the bid control, its photo and its bids. */
+/** The detail panel of one lot: its status, the bid control and its bids. Its photo opens in a dialog. */
 final class LotDetail extends VBox {
     private static final double FULL_FROM_EM = 36;
     private static final double LARGE_FROM_EM = 60;
-    private static final double PHOTO_SHARE = 0.25;
 
     private final Desk desk;
     private final LotBids bids;
-    private final Pictures pictures;
     private final ItemSummary summary = new ItemSummary("lot");
-    private final ImageView photo = new ImageView();
     private final BidForm form;
 
     @FXML
@@ -41,20 +38,22 @@ final class LotDetail extends VBox {
     @FXML
     private Button star;
 
+    @FXML
+    private Button enlarge;
+
     private LotRow row;
+    private ItemView.About about;
 
     /** @param onStar receives the number of the lot whose star the user toggles */
-    LotDetail(Desk desk, LotBids bids, Pictures pictures, Consumer<String> onStar) {
+    LotDetail(Desk desk, LotBids bids, Consumer<String> onStar) {
         this.desk = desk;
         this.bids = bids;
-        this.pictures = pictures;
         Fxml.loadInto(this, "lot-detail.fxml");
         form = new BidForm(new BidFormModel(), () -> bids.submit(row), yes -> bids.answerQuestion(row, yes));
-        body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, photo) : List.of(summary, form, photo));
+        body.getChildren().addAll(0, desk.readOnly() ? List.of(summary) : List.of(summary, form));
         star.setOnAction(event -> onStar.accept(row.number()));
-        photo.setPreserveRatio(true);
-        photo.fitWidthProperty().bind(summary.widthProperty());
-        photo.fitHeightProperty().bind(heightProperty().multiply(PHOTO_SHARE));
+        enlarge.setOnAction(event -> PhotoDialog.open(desk, about.title(), about.photo()));
+        summary.setOnPhotoClicked(enlarge::fire);
         heightProperty().addListener((property, was, now) -> {
             double em = now.doubleValue() / desk.letters().get();
             summary.brief(em < FULL_FROM_EM);
@@ -65,8 +64,8 @@ final class LotDetail extends VBox {
     void show(SaleModel sale, LotRow now, ItemView item) {
         row = now;
         summary.show(item, !desk.preferences().get().reducedMotion());
-        photo.setImage(pictures.of(sale.info().saleId(), now.lot()));
-        Visibility.show(photo.getImage() != null, photo);
+        about = item.about();
+        Visibility.show(about.photo() != Photo.NONE, enlarge);
         long total = now.lot().bids();
         history.show(
                 LotViews.history(sale, now),

@@ -36,7 +36,7 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
         bids = new LotBids(desk, this::refresh);
         this.pictures = pictures;
         table = new LotsTable(this);
-        card = new LotDetail(desk, bids, pictures, this::star);
+        card = new LotDetail(desk, bids, this::star);
         browser = new ItemBrowser<>("lot", List.of(LotsTable.Choice.values()), table, this::choose, this::refresh);
         getStyleClass().add("content");
         search = browser.search();

@@ -20,7 +20,7 @@ import org.gavel.protocol.client.LotInfo;
  * otherwise one from a folder on this computer is used.
  */
 final class Pictures {
-    /** Large images take about 5 MB each. Only the selected lot and the projector's lot need one. */
+    /** Large images take about 5 MB each. Only the projector's lot needs one. */
     private static final int CACHED_MAX = 4;
 
     private final BiFunction<String, String, Photo> published;
