@@ -1,11 +1,15 @@
 package org.gavel.desktop.ui;
 
+import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.Failures;
@@ -90,6 +94,19 @@ public interface Desk {
 
     /** Shows dialogs inside the window. */
     Overlays overlays();
+
+    /**
+     * Asks where to save a file, and returns nothing if the user cancels.
+     *
+     * @param name the suggested file name
+     */
+    default Optional<Path> chooseFileToSave(String title, String name, FileChooser.ExtensionFilter... filters) {
+        FileChooser chooser = new FileChooser();
+        chooser.setTitle(title);
+        chooser.setInitialFileName(name);
+        chooser.getExtensionFilters().setAll(filters);
+        return Optional.ofNullable(chooser.showSaveDialog(window())).map(File::toPath);
+    }
 
     /** Owner of file choosers. */
     Window window();

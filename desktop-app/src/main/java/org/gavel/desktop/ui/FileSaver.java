@@ -1,6 +1,5 @@
 package org.gavel.desktop.ui;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import javafx.stage.FileChooser;
@@ -30,14 +29,7 @@ public final class FileSaver {
             String failure,
             Writing writing,
             FileChooser.ExtensionFilter... filters) {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle(title);
-        chooser.setInitialFileName(name);
-        chooser.getExtensionFilters().setAll(filters);
-        File file = chooser.showSaveDialog(desk.window());
-        if (file != null) {
-            desk.notify(write(file.toPath(), failure, writing));
-        }
+        desk.chooseFileToSave(title, name, filters).ifPresent(file -> desk.notify(write(file, failure, writing)));
     }
 
     /** Writes the file and returns the notice to show, whether it succeeded or not. */

@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.ledger;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import javafx.stage.FileChooser;
 import javafx.stage.FileChooser.ExtensionFilter;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.ui.Desk;
@@ -157,14 +155,7 @@ public final class LedgerFiles {
     }
 
     private void choose(String title, String name, Consumer<Path> then, ExtensionFilter... filters) {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle(title);
-        chooser.setInitialFileName(name);
-        chooser.getExtensionFilters().setAll(filters);
-        File file = chooser.showSaveDialog(desk.window());
-        if (file != null) {
-            confirmReplacing(file.toPath(), () -> then.accept(file.toPath()));
-        }
+        desk.chooseFileToSave(title, name, filters).ifPresent(file -> confirmReplacing(file, () -> then.accept(file)));
     }
 
     /** Writes the file, after a question if that would replace one that Gavel did not write. */

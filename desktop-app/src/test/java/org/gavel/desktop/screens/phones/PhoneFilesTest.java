@@ -1,0 +1,135 @@
+package org.gavel.desktop.screens.phones;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import javafx.scene.control.Button;
+import javafx.scene.input.Clipboard;
+import org.gavel.desktop.screens.ledger.LedgerFiles;
+import org.gavel.desktop.testing.FakeDesk;
+import org.gavel.desktop.testing.FakeLedger;
+import org.gavel.desktop.testing.SampleSale;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.QrCode;
+import org.gavel.node.client.web.WebLinks;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.SignIn;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the ways in which the app hands out links: on the poster, on cards and through the clipboard. */
+class PhoneFilesTest {
+    private static final WebLinks LINKS = new WebLinks("http://192.168.178.120:8080", "K7QM2XD9PA");
+    private static final WebLinks OTHER_LINKS = new WebLinks("http://192.168.178.121:8080", "K7QM2XD9PA");
+    private static final SignIn ANNA = new SignIn(47, "Anna", "a".repeat(43));
+
+    @TempDir
+    Path folder;
+
+    private final Ledger ledger = new FakeLedger(
+                    FakeLedger.sale("evening-1", "€", FakeLedger.sold("evening-1", "1", 47, "Anna", 20_00)))
+            .ledger();
+    private final List<Object> tokenRequests = new ArrayList<>();
+    private final AuctionHouse house =
+            FakeDesk.proxy(AuctionHouse.class, (proxy, method, arguments) -> switch (method.getName()) {
+                case "ledger" -> completedFuture(ledger);
+                case "sale" ->
+                    completedFuture(
+                            SampleSale.waiting("silent", 2, SampleSale.ME).info());
+                case "addTokens" -> {
+                    tokenRequests.add(arguments[0]);
+                    yield completedFuture(List.of(ANNA));
+                }
+                default -> throw new UnsupportedOperationException(method.getName());
+            });
+    private FakeDesk app;
+
+    @BeforeEach
+    void serve() throws TimeoutException {
+        app = new FakeDesk(house, Optional.of(folder));
+        app.serve(LINKS);
+    }
+
+    private static String codeOf(String link) {
+        return QrCode.of(link).svg();
+    }
+
+    private String copy() {
+        return TestWindow.call(() -> {
+            app.find("phone-copy", Button.class).fire();
+            return Clipboard.getSystemClipboard().getString();
+        });
+    }
+
+    private String copyButtonText() {
+        return TestWindow.call(() -> app.find("phone-copy", Button.class).getText());
+    }
+
+    @Test
+    void shouldSaveThePosterFromTheInvitation() {
+        TestWindow.run(() -> {
+            PhoneDialogs.invite(app.desk());
+            app.find(Ids.yes(PhoneDialogs.INVITATION), Button.class).fire();
+        });
+
+        assertThat(app.awaitNotice().sentence()).contains("poster.html", "Printed codes lead to " + LINKS.url());
+        assertThat(folder.resolve("poster.html")).content().contains(codeOf(LINKS.event()), "192.168.178.120:8080");
+    }
+
+    @Test
+    void shouldSaveLotCardsWithACodeForEachLot() {
+        TestWindow.run(() -> new LedgerFiles(app.desk()).lotCards(ledger));
+
+        assertThat(app.awaitNotice().title()).isEqualTo("Saved");
+        assertThat(folder.resolve("lot-cards.html"))
+                .content()
+                .containsSubsequence(codeOf(LINKS.lot("evening-1", "1")), codeOf(LINKS.lot("evening-1", "2")));
+    }
+
+    @Test
+    void shouldSavePaddleCardsWithSignInCodes() {
+        TestWindow.run(() -> new LedgerFiles(app.desk()).paddleCards(ledger));
+
+        assertThat(app.awaitNotice().sentence()).contains("delete the file after printing");
+        assertThat(folder.resolve("paddle-cards.html")).content().contains(codeOf(LINKS.signIn(ANNA.token())));
+        assertThat(tokenRequests).containsExactly(List.of(47));
+    }
+
+    @Test
+    void shouldIssueNoCodesIfTheUserChoosesNoFile() throws TimeoutException {
+        FakeDesk cancelling = new FakeDesk(house, Optional.empty());
+        cancelling.serve(LINKS);
+
+        TestWindow.run(() -> new LedgerFiles(cancelling.desk()).paddleCards(ledger));
+
+        assertThat(tokenRequests).isEmpty();
+        assertThat(cancelling.notices).isEmpty();
+    }
+
+    @Test
+    void shouldCopyTheLinkOfTheLivingNode() {
+        TestWindow.run(() -> PhoneDialogs.invite(app.desk()));
+        assertThat(copy()).isEqualTo(LINKS.event());
+        assertThat(copyButtonText()).isEqualTo("Copied");
+
+        app.serve(OTHER_LINKS);
+
+        assertThat(copyButtonText()).isEqualTo("Copy the link");
+        assertThat(copy()).isEqualTo(OTHER_LINKS.event());
+    }
+
+    @Test
+    void shouldCopyAGuestsSignInLink() {
+        TestWindow.run(() -> PhoneDialogs.signIn(app.desk(), ANNA, "Anna (47)"));
+
+        assertThat(copy()).isEqualTo(LINKS.signIn(ANNA.token()));
+    }
+}
