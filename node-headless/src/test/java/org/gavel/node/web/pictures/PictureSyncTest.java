@@ -20,6 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PictureSyncTest {
+    private static final String OWN = "http://192.168.1.1:8080";
+    private static final String SILENT = "http://192.168.1.2:8080";
+    private static final String OTHER = "http://192.168.1.3:8080";
+
     private final Picture vase = opaque("vase");
     private final Picture lamp = opaque("lamp");
     private final List<Picture> elsewhere = new ArrayList<>();
@@ -32,12 +36,12 @@ class PictureSyncTest {
     @BeforeEach
     void open(@TempDir Path folder) {
         store = PictureStore.inDataFolder(folder);
-        sync = new PictureSync(store, this::download, () -> directory, () -> "own", () -> nowMs);
+        sync = new PictureSync(store, this::download, () -> directory, () -> OWN, () -> nowMs);
     }
 
     private Optional<Picture> download(String server, String id) throws IOException {
         asked.add(server);
-        if (server.equals("silent")) {
+        if (server.equals(SILENT)) {
             throw new IOException("timed out");
         }
         return elsewhere.stream().filter(picture -> picture.id().equals(id)).findFirst();
@@ -50,7 +54,7 @@ class PictureSyncTest {
                 Arrays.stream(pictures)
                         .map(picture -> new LotPicture("sale-1", picture.id(), picture.id()))
                         .toList(),
-                Stream.of("own", "silent", "other")
+                Stream.of(OWN, SILENT, OTHER)
                         .map(url -> new WebAddress(Uid.parseHex("00000000000000a1"), 1, url))
                         .toList());
     }
@@ -68,7 +72,7 @@ class PictureSyncTest {
         assertThat(store.ids()).containsExactlyInAnyOrder(vase.id(), lamp.id());
 
         tickAfter(PictureSync.PASS_INTERVAL_MS);
-        assertThat(asked).containsExactly("silent", "other", "other");
+        assertThat(asked).containsExactly(SILENT, OTHER, OTHER);
     }
 
     @Test
@@ -81,7 +85,7 @@ class PictureSyncTest {
 
         tickAfter(1);
         assertThat(store.ids()).containsExactly(vase.id());
-        assertThat(asked).containsExactly("silent", "other", "silent", "other");
+        assertThat(asked).containsExactly(SILENT, OTHER, SILENT, OTHER);
     }
 
     @Test
