@@ -173,8 +173,8 @@ class BiddingInBrowserTest extends SharedSale {
         page.open(new WebLinks(venue.west.url(), "").lot(sale, lot));
         page.checkIn("Lena");
 
-        assertThat(page.paddle()).isEqualTo(paddle);
-        assertThat(page.address()).startsWith(venue.west.url());
+        page.until("the page is back from its search", () -> page.address().startsWith(venue.west.url()));
+        page.find("link", "Paddle " + paddle);
         page.find("heading", title);
     }
 

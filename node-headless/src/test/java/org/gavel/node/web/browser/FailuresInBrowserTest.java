@@ -76,16 +76,20 @@ class FailuresInBrowserTest extends SharedSale {
     @Test
     void shouldSayThatItIsOutOfDateAndMoveOnWhenItsServerFallsSilent() throws Exception {
         arriveThroughEast("Dana");
+        // An open dialog keeps the page at its address, so only a new stream can bring the price.
+        page.tap("Other amount");
+        page.find("dialog", "Bid on " + title);
         venue.east.fallSilent();
         rivalBids("amountCents", 25_00);
         page.awaitText(OUT_OF_DATE);
         page.awaitAnnounced(OUT_OF_DATE);
-        page.awaitIn("article", title, "Start price €10");
+        page.awaitText("Start price €10");
 
         venue.west.recover();
-        page.awaitIn("article", title, "Current bid €25");
+        page.awaitText("Current bid €25");
         page.awaitNoText(OUT_OF_DATE);
-        page.bidAgain("€26");
+        page.type("textbox", "Your bid*", "26");
+        page.tap("Bid €26");
         page.awaitAnnounced("Your bid of €26 was accepted.");
         assertBids("Mika 2500", "Dana 2600");
     }
