@@ -2,6 +2,7 @@ package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -28,6 +29,10 @@ class RewindControllerTest {
 
     private static String mode(TestWindow window) {
         return ((Label) window.window().scene().lookup("#" + Ids.MODE_CHIP)).getText();
+    }
+
+    private static Optional<Uid> latestLeader(TestWindow window) {
+        return window.window().view().get().elections().latest().map(election -> election.account().leader());
     }
 
     private static boolean pass(FakeFeed feed) {
@@ -105,13 +110,15 @@ class RewindControllerTest {
         SimulatedFeed feed = SimulatedFeed.open(7, 3, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed)) {
             feed.speed(SimulatedFeed.SPEED_MAX);
-            TestWindow.await(
-                    "the first election",
-                    () -> window.window().view().get().elections().latest().isPresent());
+            TestWindow.await("the first election", () -> latestLeader(window).isPresent());
+            // The first election may end before the window starts to record, so the test replays a later one.
+            Uid first = TestWindow.call(() -> latestLeader(window)).orElseThrow();
+            feed.nodes().kill(first).join();
+            TestWindow.await("the next election", () -> !latestLeader(window).equals(Optional.of(first)));
             robot.push(KeyCode.E);
             TestWindow.await("playback is paused", () -> feed.dials().paused());
             ClusterView then = window.window().view().get();
-            assertThat(then.elections().latest().orElseThrow().sentence()).contains("is the first manager");
+            assertThat(then.elections().latest().orElseThrow().sentence()).contains("crashed");
             TestWindow.run(() -> window.find(Ids.REPLAY_LEAVE, Button.class).fire());
             TestWindow.await("playback resumes", () -> !feed.dials().paused());
         }
