@@ -39,9 +39,9 @@ import org.gavel.protocol.web.WebGuest;
  * The client of a bidder who may change their name. Watched auctions stay watched, and requests in flight still get
  * their answers.
  *
- * <p>A client keeps one name for life, so this class holds up to four: the first one for queries, the current
- * bidder's first one for following auctions, the newest one for commands, and the previous one for answers that are
- * still due. A client shows the maxima of its own bidder, so no bidder follows an auction through another's client.
+ * <p>A client keeps one name for life, so this class holds up to four: the first one for queries, the current bidder's
+ * first one for following auctions, the newest one for commands, and the previous one for answers that are still due. A
+ * client shows the maxima of its own bidder, so no bidder follows an auction through another's client.
  */
 final class RenamableClient implements AuctionHouse {
     private final AuctionHouse queryClient;

@@ -42,6 +42,7 @@ public record PhoneStatus(State state, Optional<WebLinks> links, WebDirectory di
 
     /** Returns the living address as a guest would type it, or an empty string if there is none. */
     public String shortAddress() {
-        return links.map(web -> web.url().substring(web.url().indexOf("//") + 2)).orElse("");
+        return links.map(web -> web.url().substring(web.url().indexOf("//") + 2))
+                .orElse("");
     }
 }

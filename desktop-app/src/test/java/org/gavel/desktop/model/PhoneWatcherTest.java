@@ -32,7 +32,9 @@ class PhoneWatcherTest {
     @BeforeEach
     void connect() {
         feed.house((AuctionHouse) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {AuctionHouse.class}, (proxy, method, arguments) -> answer));
+                getClass().getClassLoader(),
+                new Class<?>[] {AuctionHouse.class},
+                (proxy, method, arguments) -> answer));
     }
 
     private CompletableFuture<Optional<WebLinks>> probe(WebDirectory directory) {
@@ -47,7 +49,8 @@ class PhoneWatcherTest {
 
     @Test
     void shouldMoveToALivingAddressEvenWhileTheClusterIsSilent() {
-        List<WebAddress> addresses = List.of(new WebAddress(new Uid(1), 1, FIRST), new WebAddress(new Uid(2), 1, SECOND));
+        List<WebAddress> addresses =
+                List.of(new WebAddress(new Uid(1), 1, FIRST), new WebAddress(new Uid(2), 1, SECOND));
         answer.complete(WebDirectory.of("", List.of(), List.of(), addresses));
         assertThat(later().shortAddress()).isEqualTo("192.168.1.20:8080");
 

@@ -32,7 +32,8 @@ class RewindControllerTest {
     }
 
     private static Optional<Uid> latestLeader(TestWindow window) {
-        return window.window().view().get().elections().latest().map(election -> election.account().leader());
+        return window.window().view().get().elections().latest().map(election -> election.account()
+                .leader());
     }
 
     private static boolean pass(FakeFeed feed) {

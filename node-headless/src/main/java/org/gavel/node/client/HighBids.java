@@ -41,7 +41,8 @@ public record HighBids(List<InAuction> auctions, List<String> unread) {
     /** Looks through all auctions that are under way, for a guest who is in the web directory. */
     public static CompletableFuture<HighBids> of(AuctionHouse house, int paddle) {
         return house.currentWebDirectory()
-                .thenCompose(directory -> of(house, directory.guest(paddle).orElseThrow().uid()));
+                .thenCompose(directory ->
+                        of(house, directory.guest(paddle).orElseThrow().uid()));
     }
 
     private static CompletableFuture<HighBids> of(AuctionHouse house, Uid guest) {

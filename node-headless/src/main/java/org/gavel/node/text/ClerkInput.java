@@ -80,8 +80,10 @@ public final class ClerkInput {
             case "passed", "pass" -> SaleWord.passed(rest);
             case "accept" -> SaleWord.accept(isSilent(sale) ? oneLot(first, rest) : rest);
             case "bid" -> slip(rest, "", "the lot, the paddle and the amount, as in: bid 12 47 130", sale);
-            case "max", "maximum" -> slip(rest, "max ", "the lot, the paddle and the maximum, as in: max 12 47 200", sale);
-            case "buy" -> slip(rest.replaceFirst("(?i)^now\\s+", ""), "buy ", "the lot and the paddle, as in: buy 12 47", sale);
+            case "max", "maximum" ->
+                slip(rest, "max ", "the lot, the paddle and the maximum, as in: max 12 47 200", sale);
+            case "buy" ->
+                slip(rest.replaceFirst("(?i)^now\\s+", ""), "buy ", "the lot and the paddle, as in: buy 12 47", sale);
             case "undo" -> undo(rest, sale);
             case "close" -> {
                 if (rest.isEmpty()) {
@@ -276,7 +278,9 @@ public final class ClerkInput {
         }
         if (lot.buyNowCents() == null) {
             throw new IllegalArgumentException("lot " + lot.lot() + " cannot be bought now"
-                    + (lot.isOpen() ? "; enter a bid of at least " + Money.format(lot.minimumCents()) : "; it is " + lot.state()));
+                    + (lot.isOpen()
+                            ? "; enter a bid of at least " + Money.format(lot.minimumCents())
+                            : "; it is " + lot.state()));
         }
         return lot.buyNowCents();
     }

@@ -82,8 +82,8 @@ class CrowdIT {
         Path file = folder.resolve("history.jsonl");
         try (ProcessCluster processes = new ProcessCluster();
                 Crowd guests = new Crowd();
-                HistoryRecorder recorder =
-                        new HistoryRecorder(Files.newBufferedWriter(file), () -> System.nanoTime() / 1_000, "t", false)) {
+                HistoryRecorder recorder = new HistoryRecorder(
+                        Files.newBufferedWriter(file), () -> System.nanoTime() / 1_000, "t", false)) {
             cluster = processes;
             crowd = guests;
             clerk = new RecordedHouse(cluster.client("clara", CLERK), CLERK, recorder, () -> {});
@@ -97,17 +97,26 @@ class CrowdIT {
             assertPhonesShow(result);
             assertBillsAddUp(result);
             assertThat(nodes).filteredOn(LocalNode::isAlive).hasSize(OTHER_NODES + WEB_NODES - 2);
-            assertThat(nodes).extracting(LocalNode::errorTail).noneMatch(errors -> errors.matches("(?s).*(Error|Exception).*"));
+            assertThat(nodes)
+                    .extracting(LocalNode::errorTail)
+                    .noneMatch(errors -> errors.matches("(?s).*(Error|Exception).*"));
         }
-        assertThat(judged.stream().filter(one -> one.answer().isAccepted()).map(one -> one.bid().kind()).distinct())
+        assertThat(judged.stream()
+                        .filter(one -> one.answer().isAccepted())
+                        .map(one -> one.bid().kind())
+                        .distinct())
                 .containsExactlyInAnyOrder(BidKind.values());
         assertThat(judged.stream().map(one -> one.answer().seq())).doesNotHaveDuplicates();
         try (BufferedReader lines = Files.newBufferedReader(file)) {
-            assertThat(new HistoryChecker(HistoryChecker.BUDGET).check(lines)).singleElement().satisfies(verdict -> {
-                assertThat(verdict.verdict()).as("%s in %s", verdict, file).isEqualTo(AuctionVerdict.Verdict.OK);
-                assertThat(verdict.operations()).isGreaterThanOrEqualTo(judged.size() + Crowd.LOTS);
-                assertThat(verdict.unanswered()).isZero();
-            });
+            assertThat(new HistoryChecker(HistoryChecker.BUDGET).check(lines))
+                    .singleElement()
+                    .satisfies(verdict -> {
+                        assertThat(verdict.verdict())
+                                .as("%s in %s", verdict, file)
+                                .isEqualTo(AuctionVerdict.Verdict.OK);
+                        assertThat(verdict.operations()).isGreaterThanOrEqualTo(judged.size() + Crowd.LOTS);
+                        assertThat(verdict.unanswered()).isZero();
+                    });
         }
     }
 
@@ -147,7 +156,8 @@ class CrowdIT {
         killDuringBids(cluster.processes().byUid(victim.node()).orElseThrow());
         killDuringBids(cluster.process(cluster.awaitRole("active")));
         judged.addAll(crowd.forEach(missed, CrowdIT::repeat));
-        assertThat(unlucky).hasSize(UNLUCKY_GUESTS).noneMatch(guest -> guest.server().equals(victim.url()));
+        assertThat(unlucky).hasSize(UNLUCKY_GUESTS).noneMatch(guest -> guest.server()
+                .equals(victim.url()));
         bidding = false;
         for (CompletableFuture<Void> bidder : bidders) {
             await(bidder);
@@ -196,7 +206,9 @@ class CrowdIT {
 
     private static Judged repeat(Missed missed) throws IOException {
         Answer again = missed.guest().send(missed.bid());
-        assertThat(again.isRepeated()).as("%s repeats %s", again, missed.answer()).isTrue();
+        assertThat(again.isRepeated())
+                .as("%s repeats %s", again, missed.answer())
+                .isTrue();
         missed.recorded().response(200, again.json());
         missed.recorded().response(200, missed.answer().json()); // This throws if the two differ.
         return new Judged(missed.bid(), again);
@@ -232,7 +244,9 @@ class CrowdIT {
         assertThat(expected).hasSize(Crowd.LOTS);
         for (SimulatedGuest guest : crowd.guests()) {
             assertThat(guest.screen().lotCount()).isEqualTo(Crowd.LOTS);
-            assertThat(sale.lots().stream().map(lot -> shown(guest.screen(), lot.lot())).toList())
+            assertThat(sale.lots().stream()
+                            .map(lot -> shown(guest.screen(), lot.lot()))
+                            .toList())
                     .as("the lots of paddle %d", guest.paddle())
                     .isEqualTo(expected);
         }
@@ -257,17 +271,22 @@ class CrowdIT {
             }
         }
         assertThat(owed).hasSizeGreaterThan(Crowd.GUESTS / 2);
-        crowd.untilAll(
-                "every phone lists its guest's purchases",
-                guest -> purchases(guest).equals(owed.getOrDefault(guest.paddle(), Map.of())));
+        crowd.untilAll("every phone lists its guest's purchases", guest -> purchases(guest)
+                .equals(owed.getOrDefault(guest.paddle(), Map.of())));
         long totalCents = 0;
         for (SimulatedGuest guest : crowd.guests()) {
-            long cents = purchases(guest).values().stream().mapToLong(Long::longValue).sum();
-            assertThat(bills(guest).stream().mapToLong(bill -> bill.get("totalCents").getAsLong()).sum())
+            long cents = purchases(guest).values().stream()
+                    .mapToLong(Long::longValue)
+                    .sum();
+            assertThat(bills(guest).stream()
+                            .mapToLong(bill -> bill.get("totalCents").getAsLong())
+                            .sum())
                     .isEqualTo(cents);
             totalCents += cents;
         }
-        assertThat(await(clerk.ledger()).bills().stream().mapToLong(Bill::totalCents).sum())
+        assertThat(await(clerk.ledger()).bills().stream()
+                        .mapToLong(Bill::totalCents)
+                        .sum())
                 .isEqualTo(totalCents);
     }
 
@@ -284,6 +303,7 @@ class CrowdIT {
                 .map(JsonElement::getAsJsonObject)
                 .collect(Collectors.toMap(
                         row -> row.get("lot").getAsString(),
-                        row -> row.get("priceCents").getAsLong() + row.get("premiumCents").getAsLong()));
+                        row -> row.get("priceCents").getAsLong()
+                                + row.get("premiumCents").getAsLong()));
     }
 }

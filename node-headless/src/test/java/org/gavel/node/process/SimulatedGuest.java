@@ -108,7 +108,9 @@ final class SimulatedGuest implements Closeable {
                         API + "/events?descriptions=false" + after, Map.of("Authorization", "Bearer " + token), null);
                 try (InputStream events = response.body()) {
                     if (!isUnanswered(response.status()) && !closed) {
-                        assertThat(response.status()).as("the status of a stream").isEqualTo(200);
+                        assertThat(response.status())
+                                .as("the status of a stream")
+                                .isEqualTo(200);
                         screen.follow(events, () -> firstEventsBytes = connection.receivedBytes());
                     }
                 }

@@ -87,7 +87,8 @@ class WebMeasurement {
 
     private void startNodes(ProcessCluster cluster) throws InterruptedException {
         for (int i = 1; i <= NODES; i++) {
-            List<String> options = List.of("--web", "0", "--data", folder.resolve("disk" + i).toString());
+            List<String> options =
+                    List.of("--web", "0", "--data", folder.resolve("disk" + i).toString());
             cluster.processes()
                     .start(new NodeLaunch(cluster.name(), cluster.port(), new Uid(i), "node" + i, FLAGS, options));
         }
@@ -96,7 +97,9 @@ class WebMeasurement {
 
     /** Returns the addresses of the auctioneer and its followers, in this order. */
     private static List<String> servers(ProcessCluster cluster, GavelClient clerk) throws Exception {
-        Polling.until("all nodes are listed", () -> await(clerk.currentWebDirectory()).urls().size() == NODES);
+        Polling.until(
+                "all nodes are listed",
+                () -> await(clerk.currentWebDirectory()).urls().size() == NODES);
         Uid manager = Uid.parseHex(cluster.awaitRole("inm").uid());
         Uid auctioneer = Uid.parseHex(cluster.awaitRole("active").uid());
         return await(clerk.currentWebDirectory()).addresses().stream()
@@ -112,7 +115,9 @@ class WebMeasurement {
             List<String> paths = new ArrayList<>(List.of("/"));
             for (int i = 0; i < paths.size(); i++) {
                 String base = paths.get(i).replaceAll("[^/]*$", "");
-                ASSET.matcher(browser.request(paths.get(i), Map.of(), null).text().replaceAll("(?s)/\\*.*?\\*/", ""))
+                ASSET.matcher(browser.request(paths.get(i), Map.of(), null)
+                                .text()
+                                .replaceAll("(?s)/\\*.*?\\*/", ""))
                         .results()
                         .map(name -> (name.group(1).equals("./") ? base : name.group(1)) + name.group(2))
                         .filter(path -> !paths.contains(path))
@@ -151,7 +156,8 @@ class WebMeasurement {
         for (CompletableFuture<Timed> bid : bids) {
             Timed timed = await(bid);
             if (timed.answer().isAccepted()) {
-                ms.add(TimeUnit.NANOSECONDS.toMillis(lastArrivalNs(crowd, timed.answer().seq()) - timed.dueNs()));
+                ms.add(TimeUnit.NANOSECONDS.toMillis(
+                        lastArrivalNs(crowd, timed.answer().seq()) - timed.dueNs()));
             }
         }
         return ms;
@@ -182,7 +188,9 @@ class WebMeasurement {
             LocalNode node = cluster.process(status);
             long peakKb = peakKb(node.handle());
             long cpuMs = node.handle().info().totalCpuDuration().orElseThrow().toMillis();
-            print("%s (%s): at most %d MB resident, %,d ms of CPU", node.name(), status.role(), peakKb * 1_024 / 1_000_000, cpuMs);
+            print(
+                    "%s (%s): at most %d MB resident, %,d ms of CPU",
+                    node.name(), status.role(), peakKb * 1_024 / 1_000_000, cpuMs);
         }
     }
 

@@ -83,7 +83,8 @@ class WebNodeIT {
     void shouldServeFromMemoryWhenTheSettingsAskForIt() throws Exception {
         Path jar = Files.copy(Path.of(System.getProperty("gavel.nodeJar")), folder.resolve("gavel-node.jar"));
         Files.writeString(folder.resolve("config"), "web = 0\n");
-        Process node = start(OwnProgram.of(jar.toString()), List.of(), "--founders 1 --port " + NodeProcesses.freePort());
+        Process node =
+                start(OwnProgram.of(jar.toString()), List.of(), "--founders 1 --port " + NodeProcesses.freePort());
         String url = awaitUrls(1).get(0);
         Files.write(jar, new byte[1]);
         Phone phone = new Phone(url).with("Accept-Encoding", "gzip");
@@ -145,6 +146,8 @@ class WebNodeIT {
 
     /** The command prints only an address that the ring lists and that answers. */
     private static void awaitAnswerAt(VirtualLan lan, String url) throws Exception {
-        Polling.until(url + " is announced", () -> lan.run(1, "web-address --bind lan --json").out().contains(url));
+        Polling.until(
+                url + " is announced",
+                () -> lan.run(1, "web-address --bind lan --json").out().contains(url));
     }
 }

@@ -52,7 +52,8 @@ class BlockedMaximumsTest {
     }
 
     private void maximum(GuestView guest, String auctionId, String lot, long cents) {
-        assertThat(offer(guest, auctionId, lot, Offer.Kind.MAXIMUM, cents).winning()).isTrue();
+        assertThat(offer(guest, auctionId, lot, Offer.Kind.MAXIMUM, cents).winning())
+                .isTrue();
     }
 
     private boolean annaWins(String auctionId, String lot, long cents) {
@@ -135,7 +136,12 @@ class BlockedMaximumsTest {
         evening.await(ben.client.say(lamp, SaleWord.maximum("", MILLION, 0)));
         assertThat(evening.await(ben.client.quote(lamp)).maximumCents()).isEqualTo(MILLION);
 
-        block(state(SALE).participant(state(lamp).standing().leader()).orElseThrow().paddle(), true);
+        block(
+                state(SALE)
+                        .participant(state(lamp).standing().leader())
+                        .orElseThrow()
+                        .paddle(),
+                true);
 
         assertThat(evening.await(ben.client.quote(lamp)).maximumCents()).isNull();
     }

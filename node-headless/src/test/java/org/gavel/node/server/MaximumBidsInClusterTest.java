@@ -185,9 +185,8 @@ class MaximumBidsInClusterTest {
         assertThat(purchases.stream().map(this::await).filter(BidResult::accepted))
                 .hasSize(1);
         cluster.await("the early end", () -> cluster.auction(auctionId).stage().isOver(), 10_000);
-        assertThat(await(clara.client.ledger()).bills())
-                .singleElement()
-                .satisfies(bill -> assertThat(bill.totalCents()).isEqualTo(80_00));
+        assertThat(await(clara.client.ledger()).bills()).singleElement().satisfies(bill -> assertThat(bill.totalCents())
+                .isEqualTo(80_00));
     }
 
     /** The command arrives but its answer is lost, so the client has only the stored result to go by. */

@@ -95,7 +95,10 @@ class RelayInClusterTest {
             RelayAnswer first = evening.await(ofOne.get(i));
             RelayAnswer second = evening.await(ofTwo.get(i));
             assertThat(first.accepted()).as(first.reason()).isTrue();
-            assertThat(second).usingRecursiveComparison().ignoringFields("repeated").isEqualTo(first);
+            assertThat(second)
+                    .usingRecursiveComparison()
+                    .ignoringFields("repeated")
+                    .isEqualTo(first);
             assertThat(first.repeated()).isNotEqualTo(second.repeated());
             seqs.add(first.seq());
         }

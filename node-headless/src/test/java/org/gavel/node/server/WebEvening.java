@@ -37,7 +37,14 @@ final class WebEvening {
 
     static SaleLot lot(int number) {
         return new SaleLot(
-                Integer.toString(number), "Lot " + number, "About it", 10_00, 1_00, number == 2 ? RESERVE_CENTS : 0, "", "");
+                Integer.toString(number),
+                "Lot " + number,
+                "About it",
+                10_00,
+                1_00,
+                number == 2 ? RESERVE_CENTS : 0,
+                "",
+                "");
     }
 
     static String token(String name) {
@@ -48,7 +55,8 @@ final class WebEvening {
     void beginSale(int lots) {
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, LOT_MS, 0, 0, 100, "€", Steps.USUAL);
         await(clerk.client.startSale(SaleRequest.of("fair", "Spring fair", terms)));
-        List<SaleLot> list = IntStream.rangeClosed(1, lots).mapToObj(WebEvening::lot).toList();
+        List<SaleLot> list =
+                IntStream.rangeClosed(1, lots).mapToObj(WebEvening::lot).toList();
         say(SaleWord.lots(list));
         say(SaleWord.begin());
     }

@@ -97,11 +97,16 @@ class WebGuestsTest {
     void shouldRefuseWhatIsNotANameOrNotAToken() {
         cluster.start(3).settle();
         Map.of(
-                        " \u200b\u3164", "the name is empty",
-                        "An\u001b[2Jna", "cannot be shown",
-                        "x".repeat(41), "at most 40 characters",
-                        "Paddle 13", "mistaken for a paddle",
-                        "13", "mistaken for a paddle")
+                        " \u200b\u3164",
+                        "the name is empty",
+                        "An\u001b[2Jna",
+                        "cannot be shown",
+                        "x".repeat(41),
+                        "at most 40 characters",
+                        "Paddle 13",
+                        "mistaken for a paddle",
+                        "13",
+                        "mistaken for a paddle")
                 .forEach((name, reason) ->
                         assertThat(cluster.refusal(web.checkIn(name, token(1)))).contains(reason));
         assertThat(cluster.refusal(web.checkIn("Anna", "short"))).contains("a token must be");
@@ -259,7 +264,8 @@ class WebGuestsTest {
         plain.servesPhones = false;
         cluster.run(3_000);
 
-        assertThat(directory().addresses()).hasSize(2).noneMatch(one -> one.node().equals(plain.uid()));
+        assertThat(directory().addresses()).hasSize(2).noneMatch(one -> one.node()
+                .equals(plain.uid()));
     }
 
     @Test

@@ -51,7 +51,8 @@ class WebModelInClusterTest {
 
     private void beginSale(int lots) {
         evening.beginSale(lots);
-        cluster.await("the sale", () -> web.sale(SALE).isPresent() && sale().state().equals("running"), 1_000);
+        cluster.await(
+                "the sale", () -> web.sale(SALE).isPresent() && sale().state().equals("running"), 1_000);
     }
 
     private SaleView sale() {
@@ -69,7 +70,8 @@ class WebModelInClusterTest {
     private void assertRefused(GuestRefusal.Kind kind, CompletableFuture<?> answer) {
         assertThatThrownBy(() -> evening.await(answer))
                 .cause()
-                .isInstanceOfSatisfying(GuestRefusal.class, refusal -> assertThat(refusal.kind()).isEqualTo(kind));
+                .isInstanceOfSatisfying(GuestRefusal.class, refusal -> assertThat(refusal.kind())
+                        .isEqualTo(kind));
     }
 
     private String startLamp(long durationMs, Long reserveCents) {
@@ -102,7 +104,9 @@ class WebModelInClusterTest {
                 .whenComplete((done, failure) -> changedAtAnswer.addAll(changed)));
 
         assertThat(answer).isEqualTo(new BidAnswer("accepted", sale().seq(), 15_00, 16_00, null, null, true, 0, false));
-        assertThat(changedAtAnswer).containsExactly(lot("400")).isEqualTo(sale().lots().changedAfter(earlier.seq()));
+        assertThat(changedAtAnswer)
+                .containsExactly(lot("400"))
+                .isEqualTo(sale().lots().changedAfter(earlier.seq()));
         assertThat(lot("400").stateSeq()).isEqualTo(answer.seq());
         assertThat(lot("400").textSeq()).isLessThan(earlier.seq());
         assertThat(lot("400").recentBids())
@@ -119,7 +123,8 @@ class WebModelInClusterTest {
         BidAnswer outbid = evening.bid(web, ben, "2", 20_00, "b");
         WebModel late = evening.webNode();
 
-        assertThat(outbid).extracting(BidAnswer::result, BidAnswer::winning, BidAnswer::priceCents)
+        assertThat(outbid)
+                .extracting(BidAnswer::result, BidAnswer::winning, BidAnswer::priceCents)
                 .containsExactly("accepted", false, 21_00L);
         assertThat(lot("2").status().reserveMet()).isFalse();
         assertThat(lot("2").recentBids()).extracting(LotView.Bid::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
@@ -167,11 +172,13 @@ class WebModelInClusterTest {
 
         for (WebModel node : List.of(web, late)) {
             SaleView sale = node.sale(SALE).orElseThrow();
-            assertThat(sale).extracting(SaleView::state, SaleView::clockRunning, SaleView::connected)
+            assertThat(sale)
+                    .extracting(SaleView::state, SaleView::clockRunning, SaleView::connected)
                     .containsExactly("finished", false, true);
             assertThat(sale.lots()).extracting(lot -> lot.status().state()).containsExactly("sold", "passed", "passed");
             assertThat(node.account(anna).bills()).singleElement().satisfies(bill -> {
-                assertThat(bill.purchases()).containsExactly(new Account.Purchase(SALE, "1", "Lot 1", 50_00, 5_00, null));
+                assertThat(bill.purchases())
+                        .containsExactly(new Account.Purchase(SALE, "1", "Lot 1", 50_00, 5_00, null));
                 assertThat(bill.balanceCents()).isEqualTo(55_00);
             });
             assertThat(node.account(ben).bills()).isEmpty();
@@ -230,13 +237,16 @@ class WebModelInClusterTest {
         cluster.run(100);
         assertThat(lot("2").status().buyNowCents()).isEqualTo(40_00);
 
-        assertThat(evening.await(web.bid(card, SALE, "2", new Offer(Offer.Kind.BUY_NOW, 40_00), "a")).winning())
+        assertThat(evening.await(web.bid(card, SALE, "2", new Offer(Offer.Kind.BUY_NOW, 40_00), "a"))
+                        .winning())
                 .isTrue();
         assertThat(lot("2").status())
                 .extracting(LotView.Status::state, LotView.Status::paddle, LotView.Status::buyNowCents)
                 .containsExactly("sold", 13, 0L);
         cluster.run(WebEvening.LOT_MS + 5_000);
-        assertThat(web.account(card).bills()).extracting(Account.OwnBill::priceCents).containsExactly(60_00L);
+        assertThat(web.account(card).bills())
+                .extracting(Account.OwnBill::priceCents)
+                .containsExactly(60_00L);
     }
 
     @Test
@@ -281,7 +291,9 @@ class WebModelInClusterTest {
         cluster.alive().forEach(node -> node.host.pause(20_000));
         cluster.run(10_000);
         assertThat(web.event().connected()).isFalse();
-        assertThat(sale()).extracting(SaleView::connected, SaleView::clockRunning).containsExactly(false, false);
+        assertThat(sale())
+                .extracting(SaleView::connected, SaleView::clockRunning)
+                .containsExactly(false, false);
 
         cluster.await("the cluster", () -> web.event().connected() && sale().clockRunning(), 40_000);
         cluster.active(SALE).host.crash();
@@ -297,7 +309,8 @@ class WebModelInClusterTest {
         if (isNamedFirst) {
             evening.say(SaleWord.paddle(anna.paddle(), "Anna"));
         }
-        assertThat(evening.await(evening.clerk.client.say(SALE, SaleWord.bid("1", 1, ben.paddle()))).accepted())
+        assertThat(evening.await(evening.clerk.client.say(SALE, SaleWord.bid("1", 1, ben.paddle())))
+                        .accepted())
                 .isFalse();
         evening.say(SaleWord.bid("1", 10_00, anna.paddle()));
         BidAnswer answer = maximum(anna, SALE, "1", 50_00);
@@ -321,8 +334,7 @@ class WebModelInClusterTest {
         assertThat(evening.bid(web, blocked, "1", 10_00, "a"))
                 .extracting(BidAnswer::result, BidAnswer::seq, BidAnswer::repeated)
                 .containsExactly("accepted", first.seq(), true);
-        assertRefused(
-                GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new Offer(Offer.Kind.AMOUNT, 20_00), "b"));
+        assertRefused(GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new Offer(Offer.Kind.AMOUNT, 20_00), "b"));
     }
 
     /** Phones repeat their requests for as long as the sale's nodes are missing, and none may pile up. */

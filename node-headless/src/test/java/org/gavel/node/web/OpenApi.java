@@ -61,7 +61,9 @@ public final class OpenApi {
         String operation = operation(method, path);
         if (operation == null) {
             if (!List.of("HEAD", "OPTIONS").contains(method)) {
-                assertThat(answer.status()).as("%s %s is not described", method, path).isIn(400, 404, 405, 414);
+                assertThat(answer.status())
+                        .as("%s %s is not described", method, path)
+                        .isIn(400, 404, 405, 414);
                 checkValue(answer.json(), follow(SCHEMAS + "Problem"), "Problem");
             }
             return;

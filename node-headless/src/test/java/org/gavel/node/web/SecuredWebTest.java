@@ -22,7 +22,9 @@ class SecuredWebTest {
 
             assertThat(stranger.post(API + "/bidders", "{\"name\":\"Eve\"}").problem())
                     .isEqualTo("401 join-code-required");
-            assertThat(guest.at(cluster.node(1).url()).bid(sale, "1", "amountCents", 10_00).text())
+            assertThat(guest.at(cluster.node(1).url())
+                            .bid(sale, "1", "amountCents", 10_00)
+                            .text())
                     .contains("\"result\":\"accepted\"");
         }
     }

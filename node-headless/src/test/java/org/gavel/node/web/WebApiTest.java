@@ -38,12 +38,22 @@ class WebApiTest {
         cluster = new WebCluster(WebCluster.NODES_FOR_ONE_SALE, 2);
         sale = cluster.startSale(IntStream.rangeClosed(1, 12)
                 .mapToObj(n -> new SaleLot(
-                        "" + n, "Lot <b>" + n, "", 10_00, 1_00, n == 4 ? RESERVE_CENTS : 0, "", "", n == 4 ? 0 : 500_00))
+                        "" + n,
+                        "Lot <b>" + n,
+                        "",
+                        10_00,
+                        1_00,
+                        n == 4 ? RESERVE_CENTS : 0,
+                        "",
+                        "",
+                        n == 4 ? 0 : 500_00))
                 .toList());
         first = cluster.phone(0);
         second = cluster.phone(1);
         for (Phone phone : List.of(first, second)) {
-            until("the sale runs", () -> phone.get(API + "/sales/" + sale).text().contains("\"running\""));
+            until(
+                    "the sale runs",
+                    () -> phone.get(API + "/sales/" + sale).text().contains("\"running\""));
         }
     }
 
@@ -71,16 +81,20 @@ class WebApiTest {
     void shouldRefuseANameInUseOnlyOnRequestAndOnlyForAnotherToken() throws Exception {
         String path = API + "/bidders";
         String token = new NewTokens().get();
-        String body = Json.object("name", "Zoë", "token", token, "onlyNewName", true).toString();
+        String body =
+                Json.object("name", "Zoë", "token", token, "onlyNewName", true).toString();
         JsonObject guest = first.post(path, body).ok();
         first.withToken(token).me();
 
         assertThat(first.post(path, body).ok()).isEqualTo(guest);
         assertThat(first.post(path, "{\"name\":\"ZOË\",\"onlyNewName\":true}").problem())
                 .isEqualTo("409 name-in-use");
-        assertThat(first.post(path, "{\"name\":\"Zoë\",\"onlyNewName\":\"true\"}").problem())
+        assertThat(first.post(path, "{\"name\":\"Zoë\",\"onlyNewName\":\"true\"}")
+                        .problem())
                 .isEqualTo("400 bad-request");
-        assertThat(first.post(path, "{\"name\":\"Zoë\",\"onlyNewName\":false}").ok().get("paddle"))
+        assertThat(first.post(path, "{\"name\":\"Zoë\",\"onlyNewName\":false}")
+                        .ok()
+                        .get("paddle"))
                 .isNotEqualTo(guest.get("paddle"));
     }
 
@@ -101,7 +115,8 @@ class WebApiTest {
 
     @Test
     void shouldCheckInOneGuestForOneToken() throws Exception {
-        String body = Json.object("name", " Ben ", "token", new NewTokens().get()).toString();
+        String body =
+                Json.object("name", " Ben ", "token", new NewTokens().get()).toString();
         Phone.Answer answer = first.post(API + "/sales/" + sale + "/bidders", body);
 
         assertThat(answer.status()).isEqualTo(201);
@@ -114,17 +129,22 @@ class WebApiTest {
         Phone one = first.checkIn("Chris").with("Idempotency-Key", "same");
         Phone namesake = first.checkIn("Chris").with("Idempotency-Key", "same");
 
-        assertThat(one.bid(sale, "2", "{\"amountCents\":1500,\"paddle\":" + namesake.paddle() + "}").problem())
+        assertThat(one.bid(sale, "2", "{\"amountCents\":1500,\"paddle\":" + namesake.paddle() + "}")
+                        .problem())
                 .isEqualTo("400 bad-request");
         assertThat(first.bid(sale, "2", "amountCents", 15_00).problem()).isEqualTo("401 token-required");
-        assertThat(first.withToken(new NewTokens().get()).bid(sale, "2", "amountCents", 15_00).problem())
+        assertThat(first.withToken(new NewTokens().get())
+                        .bid(sale, "2", "amountCents", 15_00)
+                        .problem())
                 .isEqualTo("401 unknown-token");
         one.bid(sale, "2", "amountCents", 15_00).ok();
         assertThat(lot(first, 2).get("paddle").getAsInt()).isEqualTo(one.paddle());
         assertThat(namesake.me().getAsJsonArray("lots")).isEmpty();
 
         namesake.bid(sale, "2", "amountCents", 20_00).ok();
-        assertThat(lot(first, 2).get("paddle").getAsInt()).isEqualTo(namesake.paddle()).isNotEqualTo(one.paddle());
+        assertThat(lot(first, 2).get("paddle").getAsInt())
+                .isEqualTo(namesake.paddle())
+                .isNotEqualTo(one.paddle());
     }
 
     @Test
@@ -136,15 +156,20 @@ class WebApiTest {
             owner.bid(sale, "3", "buyNowCents", 500_00).ok();
             owner.bid(sale, "4", "maximumCents", MAXIMUM_CENTS).ok();
             int paddle = owner.paddle();
-            until("the ledger lists the guest", () -> !await(cluster.clerk().ledger()).find("" + paddle).isEmpty());
+            until(
+                    "the ledger lists the guest",
+                    () -> !await(cluster.clerk().ledger()).find("" + paddle).isEmpty());
             Ledger ledger = await(cluster.clerk().ledger());
-            await(cluster.clerk().record(ledger.changes().charge(ledger.guest("" + paddle), "Raffle", 4_321, "EUR"), ""));
+            await(cluster.clerk()
+                    .record(ledger.changes().charge(ledger.guest("" + paddle), "Raffle", 4_321, "EUR"), ""));
             until("the bill has the charge", () -> owner.me().toString().contains("Raffle"));
             Phone.Answer outbid = rival.bid(sale, "4", "amountCents", 30_00);
             stream.await("sale", event -> hasLot(event, "4", 31_00));
 
             assertThat(outbid.ok().get("winning").getAsBoolean()).isFalse();
-            assertThat(owner.me().toString()).contains("" + MAXIMUM_CENTS, "54321").doesNotContain("" + RESERVE_CENTS);
+            assertThat(owner.me().toString())
+                    .contains("" + MAXIMUM_CENTS, "54321")
+                    .doesNotContain("" + RESERVE_CENTS);
             assertThat(List.of(
                             outbid.text(),
                             rival.bid(sale, "4", "amountCents", 1).text(),
@@ -169,7 +194,9 @@ class WebApiTest {
         try (EventStream stream = second.with("Accept-Encoding", "gzip").events(path)) {
             assertThat(stream.await("sale").getAsJsonArray("lots")).hasSize(12);
             guest.bid(sale, "5", "amountCents", 15_00).ok();
-            seq = stream.await("sale", event -> hasLot(event, "5", 15_00)).get("seq").getAsLong();
+            seq = stream.await("sale", event -> hasLot(event, "5", 15_00))
+                    .get("seq")
+                    .getAsLong();
         }
         guest.at(cluster.node(1).url()).bid(sale, "6", "amountCents", 16_00).ok();
         try (EventStream stream = second.with("Last-Event-ID", "" + seq).events(path)) {
@@ -215,20 +242,28 @@ class WebApiTest {
         for (int i = 0; i < 4; i++) {
             cluster.add(false);
         }
-        until("three nodes are idle", () -> await(cluster.clerk().status()).nodes().stream()
-                        .filter(node -> node.role().equals("idle"))
-                        .count()
-                >= 3);
+        until(
+                "three nodes are idle",
+                () -> await(cluster.clerk().status()).nodes().stream()
+                                .filter(node -> node.role().equals("idle"))
+                                .count()
+                        >= 3);
         ItemInfo item = await(cluster.clerk().list()).items().get(0);
-        String auction = await(cluster.clerk().start(StartRequest.of(item.id(), 3_600_000))).auctionId();
+        String auction = await(cluster.clerk().start(StartRequest.of(item.id(), 3_600_000)))
+                .auctionId();
         Phone guest = first.checkIn("Ines");
 
-        JsonObject answer = guest.bid(auction, "1", "amountCents", item.startPriceCents()).ok();
+        JsonObject answer =
+                guest.bid(auction, "1", "amountCents", item.startPriceCents()).ok();
         JsonObject single = guest.get(API + "/sales/" + auction).ok();
 
         assertThat(answer.get("winning").getAsBoolean()).isTrue();
         assertThat(single.get("way").getAsString()).isEqualTo("single");
-        assertThat(single.getAsJsonArray("lots").get(0).getAsJsonObject().get("paddle").getAsInt())
+        assertThat(single.getAsJsonArray("lots")
+                        .get(0)
+                        .getAsJsonObject()
+                        .get("paddle")
+                        .getAsInt())
                 .isEqualTo(guest.paddle());
     }
 
@@ -241,6 +276,8 @@ class WebApiTest {
         late.stop();
         until("the node is not listed", () -> !first.servers().contains(url));
 
-        assertThat(first.servers()).containsExactlyInAnyOrder(cluster.node(0).url(), cluster.node(1).url());
+        assertThat(first.servers())
+                .containsExactlyInAnyOrder(
+                        cluster.node(0).url(), cluster.node(1).url());
     }
 }

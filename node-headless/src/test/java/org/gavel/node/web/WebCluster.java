@@ -70,7 +70,9 @@ public final class WebCluster implements AutoCloseable {
         clerk = client("clara");
         for (int i = 0; i < webNodes; i++) {
             Phone phone = phone(i);
-            until("web node " + i + " lists all web nodes", () -> phone.servers().size() == webNodes);
+            until(
+                    "web node " + i + " lists all web nodes",
+                    () -> phone.servers().size() == webNodes);
         }
         until("all nodes have joined", () -> await(clerk.status()).nodes().size() == nodeCount);
     }

@@ -104,7 +104,12 @@ final class GuestMemoryCodec {
             List<FirstAnswer> answers = new ArrayList<>();
             for (int left = count(RelayedBids.KEYS_PER_GUEST_MAX); left > 0; left--) {
                 answers.add(new FirstAnswer(
-                        bytes.getLong(), bytes.getInt(), number(), number(), number(), new Reason(text(), texts(), "")));
+                        bytes.getLong(),
+                        bytes.getInt(),
+                        number(),
+                        number(),
+                        number(),
+                        new Reason(text(), texts(), "")));
             }
             return answers;
         }

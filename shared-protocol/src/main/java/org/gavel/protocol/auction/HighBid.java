@@ -23,8 +23,7 @@ public record HighBid(long maximumCents, boolean tied, boolean bought) {
         if (kind == BidKind.BID && effect.maximumCents() == 0) {
             return PLAIN; // The hot path allocates nothing here. Only a maximum can cause a tie.
         }
-        return new HighBid(
-                effect.maximumCents(), effect.placesBid() ? effect.isTie() : tied, kind == BidKind.BUY_NOW);
+        return new HighBid(effect.maximumCents(), effect.placesBid() ? effect.isTie() : tied, kind == BidKind.BUY_NOW);
     }
 
     HighBid withoutMaximum() {

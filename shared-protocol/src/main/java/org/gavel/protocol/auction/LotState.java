@@ -101,7 +101,9 @@ public record LotState(
             return lead.maximumCents();
         }
         boolean undoesRivalsBid = lead.bid().equals(leadingBid);
-        return undoesRivalsBid ? maximumCents : Math.min(lead.maximumCents(), Math.max(maximumCents, standing.priceCents()));
+        return undoesRivalsBid
+                ? maximumCents
+                : Math.min(lead.maximumCents(), Math.max(maximumCents, standing.priceCents()));
     }
 
     LotState withMaximum(long cents) {
@@ -142,7 +144,8 @@ public record LotState(
     }
 
     LotState withPhase(LotPhase other) {
-        return new LotState(lot, other, standing, leadingBid, other.isOver() ? calls : 0, earlier, runnerUp, maximumCents);
+        return new LotState(
+                lot, other, standing, leadingBid, other.isOver() ? calls : 0, earlier, runnerUp, maximumCents);
     }
 
     LotState withCalls(int number) {

@@ -26,7 +26,11 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
     /** Returns the rules for a lot of a sale. */
     public static PriceRules of(SaleLot lot, SaleTerms terms) {
         return new PriceRules(
-                lot.reserveCents(), lot.buyNowCents(), lot.incrementCents(), terms.steps(), terms.way() == SaleWay.LIVE);
+                lot.reserveCents(),
+                lot.buyNowCents(),
+                lot.incrementCents(),
+                terms.steps(),
+                terms.way() == SaleWay.LIVE);
     }
 
     /**
@@ -98,7 +102,8 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
             return unopposed(kind, standing, maximumCents, bidder, amountCents);
         }
         // A maximum does not answer a buy-now. It is below the reserve, or the offer would have ended.
-        long limitCents = kind == BidKind.BUY_NOW ? standing.priceCents() : Math.max(maximumCents, standing.priceCents());
+        long limitCents =
+                kind == BidKind.BUY_NOW ? standing.priceCents() : Math.max(maximumCents, standing.priceCents());
         if (amountCents <= limitCents) {
             Standing challenged = raised(standing, bidder.uid(), bidder.name(), amountCents);
             Standing defended =

@@ -58,7 +58,8 @@ public enum ReasonCode {
     // Maxima and buy now. No reason mentions a maximum, because all participants receive it.
     PLAIN_BIDS_ONLY("plain-bids-only", "a live sale has no maximum bids and no buy now; place an ordinary bid"),
     MAXIMUM_TOO_LOW("maximum-too-low", "this maximum is not enough; it must be at least {0:money}"),
-    MAXIMUM_BELOW_PRICE("maximum-below-price", "a maximum can be lowered only as far as the current price of {0:money}"),
+    MAXIMUM_BELOW_PRICE(
+            "maximum-below-price", "a maximum can be lowered only as far as the current price of {0:money}"),
     NO_BUY_NOW("no-buy-now", "there is no buy-now price; bid at least {0:money}"),
     BUY_NOW_OVER("buy-now-over", "the buy-now offer has ended, because bidding has begun; bid at least {0:money}"),
     BUY_NOW_DIFFERS("buy-now-differs", "the buy-now price is {1:money}, not {0:money}; nothing was bought"),

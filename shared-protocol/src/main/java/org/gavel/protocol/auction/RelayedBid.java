@@ -11,8 +11,8 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * A bid that a web node submits for a guest. The auction applies it at most once for each guest and key, whichever
- * node submits it.
+ * A bid that a web node submits for a guest. The auction applies it at most once for each guest and key, whichever node
+ * submits it.
  *
  * @param guest the guest's ID, which becomes the bidder
  * @param name the name under which the guest's first accepted bid admits them

@@ -138,7 +138,8 @@ final class RelayedBids {
 
     private void put(GuestMemory memory) {
         GuestMemory before = guests.put(memory.guest(), memory);
-        keyCount += memory.answers().size() - (before == null ? 0 : before.answers().size());
+        keyCount +=
+                memory.answers().size() - (before == null ? 0 : before.answers().size());
         lotCount += memory.lots().size() - (before == null ? 0 : before.lots().size());
     }
 

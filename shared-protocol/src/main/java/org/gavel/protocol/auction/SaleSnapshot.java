@@ -40,7 +40,9 @@ public record SaleSnapshot(
                 clerks,
                 deskClosed,
                 lots.stream()
-                        .map(lot -> lot.settled().withoutMaximums().withLot(lot.lot().withoutDetails()))
+                        .map(lot -> lot.settled()
+                                .withoutMaximums()
+                                .withLot(lot.lot().withoutDetails()))
                         .toList());
     }
 

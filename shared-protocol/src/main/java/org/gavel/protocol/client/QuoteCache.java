@@ -48,8 +48,8 @@ final class QuoteCache {
     /** Records a committed entry of a running auction. */
     void onEntry(LogEntry entry, Outcome outcome) {
         boolean opens = !outcome.isBid() && outcome.type().equals("open");
-        boolean setsMaximum = entry.client().equals(bidder)
-                && AuctionCommand.isMaximum(entry.bytes(), LogEntry.HEADER_BYTES);
+        boolean setsMaximum =
+                entry.client().equals(bidder) && AuctionCommand.isMaximum(entry.bytes(), LogEntry.HEADER_BYTES);
         if ((opens || setsMaximum) && outcome.result().equals("accepted")) {
             read(entry.body());
         } else if (endsOwnMaximum(entry, outcome)) {

@@ -94,13 +94,15 @@ final class RelayBids {
     private void onOutcome(RelayedBid bid, BidResult result, int attempts) {
         Outcome outcome = result.outcome();
         if (!outcome.type().equals(RelayedBid.TYPE)) {
-            answer(bid, new RelayAnswer(
-                    result.seq(),
-                    result.priceCents(),
-                    result.minimumCents(),
-                    result.accepted() ? null : result.reason(),
-                    result.accepted() ? null : result.reasonCode(),
-                    false));
+            answer(
+                    bid,
+                    new RelayAnswer(
+                            result.seq(),
+                            result.priceCents(),
+                            result.minimumCents(),
+                            result.accepted() ? null : result.reason(),
+                            result.accepted() ? null : result.reasonCode(),
+                            false));
         } else if (ReasonCode.UNKNOWN_GUEST.code().equals(result.reasonCode()) && attempts > 1) {
             host.schedule(LAG_PAUSE_MS, () -> submit(bid, attempts - 1));
         } else if (outcome.isRejected()) {

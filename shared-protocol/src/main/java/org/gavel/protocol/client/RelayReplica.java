@@ -107,7 +107,11 @@ final class RelayReplica {
         endedByResult = true;
         if (state.isSale()) { // The sale was cancelled, so it has no record and nothing was sold.
             listener.onLots(
-                    reported.values().stream().map(this::info).map(RelayReplica::withdrawn).toList(), true);
+                    reported.values().stream()
+                            .map(this::info)
+                            .map(RelayReplica::withdrawn)
+                            .toList(),
+                    true);
         } else {
             listener.onLots(List.of(SingleLot.of(state, result)), true);
         }
@@ -145,7 +149,8 @@ final class RelayReplica {
 
     private void reportChanges() {
         sale = state.snapshot().sale();
-        List<String> numbers = sale.lots().stream().map(lot -> lot.lot().number()).toList();
+        List<String> numbers =
+                sale.lots().stream().map(lot -> lot.lot().number()).toList();
         if (numbers.equals(List.copyOf(reported.keySet()))) {
             sale.lots().forEach(this::report);
         } else {
@@ -160,7 +165,8 @@ final class RelayReplica {
     }
 
     private LotInfo info(LotState lot) {
-        int paddle = participant(lot.standing().leader()).map(Participant::paddle).orElse(0);
+        int paddle =
+                participant(lot.standing().leader()).map(Participant::paddle).orElse(0);
         return LotInfo.of(lot, paddle, null, state.terms().item().sale(), Uid.NOBODY);
     }
 

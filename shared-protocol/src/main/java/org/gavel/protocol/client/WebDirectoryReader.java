@@ -68,7 +68,8 @@ final class WebDirectoryReader {
 
     /** Each reading extends the copy that it started with, and nobody sees a copy that still lacks pages. */
     private CompletableFuture<WebDirectory> readFrom(WebDirectory before, boolean fromAnyNode, boolean lacksPages) {
-        String argument = Json.add(before.position().toJson(), "anyNode", fromAnyNode).toString();
+        String argument =
+                Json.add(before.position().toJson(), "anyNode", fromAnyNode).toString();
         return calls.call("web", argument).thenCompose(body -> {
             DirectoryPage page = parse(body, DirectoryPage::fromJson);
             WebDirectory after = before.with(page);

@@ -69,8 +69,9 @@ final class Billing {
             }
             present.addAll(sale.bidders());
         }
-        Set<Uid> known =
-                Stream.concat(present.stream(), mentioned.stream()).map(Bidder::id).collect(Collectors.toSet());
+        Set<Uid> known = Stream.concat(present.stream(), mentioned.stream())
+                .map(Bidder::id)
+                .collect(Collectors.toSet());
         for (CheckedIn guest : checkedIn) {
             // Cards are printed in advance, so a card alone does not show that a paddle of the room was handed out.
             if (guest.bidder().isClient() || guest.blocked() && !known.contains(guest.id())) {

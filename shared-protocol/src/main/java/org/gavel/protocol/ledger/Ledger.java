@@ -12,8 +12,8 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
 
 /**
- * Says who owes what at one event. It is immutable, and computed from the results of the sales, the entries and
- * the guests who checked in. Its look-ups throw a {@link LedgerException} whose message can be shown to the user.
+ * Says who owes what at one event. It is immutable, and computed from the results of the sales, the entries and the
+ * guests who checked in. Its look-ups throw a {@link LedgerException} whose message can be shown to the user.
  */
 public final class Ledger {
     public static final Ledger EMPTY = of(List.of(), List.of());
@@ -28,7 +28,8 @@ public final class Ledger {
 
     private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn, List<String> gaps) {
         this.checkedIn = List.copyOf(checkedIn);
-        blocked = checkedIn.stream().filter(CheckedIn::blocked).map(CheckedIn::id).collect(Collectors.toSet());
+        blocked =
+                checkedIn.stream().filter(CheckedIn::blocked).map(CheckedIn::id).collect(Collectors.toSet());
         this.gaps = List.copyOf(gaps);
         this.sales = List.copyOf(sales);
         this.entries = List.copyOf(entries);
@@ -218,7 +219,8 @@ public final class Ledger {
     public Optional<Guest> guestWithId(Uid id) {
         int paddle = Bidder.roomPaddle(id);
         List<Guest> holders = guests(paddle).stream()
-                .filter(guest -> guest.bidders().stream().anyMatch(one -> one.id().equals(id)))
+                .filter(guest ->
+                        guest.bidders().stream().anyMatch(one -> one.id().equals(id)))
                 .toList();
         return holders.size() == 1 ? Optional.of(holders.get(0)) : guest(new Bidder(Bidder.GUEST_LIST, id, paddle, ""));
     }

@@ -46,8 +46,8 @@ public record PaddleNaming(List<Change> changes, List<String> notes) {
     /** The web directory learns a name only from an entry. */
     private static boolean hasOtherNameOnPhone(Ledger ledger, Guest guest, String name) {
         return ledger.checkedIn().stream()
-                .anyMatch(one -> !one.name().equals(name)
-                        && ledger.guestWithId(one.id()).equals(Optional.of(guest)));
+                .anyMatch(one ->
+                        !one.name().equals(name) && ledger.guestWithId(one.id()).equals(Optional.of(guest)));
     }
 
     /** A guest with a client chose the name, so a clerk cannot have misspelt it. */

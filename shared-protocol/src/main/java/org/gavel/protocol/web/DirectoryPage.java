@@ -35,9 +35,7 @@ public record DirectoryPage(
 
         /** Returns true if this position is a later one than the other, or belongs to another ring. */
         public boolean supersedes(Position other) {
-            return isSameEpoch(other)
-                    ? version > other.version
-                    : foundation != other.foundation || epoch > other.epoch;
+            return isSameEpoch(other) ? version > other.version : foundation != other.foundation || epoch > other.epoch;
         }
 
         public JsonObject toJson() {
@@ -57,10 +55,14 @@ public record DirectoryPage(
     public JsonObject toJson() {
         return Json.add(
                 next.toJson(),
-                "more", more ? true : null,
-                "guests", guests.isEmpty() ? null : Json.array(guests, WebGuest::toJson),
-                "pictures", pictures.isEmpty() ? null : Json.array(pictures, LotPicture::toJson),
-                "addresses", addresses.isEmpty() ? null : Json.array(addresses, WebAddress::toJson));
+                "more",
+                more ? true : null,
+                "guests",
+                guests.isEmpty() ? null : Json.array(guests, WebGuest::toJson),
+                "pictures",
+                pictures.isEmpty() ? null : Json.array(pictures, LotPicture::toJson),
+                "addresses",
+                addresses.isEmpty() ? null : Json.array(addresses, WebAddress::toJson));
     }
 
     /** Reads what {@link #toJson} wrote. */

@@ -34,7 +34,8 @@ public record WebAddress(Uid node, long incarnation, String url) {
 
     /** Pads each number to the same width, so that the texts compare as the numbers do. IPv4 comes before IPv6. */
     private String sortKey() {
-        return NUMBER.matcher(url).replaceAll(number -> "0".repeat(NUMBER_CHARS - number.group().length()) + "$0");
+        return NUMBER.matcher(url)
+                .replaceAll(number -> "0".repeat(NUMBER_CHARS - number.group().length()) + "$0");
     }
 
     public JsonObject toJson() {

@@ -38,11 +38,16 @@ public record WebGuest(Uid uid, int paddle, String name, boolean blocked, List<S
 
     public JsonObject toJson() {
         return Json.object(
-                "uid", uid.toString(),
-                "paddle", paddle,
-                "name", name,
-                "blocked", blocked ? true : null,
-                "tokens", Json.array(tokenHashes, hash -> hash));
+                "uid",
+                uid.toString(),
+                "paddle",
+                paddle,
+                "name",
+                name,
+                "blocked",
+                blocked ? true : null,
+                "tokens",
+                Json.array(tokenHashes, hash -> hash));
     }
 
     /** Reads what {@link #toJson} wrote. */

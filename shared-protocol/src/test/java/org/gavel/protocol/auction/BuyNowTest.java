@@ -71,8 +71,8 @@ class BuyNowTest {
 
     @Test
     void shouldLetNoClerkReopenABoughtLotExceptByOfferingItAgain() {
-        BiddingRoom room = BiddingRoom.sale(
-                SaleWay.SILENT, Steps.USUAL, lot("1", 5_00, 0, 0, 80_00), lot("2", 5_00, 0, 0, 0));
+        BiddingRoom room =
+                BiddingRoom.sale(SaleWay.SILENT, Steps.USUAL, lot("1", 5_00, 0, 0, 80_00), lot("2", 5_00, 0, 0, 0));
         room.timeMs = 7;
         room.clerk(SaleWord.buyNow("1", 80_00, 47));
         LotState bought = room.lot();

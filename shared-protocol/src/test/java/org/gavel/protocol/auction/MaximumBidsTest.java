@@ -82,8 +82,9 @@ class MaximumBidsTest {
         for (Form form : Form.values()) {
             BiddingRoom room = open(form, reserve * 100);
             int last = script.lastIndexOf("; ");
-            long bidsBefore =
-                    last < 0 ? 0 : room.play(script.substring(0, last)).standing().bids();
+            long bidsBefore = last < 0
+                    ? 0
+                    : room.play(script.substring(0, last)).standing().bids();
 
             Outcome outcome = room.play(script.substring(last < 0 ? 0 : last + 2));
 
@@ -151,7 +152,9 @@ class MaximumBidsTest {
         room.play("B max 1313.79");
 
         assertThat(room.winning()).isEqualTo("A 201");
-        assertThat(room.outcomes + room.state.resultJson() + room.state.snapshot().toJson())
+        assertThat(room.outcomes
+                        + room.state.resultJson()
+                        + room.state.snapshot().toJson())
                 .doesNotContain("437", "1379", "8837", "9337", "1337", "maximumCents");
     }
 

@@ -131,7 +131,9 @@ class RelayedBidsTest {
         RelayedBid first = bid(ANNA, 7, 20_00);
         assertThat(relay(first).by()).isEqualTo(uid(ANNA));
         long seq = index;
-        assertThat(relay(bid(BEN, 7, 30_00)).accepted()).as("each guest has keys of their own").isTrue();
+        assertThat(relay(bid(BEN, 7, 30_00)).accepted())
+                .as("each guest has keys of their own")
+                .isTrue();
         assertChangesNothing(first.toBytes(), ReasonCode.BID_REPEATED);
         restoreFromBytes();
         assertChangesNothing(first.toBytes(), ReasonCode.BID_REPEATED);
@@ -185,7 +187,8 @@ class RelayedBidsTest {
         open(true);
         RelayedBid slip = bid(ANNA, 7, 2_000_00);
         relay(slip);
-        assertThat(send(CLERK, SaleWord.undo("1", "a slip").toBytes()).accepted()).isTrue();
+        assertThat(send(CLERK, SaleWord.undo("1", "a slip").toBytes()).accepted())
+                .isTrue();
         assertChangesNothing(slip.toBytes(), ReasonCode.BID_REPEATED);
     }
 
@@ -194,7 +197,8 @@ class RelayedBidsTest {
         open(true);
         Uid paddle = send(CLERK, SaleWord.bid("1", 10_00, 13).toBytes()).by();
         relay(new RelayedBid(paddle, "Ida", 13, 1, BidKind.BID, "2", 10_00));
-        assertThat(state.participants()).extracting(Participant::paddle, Participant::bids)
+        assertThat(state.participants())
+                .extracting(Participant::paddle, Participant::bids)
                 .containsExactly(tuple(13, 2L));
     }
 
@@ -220,7 +224,9 @@ class RelayedBidsTest {
         }
         byte[] disguised = json.replace("{", "{ ").getBytes(StandardCharsets.UTF_8);
         assertThat(RelayedBid.isRelayed(disguised, 0)).isFalse();
-        assertThat(send(NODE, disguised).accepted()).as("what the auctioneer does not screen").isFalse();
+        assertThat(send(NODE, disguised).accepted())
+                .as("what the auctioneer does not screen")
+                .isFalse();
     }
 
     @Test
@@ -241,7 +247,9 @@ class RelayedBidsTest {
         for (int key = 0; key < 2 * RelayedBids.KEYS_MAX; key++) {
             relay(bid(BEN + key % 300, key, 1));
         }
-        assertThat(state.snapshot().guests().stream().mapToInt(guest -> guest.answers().size()).sum())
+        assertThat(state.snapshot().guests().stream()
+                        .mapToInt(guest -> guest.answers().size())
+                        .sum())
                 .isEqualTo(RelayedBids.KEYS_MAX);
         assertChangesNothing(quiet.toBytes(), ReasonCode.BID_REPEATED);
     }
@@ -302,7 +310,8 @@ class RelayedBidsTest {
         assertThat(guests).allSatisfy(guest -> assertThat(guest.answers()).hasSize(1));
         assertThat(GuestMemoryCodec.encode(guests).length()).isLessThan(500_000);
         NodeRef node = new NodeRef(NODE, 1, Address.NONE, "node", ProcessIdentity.UNKNOWN);
-        Message attached = new Message.Attached("fair-1", node, index, state.snapshot().toJson());
+        Message attached =
+                new Message.Attached("fair-1", node, index, state.snapshot().toJson());
         assertThat(new MessageCodec().encode(1, attached).length).isLessThan(MessageCodec.MESSAGE_BYTES_MAX - 200_000);
         restoreFromBytes();
     }

@@ -67,9 +67,11 @@ class SecretMaximumTest {
                     body = new SaleWord(type, lot, 0, 0, "", List.of()).toBytes();
                 }
             }
-            byte[] outcome = state.apply(step * 1_000L, new CommandId(sender, 1, step), body).toJson();
+            byte[] outcome = state.apply(step * 1_000L, new CommandId(sender, 1, step), body)
+                    .toJson();
             shown.add(new String(outcome, UTF_8));
-            shown.add(SecretAmounts.inSnapshot(Outcome.of(state.snapshot().toJson()), CLERK).json());
+            shown.add(SecretAmounts.inSnapshot(Outcome.of(state.snapshot().toJson()), CLERK)
+                    .json());
         }
         shown.add(state.resultJson());
         return shown;

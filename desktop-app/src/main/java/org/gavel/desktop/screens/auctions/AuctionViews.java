@@ -102,9 +102,7 @@ final class AuctionViews {
                         bid.own() ? HistoryRow.YOU : bid.bidder(),
                         money.format(bid.amountCents()),
                         bid.accepted() && bid.amountCents() == row.priceCents(),
-                        bid.accepted()
-                                ? ""
-                                : bid.reason().isEmpty() ? "no reason given" : money.reformat(bid.reason()),
+                        bid.accepted() ? "" : bid.reason().isEmpty() ? "no reason given" : money.reformat(bid.reason()),
                         bid.origin()))
                 .toList());
     }

@@ -38,9 +38,7 @@ final class BidController {
     BidForm newForm() {
         int index = forms.size();
         BidForm form = new BidForm(
-                model,
-                () -> bid(offer -> send(forms.get(index), offer)),
-                yes -> answer(forms.get(index), yes));
+                model, () -> bid(offer -> send(forms.get(index), offer)), yes -> answer(forms.get(index), yes));
         form.onOtherName(name -> desk.feeds().switchBidder(name));
         forms.add(form);
         return form;
@@ -179,7 +177,12 @@ final class BidController {
     private void send(Offer offer) {
         String id = model.auctionId();
         AwaitedBids.Bid sent = new AwaitedBids.Bid(
-                id, model.group(), model.title(), offer.cents(), auctions.book(id).lastSeq(), auctions.money(id));
+                id,
+                model.group(),
+                model.title(),
+                offer.cents(),
+                auctions.book(id).lastSeq(),
+                auctions.money(id));
         request(id, offer)
                 .whenCompleteAsync(
                         (result, failure) -> {

@@ -115,7 +115,8 @@ final class Board extends HBox {
                 .toList();
         if (browser.arrange(
                 rows.size(), choice -> rows.stream().filter(choice::takes).count())) {
-            browser.showCards(matching.stream().map(row -> AuctionViews.item(row, photos)).toList(), selected);
+            browser.showCards(
+                    matching.stream().map(row -> AuctionViews.item(row, photos)).toList(), selected);
         } else {
             table.show(matching, selected);
         }

@@ -130,7 +130,11 @@ final class BoardRows {
                 sale == null
                         ? new AuctionRow.Terms("", "", MoneyFormat.PLAIN, true, null)
                         : new AuctionRow.Terms(
-                                "", "A " + sale.info().way() + " sale: " + sale.soldSummary(), sale.money(), true, null));
+                                "",
+                                "A " + sale.info().way() + " sale: " + sale.soldSummary(),
+                                sale.money(),
+                                true,
+                                null));
     }
 
     /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */

@@ -134,7 +134,8 @@ public final class BidFormModel {
 
     /** The amount of a maximum has a line of its own in the form. */
     private String acceptance() {
-        return "Your " + (offer.kind() == BidKind.MAXIMUM ? "maximum" : offer.phrase(standing.money())) + " was accepted";
+        return "Your " + (offer.kind() == BidKind.MAXIMUM ? "maximum" : offer.phrase(standing.money()))
+                + " was accepted";
     }
 
     private boolean isOwnMaximum(long cents) {
@@ -323,7 +324,9 @@ public final class BidFormModel {
     public void answered(BidResult result) {
         if (result.accepted()) {
             boolean outbid = !result.outcome().leader().isEmpty() && !result.winning();
-            become(outbid ? Phase.OUTBID : Phase.ACCEPTED, outbid ? offer.outbidAtOnce(standing.money()) : acceptance());
+            become(
+                    outbid ? Phase.OUTBID : Phase.ACCEPTED,
+                    outbid ? offer.outbidAtOnce(standing.money()) : acceptance());
             acceptedCents = result.seq() > 0 ? offer.cents() : -1;
             suggested = true;
         } else {

@@ -104,7 +104,8 @@ final class GuestPhone {
     private void showBlocked(String clause) {
         Node text = Labels.wrapping("Any maxima have ended. " + LedgerModel.sentence(clause));
         text.setId(BLOCKED_ID + "-text");
-        Overlay result = new Overlay(BLOCKED_ID, ReadingOrder.leftToRight(guest.label() + " is blocked"), text, WIDTH_EM);
+        Overlay result =
+                new Overlay(BLOCKED_ID, ReadingOrder.leftToRight(guest.label() + " is blocked"), text, WIDTH_EM);
         result.setDefault(result.addButton("Close", () -> {}));
         desk.overlays().show(result);
     }

@@ -145,7 +145,8 @@ public final class LedgerFiles {
     private void writePage(Path file, String html, List<String> notes) {
         write(file, target -> {
             ExportFile.writePage(target, html);
-            String more = notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
+            String more =
+                    notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
             return Notice.of("Saved", "Open " + target + " in a browser to print it." + more);
         });
     }

@@ -76,8 +76,8 @@ final class CodeCard extends HBox {
         text.setText(advice.text());
         command.setText(advice.command());
         Visibility.show(!advice.command().isEmpty(), command);
-        boolean trouble = status.links().map(WebLinks::isLoopback).orElse(false)
-                || status.state() == PhoneStatus.State.NO_ANSWER;
+        boolean trouble =
+                status.links().map(WebLinks::isLoopback).orElse(false) || status.state() == PhoneStatus.State.NO_ANSWER;
         callout.getStyleClass().setAll("advice", "callout", trouble ? "warning" : "plain");
     }
 }

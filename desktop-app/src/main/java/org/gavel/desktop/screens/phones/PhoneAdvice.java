@@ -19,8 +19,7 @@ record PhoneAdvice(String heading, String text, String command) {
                         "A simulated cluster exists only inside this app and serves no page. To try the page in a"
                                 + " browser, click the cluster's name in the header and start a demo cluster.",
                         "");
-            case REPLAY ->
-                new PhoneAdvice("Phones cannot join a recording", "Connect to a running cluster first.", "");
+            case REPLAY -> new PhoneAdvice("Phones cannot join a recording", "Connect to a running cluster first.", "");
             case SEARCHING ->
                 new PhoneAdvice(
                         "Looking for the bidding page", "Its address appears here as soon as a node answers.", "");

@@ -59,7 +59,8 @@ final class ClerkAnswers {
         List<PlacedBid> placed = result.outcome().placedBids();
         return placed.size() < 2 || result.winning()
                 ? ""
-                : ", outbid at once by a maximum. " + paddleLabel(sale, placed.get(1).paddle()) + " is winning at "
+                : ", outbid at once by a maximum. "
+                        + paddleLabel(sale, placed.get(1).paddle()) + " is winning at "
                         + sale.money().format(result.priceCents()) + ".";
     }
 

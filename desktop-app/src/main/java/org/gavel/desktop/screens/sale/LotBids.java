@@ -132,10 +132,11 @@ final class LotBids {
                             } else {
                                 form.failed(Failures.message(failure));
                             }
-                            if (form.isError() && (failure != null || !result.accepted()) && !chosen.equals(row.number())) {
+                            if (form.isError()
+                                    && (failure != null || !result.accepted())
+                                    && !chosen.equals(row.number())) {
                                 desk.notify(Notice.warning(
-                                        "Your " + offer.phrase(sale.money()) + " on " + row.name(),
-                                        form.message()));
+                                        "Your " + offer.phrase(sale.money()) + " on " + row.name(), form.message()));
                             }
                             changed.run();
                         },

@@ -24,10 +24,7 @@ final class LotViews {
         return new ItemView(
                 row.number(),
                 new ItemView.About(
-                        "Lot " + row.number(),
-                        lot.title(),
-                        Objects.requireNonNullElse(lot.description(), ""),
-                        photo),
+                        "Lot " + row.number(), lot.title(), Objects.requireNonNullElse(lot.description(), ""), photo),
                 new ItemView.Price(
                         priceCaption(lot),
                         sale.money().format(lot.priceCents()),

@@ -84,7 +84,8 @@ final class PictureLoader {
         status.setId(ID + "-status");
         progress.setMaxWidth(Double.MAX_VALUE);
         Visibility.show(false, problems);
-        Overlay overlay = new Overlay(ID, "Pictures for phones", new VBox(GAP_PX, status, progress, problems), WIDTH_EM);
+        Overlay overlay =
+                new Overlay(ID, "Pictures for phones", new VBox(GAP_PX, status, progress, problems), WIDTH_EM);
         stop = overlay.addButton("Stop", worker::interrupt);
         close = overlay.addButton("Continue in the background", () -> {});
         close.setId(Ids.no(ID));

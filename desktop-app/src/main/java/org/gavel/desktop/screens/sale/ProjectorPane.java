@@ -27,9 +27,7 @@ final class ProjectorPane extends VBox {
     private static final PseudoClass WITH_CODE = PseudoClass.getPseudoClass("with-code");
     private static final double PICTURE_SHARE = 0.42;
     private static final double PICTURE_SHARE_BESIDE_CODE = 0.27;
-    /**
-     * The side of the QR code as a share of the height. A phone scans a code from about ten times its width.
-     */
+    /** The side of the QR code as a share of the height. A phone scans a code from about ten times its width. */
     private static final double CODE_SHARE = 0.45;
 
     private static final double CODE_SHARE_BEFORE_START = 0.66;

@@ -203,7 +203,9 @@ public final class SaleForm extends VBox {
         lots.getItems().setAll(list == null ? List.of() : list.lots());
         lots.refresh(); // The currency may have changed.
         List<String> notes = new ArrayList<>(model.notes());
-        model.list().flatMap(usable -> usable.noteFor(draft.way())).ifPresent(note -> notes.add(LedgerModel.sentence(note)));
+        model.list()
+                .flatMap(usable -> usable.noteFor(draft.way()))
+                .ifPresent(note -> notes.add(LedgerModel.sentence(note)));
         preview.show(list == null ? "" : draft.summary(), notes);
         choose.getStyleClass().remove("accent");
         if (model.file() == null && list == null) {

@@ -14,11 +14,12 @@ class AutomaticBidsTest {
 
     /** Adds the event in which the user's maximum answers a guest's bid, which a web node has relayed. */
     private void defend(long seq, long guestCents, long priceCents) {
-        String json = """
+        String json =
+                """
                 {"type":"bid","result":"accepted","by":"%1$s","name":"noa","amountCents":%3$d,"priceCents":%4$d,\
                 "leader":"%2$s","leaderName":"mika","minimumCents":%5$d,"bids":3,"endsAtMs":60000,\
                 "outbid":"%1$s","outbidName":"noa","outbidCents":%3$d}"""
-                .formatted(Auctions.NOA, Auctions.ME, guestCents, priceCents, priceCents + 100);
+                        .formatted(Auctions.NOA, Auctions.ME, guestCents, priceCents, priceCents + 100);
         book.absorb(Auctions.event("lamp-1", seq, 2_000, json), 2_000);
     }
 

@@ -38,7 +38,9 @@ class SimulatedMaximumTest {
     @Test
     void shouldBeOutbidAtOnceThenHoldAMaximumAndBuyNow() {
         window = TestWindow.open(feed);
-        TestWindow.await("the manager answers", () -> window.window().view().get().market().list() != null);
+        TestWindow.await(
+                "the manager answers",
+                () -> window.window().view().get().market().list() != null);
         ask(world -> {
             world.runUntil(world::isSettled, 30_000);
             noa = world.newClient("noa").client();
@@ -74,7 +76,9 @@ class SimulatedMaximumTest {
     private <T> T ask(Function<World, CompletableFuture<T>> request) {
         CompletableFuture<CompletableFuture<T>> answer = new CompletableFuture<>();
         feed.stage(world -> answer.complete(request.apply(world)));
-        return answer.thenCompose(Function.identity()).orTimeout(60, TimeUnit.SECONDS).join();
+        return answer.thenCompose(Function.identity())
+                .orTimeout(60, TimeUnit.SECONDS)
+                .join();
     }
 
     private void send(String amount) {

@@ -27,7 +27,8 @@ class MaximumAndBuyNowTest {
 
     private void answer(String leader) {
         form.answered(new BidResult(
-                7, Outcome.of("{\"type\":\"bid\",\"result\":\"accepted\",\"by\":\"me\",\"leader\":\"" + leader + "\"}")));
+                7,
+                Outcome.of("{\"type\":\"bid\",\"result\":\"accepted\",\"by\":\"me\",\"leader\":\"" + leader + "\"}")));
     }
 
     @Test

@@ -36,7 +36,8 @@ class ClerkLineTest {
         assertThat(ClerkLine.read("#3 17 Max 200", sale("silent"), -1)).isEqualTo(SaleWord.maximum("3", 20_000, 17));
         assertThat(ClerkLine.read("17 Max", timed, 4_700)).isEqualTo(SaleWord.paddle(17, "Max"));
         assertThat(ClerkLine.read("17 Max Berger", sale("silent"), -1)).isEqualTo(SaleWord.paddle(17, "Max Berger"));
-        assertThatThrownBy(() -> ClerkLine.read("17 max 200", sale("silent"), -1)).hasMessageContaining("#12 17 max 200");
+        assertThatThrownBy(() -> ClerkLine.read("17 max 200", sale("silent"), -1))
+                .hasMessageContaining("#12 17 max 200");
         assertThatThrownBy(() -> ClerkLine.read("17 buy", timed, 4_700)).hasMessageContaining("cannot be bought now");
     }
 

@@ -100,7 +100,9 @@ class ProjectorCodeTest {
         sale.update(List.of(), SampleSale.waiting(way, 3, SampleSale.ME).open(1).info(), 0);
         TestWindow.run(() -> {
             pane = new ProjectorPane(new Pictures((saleId, lot) -> Photo.NONE));
-            String sheet = ProjectorPane.class.getResource("/org/gavel/desktop/screens/auctions/auctions.css").toExternalForm();
+            String sheet = ProjectorPane.class
+                    .getResource("/org/gavel/desktop/screens/auctions/auctions.css")
+                    .toExternalForm();
             Theme.apply(new Scene(pane, width, height), TestWindow.preferences().withDark(dark), 14, List.of(sheet));
             pane.getScene().snapshot(null); // This gives the pane its size.
         });

@@ -26,7 +26,8 @@ class ProjectorWindowTest {
         SampleSale lots = SampleSale.waiting("live", 3, SampleSale.ME);
         assertThat(see(lots.state("prepared")).title()).isEqualTo("Starting soon");
         ProjectorView open = see(lots.state("running").open(1).bid(1, SampleSale.NOA, 2_000));
-        assertThat(List.of(open.head(), open.title(), open.price(), open.paddle(), open.name(), open.call(), open.next()))
+        assertThat(List.of(
+                        open.head(), open.title(), open.price(), open.paddle(), open.name(), open.call(), open.next()))
                 .containsExactly("Lot 1", "Thing 1", "20.00", "Paddle 17", "noa", "", "Next: 2 · Thing 2");
         assertThat(see(lots.call(1, 1)).call()).isEqualTo("Going once");
         assertThat(see(lots.call(1, 2)).call()).isEqualTo("Going twice");

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Uploads pictures to web nodes and downloads them. A server is given as {@code http://host:port}. Calls block, and
- * may come from any thread.
+ * Uploads pictures to web nodes and downloads them. A server is given as {@code http://host:port}. Calls block, and may
+ * come from any thread.
  */
 public final class PictureClient {
     /** The value of {@code Cache-Control} that keeps a web node from asking the others (RFC 9111, 5.2.1.7). */
@@ -48,8 +48,9 @@ public final class PictureClient {
         if (large.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Picture.verify(id, Picture.of(small.get(), large.get()).bytes())
-                .orElseThrow(() -> new IOException("the picture does not match its ID")));
+        return Optional.of(
+                Picture.verify(id, Picture.of(small.get(), large.get()).bytes())
+                        .orElseThrow(() -> new IOException("the picture does not match its ID")));
     }
 
     /** Returns whether the server has stored the picture. */

@@ -24,7 +24,9 @@ record PictureMatches(Map<Path, List<String>> lotsByFile, List<String> problems)
         for (PictureTarget.Lot lot : target.lots()) {
             Optional<Path> file = folder.file(lot.number(), lot.photo());
             if (file.isPresent()) {
-                lotsByFile.computeIfAbsent(file.get(), first -> new ArrayList<>()).add(lot.number());
+                lotsByFile
+                        .computeIfAbsent(file.get(), first -> new ArrayList<>())
+                        .add(lot.number());
                 fileByNumber.put(PictureFolder.plainNumber(lot.number()), file.get());
             } else if (target.isItem()) {
                 problems.add("the folder has no picture named " + lot.photo() + "; give the file itself");

@@ -99,7 +99,8 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
     /** Says where printed codes lead, and what keeps them working. */
     public static String addressNote(WebLinks web) {
         return web.isLoopback()
-                ? "no phone can open " + web.url() + ", which works only on this machine; start the nodes with --bind lan"
+                ? "no phone can open " + web.url()
+                        + ", which works only on this machine; start the nodes with --bind lan"
                 : "printed codes lead to " + web.url() + ", so that machine must keep its address until the event";
     }
 }

@@ -58,8 +58,8 @@ public final class LotCards {
     /** Returns the document, with a QR code on each card for which the function gives a link. */
     static String html(String eventTitle, List<SaleInfo> sales, BiFunction<SaleInfo, LotInfo, String> links) {
         StringBuilder cards = new StringBuilder();
-        sales.forEach(sale ->
-                lots(sale).forEach(lot -> cards.append(card(eventTitle, sale, lot, links.apply(sale, lot)))));
+        sales.forEach(
+                sale -> lots(sale).forEach(lot -> cards.append(card(eventTitle, sale, lot, links.apply(sale, lot)))));
         return PrintedPage.html("Lot cards", STYLE, cards.toString());
     }
 

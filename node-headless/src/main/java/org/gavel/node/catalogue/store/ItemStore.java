@@ -78,8 +78,7 @@ public interface ItemStore {
     Status add(Item item, String owner) throws StoreException;
 
     /**
-     * Replaces the item with the same ID. Returns DONE, MISSING, CLAIMED, SOLD, NOT_OWNER, or why it cannot be
-     * stored.
+     * Replaces the item with the same ID. Returns DONE, MISSING, CLAIMED, SOLD, NOT_OWNER, or why it cannot be stored.
      *
      * @param requiredOwner the user who must own the item, or null if anybody's item may be changed
      */

@@ -113,7 +113,8 @@ final class StoredText {
     private String describeRelayed(JsonObject body) {
         String guest = text(body, "guest");
         if (body.has("refused")) {
-            return "refusal of a bid by " + names.getOrDefault(guest, guest) + ", from a phone: " + text(body, "refused");
+            return "refusal of a bid by " + names.getOrDefault(guest, guest) + ", from a phone: "
+                    + text(body, "refused");
         }
         String name = text(body, "name");
         String who = name.isEmpty() ? "paddle " + text(body, "paddle") : name;

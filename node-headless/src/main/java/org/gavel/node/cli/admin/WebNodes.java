@@ -44,6 +44,11 @@ record WebNodes(List<WebAddress> addresses, List<String> living) {
                 : Json.array(
                         addresses,
                         one -> Json.object(
-                                "url", one.url(), "uid", one.node().toString(), "reachable", living.contains(one.url())));
+                                "url",
+                                one.url(),
+                                "uid",
+                                one.node().toString(),
+                                "reachable",
+                                living.contains(one.url())));
     }
 }

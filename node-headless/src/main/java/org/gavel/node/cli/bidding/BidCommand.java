@@ -58,10 +58,13 @@ public final class BidCommand extends BidderCommand {
 
     @Option(
             names = {"--max", "--maximum"},
-            description = "make AMOUNT your secret maximum: Gavel bids for you, only as much as is needed to stay ahead")
+            description =
+                    "make AMOUNT your secret maximum: Gavel bids for you, only as much as is needed to stay ahead")
     boolean maximum;
 
-    @Option(names = "--buy-now", description = "buy at once at the buy-now price; with AMOUNT, only if that is the price")
+    @Option(
+            names = "--buy-now",
+            description = "buy at once at the buy-now price; with AMOUNT, only if that is the price")
     boolean buyNow;
 
     @Option(names = "--note", paramLabel = "TEXT", description = "a short note to store with the bid")
@@ -90,7 +93,8 @@ public final class BidCommand extends BidderCommand {
                     .ifPresent(caution -> Question.ask(context, caution.risk(), caution.question()));
         }
         BidResult result = InterruptNotice.during(
-                () -> AnswerWaiter.await(send(house, id, SaleWord.bid(kind, lot, cents, 0)), id, house, context.lines()),
+                () -> AnswerWaiter.await(
+                        send(house, id, SaleWord.bid(kind, lot, cents, 0)), id, house, context.lines()),
                 context.lines(),
                 () -> "it is not yet known whether your bid was accepted; 'join " + id + "' shows the outcome");
         BidReport report = new BidReport(auction, kind, cents, result);

@@ -104,7 +104,8 @@ public final class ListCommand extends PersonalCommand {
         JsonObject json = GSON.toJsonTree(list).getAsJsonObject();
         for (JsonElement element : json.getAsJsonArray("auctions")) {
             JsonObject auction = element.getAsJsonObject();
-            Json.add(auction, "maximumCents", maxima.get(auction.get("auctionId").getAsString()));
+            Json.add(
+                    auction, "maximumCents", maxima.get(auction.get("auctionId").getAsString()));
         }
         return json;
     }

@@ -55,7 +55,9 @@ final class AddItemCommand extends BidderCommand {
                 added,
                 "added " + added.id() + " from " + Money.format(added.startPriceCents()) + " in steps of "
                         + Money.format(added.incrementCents())
-                        + (added.buyNowCents() == null ? "" : ", or " + Money.format(added.buyNowCents()) + " to buy now")
+                        + (added.buyNowCents() == null
+                                ? ""
+                                : ", or " + Money.format(added.buyNowCents()) + " to buy now")
                         + "; 'start " + added.id() + "' auctions it");
         return ExitCode.DONE;
     }

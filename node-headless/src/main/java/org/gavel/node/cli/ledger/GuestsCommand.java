@@ -58,7 +58,10 @@ public final class GuestsCommand extends EntryCommand {
     @Option(names = "--import", paramLabel = "FILE", description = "a spreadsheet with paddles and names")
     Path file;
 
-    @Option(names = "--block", paramLabel = "PADDLE", description = "refuse this guest's bids by phone, and end the maxima")
+    @Option(
+            names = "--block",
+            paramLabel = "PADDLE",
+            description = "refuse this guest's bids by phone, and end the maxima")
     Integer block;
 
     @Option(names = "--unblock", paramLabel = "PADDLE", description = "let a blocked guest bid again")
@@ -99,7 +102,10 @@ public final class GuestsCommand extends EntryCommand {
     }
 
     private void changeAccess(AuctionHouse house) {
-        if (Stream.of(block, unblock, signOut, who, file).filter(Objects::nonNull).count() > 1) {
+        if (Stream.of(block, unblock, signOut, who, file)
+                        .filter(Objects::nonNull)
+                        .count()
+                > 1) {
             throw CliException.usage("--block, --unblock and --sign-out take one paddle and nothing else; "
                     + "run a command for each change");
         }
@@ -111,8 +117,10 @@ public final class GuestsCommand extends EntryCommand {
             throw CliException.usage("a paddle number must be 1 to " + SaleWord.PADDLE_MAX + ", not " + paddle);
         }
         await(signOut != null ? house.signOut(paddle) : house.block(paddle, block != null));
-        String name =
-                await(house.currentWebDirectory()).guest(paddle).map(WebGuest::name).orElse("");
+        String name = await(house.currentWebDirectory())
+                .guest(paddle)
+                .map(WebGuest::name)
+                .orElse("");
         String guest = "paddle " + paddle + (name.isEmpty() ? "" : " (" + name + ")");
         JsonObject json = Json.object("paddle", paddle, "name", name.isEmpty() ? null : name);
         if (signOut != null) {
@@ -122,8 +130,11 @@ public final class GuestsCommand extends EntryCommand {
         } else if (unblock != null) {
             out(Json.add(json, "blocked", false), guest + " can bid again");
         } else {
-            showBlocked(house, paddle, guest + " is blocked, and any maxima end; 'guests --unblock " + paddle
-                    + "' lifts the block", Json.add(json, "blocked", true));
+            showBlocked(
+                    house,
+                    paddle,
+                    guest + " is blocked, and any maxima end; 'guests --unblock " + paddle + "' lifts the block",
+                    Json.add(json, "blocked", true));
         }
     }
 
@@ -197,7 +208,8 @@ public final class GuestsCommand extends EntryCommand {
                                             .map(bill ->
                                                     bill.format(bill.totalCents()) + ", " + ResultWords.status(bill))
                                             .collect(Collectors.joining("; "))),
-                                    new Column<>("PHONE", guest -> ledger.isBlocked(guest) ? "blocked" : phone(guest, web))))
+                                    new Column<>(
+                                            "PHONE", guest -> ledger.isBlocked(guest) ? "blocked" : phone(guest, web))))
                     .forEach(this::out);
         }
         ledger.warnings().forEach(this::notice);

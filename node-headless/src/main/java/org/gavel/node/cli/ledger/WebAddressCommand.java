@@ -54,7 +54,10 @@ public final class WebAddressCommand extends PersonalCommand {
             description = "show a private code that signs in the guest with this paddle; only for clerks")
     Integer paddle;
 
-    @Option(names = "--save", paramLabel = "FILE", description = "save a 'Scan to bid' poster as an .html file to print")
+    @Option(
+            names = "--save",
+            paramLabel = "FILE",
+            description = "save a 'Scan to bid' poster as an .html file to print")
     Path poster;
 
     @Mixin
@@ -144,13 +147,20 @@ public final class WebAddressCommand extends PersonalCommand {
 
     private JsonObject toJson(String link, WebLinks links, List<String> living, SignIn signIn) {
         return Json.object(
-                "url", link,
-                "address", links.url(),
-                "addresses", Json.array(living, url -> url),
-                "joinCode", links.joinCode().isEmpty() ? null : links.joinCode(),
-                "paddle", paddle,
-                "name", signIn == null || signIn.name().isEmpty() ? null : signIn.name(),
-                "file", poster == null ? null : SystemText.name(poster));
+                "url",
+                link,
+                "address",
+                links.url(),
+                "addresses",
+                Json.array(living, url -> url),
+                "joinCode",
+                links.joinCode().isEmpty() ? null : links.joinCode(),
+                "paddle",
+                paddle,
+                "name",
+                signIn == null || signIn.name().isEmpty() ? null : signIn.name(),
+                "file",
+                poster == null ? null : SystemText.name(poster));
     }
 
     private void print(String link, WebLinks links, List<String> living, SignIn signIn) {

@@ -42,7 +42,8 @@ public final class Columns {
     public static List<String> aligned(List<List<String>> rows, int alwaysShown) {
         List<Integer> shown = IntStream.range(0, rows.get(0).size())
                 .filter(column -> column < alwaysShown
-                        || rows.stream().skip(1).anyMatch(row -> !row.get(column).isEmpty()))
+                        || rows.stream().skip(1).anyMatch(row -> !row.get(column)
+                                .isEmpty()))
                 .boxed()
                 .toList();
         return aligned(

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "sale",
-        description = "Shows all lots of a sale with their state, price, high bidder, buy-now price and your own maximum.",
+        description =
+                "Shows all lots of a sale with their state, price, high bidder, buy-now price and your own maximum.",
         footer = {
             "",
             "Examples:",

@@ -74,7 +74,12 @@ public final class RequestHandler {
             case LIST -> lists.onList(client, request);
             case ITEM_ADD, ITEM_EDIT, ITEM_REMOVE, ITEM_IMPORT -> items.onChange(kind, client, request);
             case STATUS -> reply(client, request, ReplyCode.OK, reporter.status());
-            case AUCTIONS -> reply(client, request, ReplyCode.OK, RecentAuctionLists.answer(current.ring().state(), reporter));
+            case AUCTIONS ->
+                reply(
+                        client,
+                        request,
+                        ReplyCode.OK,
+                        RecentAuctionLists.answer(current.ring().state(), reporter));
             case START -> start(client, request);
             case FORGET -> forget(client, request);
             case RELEASE -> release(client, request);

@@ -16,8 +16,8 @@ import org.gavel.protocol.wire.Message;
 
 /**
  * Checks commands in a secured cluster. Each client must use its own ID and name, and only operators and the clerks
- * whom they admitted may send a clerk's commands. Any other command is refused and never enters the log. In
- * any cluster, it also keeps the bids of blocked guests out.
+ * whom they admitted may send a clerk's commands. Any other command is refused and never enters the log. In any
+ * cluster, it also keeps the bids of blocked guests out.
  */
 final class AccessControl {
     private final NodeContext context;

@@ -34,6 +34,7 @@ final class BlockedMaximums {
                 .filter(holder ->
                         ring.web().guest(holder).filter(WebGuest::blocked).isPresent())
                 .map(holder -> new EndMaximums(holder).toBytes())
-                .forEach(command -> replica.log().propose(command, replica.clock().nowMs()));
+                .forEach(command ->
+                        replica.log().propose(command, replica.clock().nowMs()));
     }
 }

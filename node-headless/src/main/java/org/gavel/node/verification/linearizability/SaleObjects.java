@@ -49,7 +49,10 @@ final class SaleObjects {
 
     private void learnPaddle(Operation o) {
         boolean accepted = o.op().isBid() && o.isAnswered() && o.answer().accepted();
-        if (accepted && o.sale() != null && o.sale().paddle() > 0 && !o.sale().holder().isNobody()) {
+        if (accepted
+                && o.sale() != null
+                && o.sale().paddle() > 0
+                && !o.sale().holder().isNobody()) {
             paddles.put(o.sale().paddle(), o.sale().holder());
         }
     }

@@ -93,8 +93,8 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                 at.is(Phase.OPEN) && !at.paused() && !at.over() && (bid.op() == Op.BID || sale.way() != SaleWay.LIVE);
         Move move = open ? prices(at).apply(at.now(), bid.op().bidKind(), bid.client(), bid.amountCents()) : null;
         Answer answer = bid.answer();
-        boolean accepted =
-                move != null && (answer == null || answer.accepted() || !at.terms().hasSeller());
+        boolean accepted = move != null
+                && (answer == null || answer.accepted() || !at.terms().hasSeller());
         if (answer != null && answer.accepted() != accepted) {
             return null;
         }

@@ -59,9 +59,7 @@ public record ReferencePrices(long reserveCents, long buyNowCents, LongUnaryOper
             return new Move(lead(reply(cents, limit), at.bidder(), at.bids() + 2, at.maximumCents()), rival, cents);
         }
         long bids = at.bids() + (limit > at.priceCents() ? 2 : 1);
-        Lead lead = kind == BidKind.BID
-                ? lead(cents, rival, bids, 0)
-                : lead(reply(limit, cents), rival, bids, cents);
+        Lead lead = kind == BidKind.BID ? lead(cents, rival, bids, 0) : lead(reply(limit, cents), rival, bids, cents);
         return new Move(lead, at.bidder(), limit);
     }
 

@@ -80,14 +80,26 @@ final class Responses {
         json.addProperty("confirmAboveCents", status.confirmAboveCents());
         return Json.add(
                 json,
-                "reserveMet", status.reserveMet(),
-                "leaderName", status.leaderName(),
-                "buyNowCents", unlessZero(status.buyNowCents()));
+                "reserveMet",
+                status.reserveMet(),
+                "leaderName",
+                status.leaderName(),
+                "buyNowCents",
+                unlessZero(status.buyNowCents()));
     }
 
     static JsonObject bids(LotView lot) {
-        JsonArray bids = Json.array(lot.recentBids(), bid -> Json.object(
-                "name", bid.name(), "paddle", bid.paddle(), "amountCents", bid.amountCents(), "timeMs", bid.timeMs()));
+        JsonArray bids = Json.array(
+                lot.recentBids(),
+                bid -> Json.object(
+                        "name",
+                        bid.name(),
+                        "paddle",
+                        bid.paddle(),
+                        "amountCents",
+                        bid.amountCents(),
+                        "timeMs",
+                        bid.timeMs()));
         return Json.object("total", lot.status().bids(), "bids", bids);
     }
 
@@ -105,8 +117,10 @@ final class Responses {
     }
 
     static JsonObject account(Account account) {
-        JsonArray lots = Json.array(account.lots(), own -> Json.object(
-                "saleId", own.saleId(), "lot", own.lot(), "maximumCents", unlessZero(own.maximumCents())));
+        JsonArray lots = Json.array(
+                account.lots(),
+                own -> Json.object(
+                        "saleId", own.saleId(), "lot", own.lot(), "maximumCents", unlessZero(own.maximumCents())));
         return Json.object(
                 "paddle", account.paddle(),
                 "name", account.name(),

@@ -75,12 +75,14 @@ public final class WebApi {
 
     private Reply event() {
         EventView event = model.event();
-        return Reply.json(200, Json.object(
-                "version", page.version(),
-                "cluster", clusterName,
-                "instance", event.instance(),
-                "secured", credentials.isSecured(),
-                "connected", event.connected(),
-                "servers", Json.array(event.servers(), Function.identity())));
+        return Reply.json(
+                200,
+                Json.object(
+                        "version", page.version(),
+                        "cluster", clusterName,
+                        "instance", event.instance(),
+                        "secured", credentials.isSecured(),
+                        "connected", event.connected(),
+                        "servers", Json.array(event.servers(), Function.identity())));
     }
 }

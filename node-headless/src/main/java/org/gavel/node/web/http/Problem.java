@@ -45,17 +45,20 @@ public final class Problem extends RuntimeException {
     /** Describes an error that Jetty found before any route saw the request. */
     static Problem ofStatus(int status) {
         return switch (status) {
-            case 414 -> new Problem(
-                    status, "uri-too-long", "The URL is too long. Keep it below " + Limits.HEAD_BYTES + " bytes.");
-            case 431 -> new Problem(
-                    status,
-                    "headers-too-large",
-                    "The headers are too large. Send at most " + Limits.HEADERS + ", with less than "
-                            + Limits.HEAD_BYTES + " bytes in all.");
-            case 500 -> new Problem(
-                    status, "internal-error", "Something unexpected went wrong. The node's log has the details.");
-            case 503 -> new Problem(status, "unavailable", "This node is shutting down. Use another one.")
-                    .retryAfter(1);
+            case 414 ->
+                new Problem(
+                        status, "uri-too-long", "The URL is too long. Keep it below " + Limits.HEAD_BYTES + " bytes.");
+            case 431 ->
+                new Problem(
+                        status,
+                        "headers-too-large",
+                        "The headers are too large. Send at most " + Limits.HEADERS + ", with less than "
+                                + Limits.HEAD_BYTES + " bytes in all.");
+            case 500 ->
+                new Problem(
+                        status, "internal-error", "Something unexpected went wrong. The node's log has the details.");
+            case 503 ->
+                new Problem(status, "unavailable", "This node is shutting down. Use another one.").retryAfter(1);
             default -> new Problem(status, "bad-request", "The request is malformed. Send valid HTTP/1.1.");
         };
     }

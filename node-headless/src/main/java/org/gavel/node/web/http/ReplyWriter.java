@@ -55,7 +55,8 @@ final class ReplyWriter {
     void writeProblem(Problem problem, Response response, Callback done) {
         Reply reply = problem.reply();
         writeHead(reply, response).remove(HttpHeader.CONTENT_ENCODING);
-        response.write(true, ByteBuffer.wrap(((Reply.Text) reply.content()).body().plain()), done);
+        response.write(
+                true, ByteBuffer.wrap(((Reply.Text) reply.content()).body().plain()), done);
     }
 
     private static HttpFields.Mutable writeHead(Reply reply, Response response) {

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * Connects a method and a path to the code that answers it. A GET route also answers HEAD.
  *
- * @param pattern a path in which a segment such as <code>{id}</code> matches any one segment, and a last one
- *     such as <code>{file...}</code> matches the rest
+ * @param pattern a path in which a segment such as <code>{id}</code> matches any one segment, and a last one such as
+ *     <code>{file...}</code> matches the rest
  */
 public record Route(String method, String pattern, Endpoint endpoint) {
     /** Answers requests. It runs on one of a few threads, so it must not wait for the network. */

@@ -115,7 +115,10 @@ final class PictureStore {
     }
 
     private synchronized void removeIfDamaged(String id) throws IOException {
-        if (!has(id) || !Picture.of(read(id, PictureSize.SMALL), read(id, PictureSize.LARGE)).id().equals(id)) {
+        if (!has(id)
+                || !Picture.of(read(id, PictureSize.SMALL), read(id, PictureSize.LARGE))
+                        .id()
+                        .equals(id)) {
             remove(id);
         }
     }

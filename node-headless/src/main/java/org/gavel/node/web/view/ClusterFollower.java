@@ -210,16 +210,21 @@ final class ClusterFollower {
             directory.guest(uid).ifPresent(guest -> listeners.forEach(listener -> listener.onAccount(guest.paddle())));
         }
         List<Search> ended = searches.stream()
-                .filter(search -> sales.get(search.saleId()).filter(FollowedSale::isLoading).isEmpty())
+                .filter(search -> sales.get(search.saleId())
+                        .filter(FollowedSale::isLoading)
+                        .isEmpty())
                 .toList();
         ended.forEach(searches::remove);
-        ended.forEach(search -> search.found().complete(sales.get(search.saleId()).filter(sale -> sale.view() != null)));
+        ended.forEach(
+                search -> search.found().complete(sales.get(search.saleId()).filter(sale -> sale.view() != null)));
     }
 
     private void publishEvent() {
         loaded |= listed && !sales.isLoading();
         boolean connected = silence != null;
-        if (announced == directory && event.connected() == connected && event.instance().isEmpty() != loaded) {
+        if (announced == directory
+                && event.connected() == connected
+                && event.instance().isEmpty() != loaded) {
             return;
         }
         announced = directory;

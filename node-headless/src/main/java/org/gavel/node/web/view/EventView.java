@@ -6,7 +6,8 @@ import java.util.Set;
 /**
  * The cluster as a whole, as a web node sees it.
  *
- * @param instance a text that changes when the cluster is bootstrapped again; empty until this node has loaded the sales
+ * @param instance a text that changes when the cluster is bootstrapped again; empty until this node has loaded the
+ *     sales
  * @param connected whether this node hears the cluster
  * @param servers the addresses of the web nodes, such as {@code http://192.168.1.7:8080}, lowest address first
  * @param pictures the IDs of all pictures that the cluster names

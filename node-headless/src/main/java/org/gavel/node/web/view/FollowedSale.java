@@ -128,7 +128,8 @@ final class FollowedSale implements RelayListener {
 
     private void noteHighBidder(LotInfo lot) {
         Uid bidder = lot.leader() == null ? null : Uid.parseHex(lot.leader());
-        ownLots.setHighBidder(lot.lot(), bidder, lot.isOpen() && bidder != null ? relay.maximumOf(bidder, lot.lot()) : 0);
+        ownLots.setHighBidder(
+                lot.lot(), bidder, lot.isOpen() && bidder != null ? relay.maximumOf(bidder, lot.lot()) : 0);
     }
 
     /** Adds what the stored result of a single auction lacks: the title, and the paddle of a guest. */
@@ -138,7 +139,10 @@ final class FollowedSale implements RelayListener {
         }
         int paddle = lot.leader() == null
                 ? 0
-                : directory.guest(Uid.parseHex(lot.leader())).map(WebGuest::paddle).orElse(0);
+                : directory
+                        .guest(Uid.parseHex(lot.leader()))
+                        .map(WebGuest::paddle)
+                        .orElse(0);
         return new LotInfo(
                 lot.lot(),
                 listed.title(),

@@ -27,7 +27,8 @@ final class GuestBids {
                 known.lot(),
                 offer.cents());
         if (guest.blocked() && !sale.isRepeat(bid)) {
-            throw new GuestRefusal(GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());
+            throw new GuestRefusal(
+                    GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());
         }
         return sale.bid(bid).thenApply(answer -> answer(sale.ownLots(), bid, answer));
     }

@@ -31,7 +31,8 @@ final class LotTable {
         for (LotInfo lot : all) {
             LotView known = lots.find(lot.lot()).orElse(null);
             LotView view = view(lot, known, seq);
-            views.add(restored ? new LotView(lot.lot(), view.text(), view.status(), seq, seq, view.recentBids()) : view);
+            views.add(
+                    restored ? new LotView(lot.lot(), view.text(), view.status(), seq, seq, view.recentBids()) : view);
         }
         lots = LotViews.of(views);
     }
@@ -105,7 +106,9 @@ final class LotTable {
         if (known != null && undone >= 0) {
             known.recentBids().stream().skip(undone).forEach(bids::add);
         }
-        if (bids.isEmpty() || bids.get(0).paddle() != lot.paddle() || bids.get(0).amountCents() != lot.priceCents()) {
+        if (bids.isEmpty()
+                || bids.get(0).paddle() != lot.paddle()
+                || bids.get(0).amountCents() != lot.priceCents()) {
             return List.of(new LotView.Bid(lot.leaderName(), lot.paddle(), lot.priceCents(), 0));
         }
         return List.copyOf(bids.subList(0, Math.min(bids.size(), RECENT_BIDS_MAX)));

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.RandomAccess;
 
 /**
- * The lots of a sale, in order, as an immutable list. Successive versions share all blocks of lots that did not
- * change, so that neither replacing a lot nor comparing two versions visits the whole sale.
+ * The lots of a sale, in order, as an immutable list. Successive versions share all blocks of lots that did not change,
+ * so that neither replacing a lot nor comparing two versions visits the whole sale.
  */
 public final class LotViews extends AbstractList<LotView> implements RandomAccess {
     private static final int BLOCK = 32;

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * What a web node knows about its cluster, and what it does there for guests. Every method may be called from any
- * thread, and none blocks. Futures complete, and listeners run, on the client's thread, which they must not block.
- * A future fails with a {@link org.gavel.protocol.client.ClientException} if the cluster does not answer, and with a
+ * thread, and none blocks. Futures complete, and listeners run, on the client's thread, which they must not block. A
+ * future fails with a {@link org.gavel.protocol.client.ClientException} if the cluster does not answer, and with a
  * {@link GuestRefusal} if the request is refused permanently.
  */
 public interface WebModel {

@@ -30,10 +30,26 @@ class BuyNowColumnTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "Buy now", "Buy It Now Price", "BuyNow ($)", "Buy-now value", "BIN", "B.I.N.", "BIN price", "Buyout",
-                "Guaranteed bid", "Guaranteed Purchase Price", "Price (buy now)", "Sofortkauf", "Sofortkaufpreis",
-                "Sofort-Kaufen", "Prix d'achat immédiat", "Precio de compra inmediata", "Compralo subito",
-                "Direct kopen", "Köp nu", "Compra imediata"
+                "Buy now",
+                "Buy It Now Price",
+                "BuyNow ($)",
+                "Buy-now value",
+                "BIN",
+                "B.I.N.",
+                "BIN price",
+                "Buyout",
+                "Guaranteed bid",
+                "Guaranteed Purchase Price",
+                "Price (buy now)",
+                "Sofortkauf",
+                "Sofortkaufpreis",
+                "Sofort-Kaufen",
+                "Prix d'achat immédiat",
+                "Precio de compra inmediata",
+                "Compralo subito",
+                "Direct kopen",
+                "Köp nu",
+                "Compra imediata"
             })
     void shouldTellTheBuyNowPriceFromTheOtherAmounts(String header) throws Exception {
         Lot lot = read("Item,Value," + header + ",Estimate,Opening bid,Reserve~Kite,20,30,25,8,9")
@@ -56,9 +72,11 @@ class BuyNowColumnTest {
         assertThat(read("Item,Start,Bin~Kite,8,30").notes()).anyMatch(note -> note.contains("\"Bin=buy now\""));
         assertThat(read("Item,Start,Buy now?~Kite,8,yes~Drum,5,no~Hat,2,no").notes())
                 .anyMatch(note -> note.startsWith("'Buy now?' was left out"));
-        assertThat(read("Item,Start,Bin~Kite,$8,$30").lots().get(0).buyNowCents()).isEqualTo(3_000);
+        assertThat(read("Item,Start,Bin~Kite,$8,$30").lots().get(0).buyNowCents())
+                .isEqualTo(3_000);
         LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of("Bin", Meaning.BUY_NOW));
-        assertThat(LotsFile.read(file("list.csv", "Item,Start,Bin~Kite,8,30"), chosen).lots())
+        assertThat(LotsFile.read(file("list.csv", "Item,Start,Bin~Kite,8,30"), chosen)
+                        .lots())
                 .extracting(Lot::buyNowCents)
                 .containsExactly(3_000L);
     }
@@ -86,10 +104,12 @@ class BuyNowColumnTest {
     void shouldGiveItemsTheirBuyNowPrices() throws Exception {
         String item = "[{\"id\":\"kite\",\"title\":\"Kite\",\"startPriceCents\":800,\"incrementCents\":100,";
 
-        assertThat(ItemsFile.read(file("list.csv", "Item,Buy now~Kite,30~Pin,0.10")).items())
+        assertThat(ItemsFile.read(file("list.csv", "Item,Buy now~Kite,30~Pin,0.10"))
+                        .items())
                 .extracting(Item::buyNowCents)
                 .containsExactly(3_000L, 10L);
-        assertThat(ItemsFile.read(file("items.json", item + "\"buyNowCents\":3000}]")).items())
+        assertThat(ItemsFile.read(file("items.json", item + "\"buyNowCents\":3000}]"))
+                        .items())
                 .extracting(Item::buyNowCents)
                 .containsExactly(3_000L);
         assertThatThrownBy(() -> ItemsFile.read(file("items.json", item + "\"buyItNow\":30}]")))

@@ -40,7 +40,10 @@ class PictureFolderTest {
         "9,,._9.jpg|9.txt|19.jpg|IMG_9.jpg,"
     })
     void shouldFindALotsFile(String lot, String photo, String names, String expected) throws IOException {
-        assertThat(folder(names.split("\\|")).file(lot, photo).map(PictureFolder::nameOf).orElse(null))
+        assertThat(folder(names.split("\\|"))
+                        .file(lot, photo)
+                        .map(PictureFolder::nameOf)
+                        .orElse(null))
                 .isEqualTo(expected);
     }
 
@@ -65,7 +68,9 @@ class PictureFolderTest {
         assertThat(matches.problems())
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("lot 4: the list names 'vase.jpg', which is not in"),
-                        line -> assertThat(line).startsWith("1 back.jpg: not used").endsWith("lot 1 has 1.jpg"),
+                        line -> assertThat(line)
+                                .startsWith("1 back.jpg: not used")
+                                .endsWith("lot 1 has 1.jpg"),
                         line -> assertThat(line).startsWith("IMG_7.jpg: no lot matches this name; rename it"));
     }
 }

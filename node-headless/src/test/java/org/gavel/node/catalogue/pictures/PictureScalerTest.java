@@ -87,8 +87,16 @@ class PictureScalerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1,RGBK,96", "2,GRKB,96", "3,KBGR,96", "4,BKRG,96", "5,RBGK,64", "6,BRKG,64", "7,KGBR,64", "8,GKRB,64",
-        "0,RGBK,96", "99,RGBK,96"
+        "1,RGBK,96",
+        "2,GRKB,96",
+        "3,KBGR,96",
+        "4,BKRG,96",
+        "5,RBGK,64",
+        "6,BRKG,64",
+        "7,KGBR,64",
+        "8,GKRB,64",
+        "0,RGBK,96",
+        "99,RGBK,96"
     })
     void shouldTurnAPhotoUpright(int orientation, String expected, int width) throws Exception {
         BufferedImage large = large(withExif(encode(quarters(96, 64), "jpeg"), orientation));

@@ -92,7 +92,8 @@ class LogSecretsTest {
 
     @Test
     void shouldRemoveSecretsFromEveryDepthOfASnapshot() {
-        String guest = new WebGuest(GUEST, 501, "Zoë", false, List.of(HASH)).toJson().toString();
+        String guest =
+                new WebGuest(GUEST, 501, "Zoë", false, List.of(HASH)).toJson().toString();
         String snapshot = "{\"maximumCents\":73519,\"relayed\":\"AQID\",\"web\":{\"guests\":[" + guest + "]},"
                 + "\"sale\":{\"lots\":[{\"priceCents\":500,\"earlier\":[{\"maximumCents\":73519}]}]}}";
 
@@ -114,7 +115,8 @@ class LogSecretsTest {
         long checksum = 0;
         for (byte[] body : bodies) {
             long index = entries.size() + 1;
-            LogEntry entry = LogEntry.create(checksum, 3, index, 0, LogEntry.Kind.COMMAND, client, 1, index, index, body);
+            LogEntry entry =
+                    LogEntry.create(checksum, 3, index, 0, LogEntry.Kind.COMMAND, client, 1, index, index, body);
             checksum = entry.checksum();
             entries.add(entry.bytes());
         }

@@ -143,7 +143,8 @@ class MaximumCommandsTest {
     @Test
     void shouldChangeBuyNowPricesWithAListThatHasNoLotNumbers() throws IOException {
         sell("silent");
-        Files.writeString(folder.resolve("late.csv"), "title,start price,step,Sofortkauf\nSofa,100,10,400\nKite,8,1,\n");
+        Files.writeString(
+                folder.resolve("late.csv"), "title,start price,step,Sofortkauf\nSofa,100,10,400\nKite,8,1,\n");
 
         assertThat(terminal.run("lots @late.csv")).contains("BUY NOW", "400.00", "Sofortkauf = buy now");
         assertThat(terminal.run("sell @late.csv --into eve-1 --as clara"))
@@ -181,13 +182,10 @@ class MaximumCommandsTest {
 
     /** Runs the commands that read the event, and then these, as a rival and as the clerk, in both formats. */
     private void assertSecret(String... more) {
-        for (List<String> reads :
-                List.of(List.of("list", "status", "results", "ledger", "guests"), List.of(more))) {
+        for (List<String> reads : List.of(List.of("list", "status", "results", "ledger", "guests"), List.of(more))) {
             for (String read : reads) {
                 for (String how : List.of(" --as bo --json", " --as bo", " --as clara --json", " --as clara")) {
-                    assertThat(terminal.run(read + how))
-                            .as(read + how)
-                            .doesNotContainPattern(SECRET);
+                    assertThat(terminal.run(read + how)).as(read + how).doesNotContainPattern(SECRET);
                 }
             }
         }

@@ -112,7 +112,8 @@ class PhoneCommandsTest {
     void shouldDrawACodeThatScansWithAndWithoutColours() throws IOException {
         String link = serve() + "/#sale=eve-1&lot=1";
 
-        assertThat(QrScanner.inTerminal(terminal.run("web-address eve-1/1"), false)).isEqualTo(link);
+        assertThat(QrScanner.inTerminal(terminal.run("web-address eve-1/1"), false))
+                .isEqualTo(link);
         terminal.program.interactive = true;
         terminal.program.environment = Map.of("GAVEL_CONFIG", "none", "TERM", "xterm-256color");
         String blackOnWhite = terminal.run("web-address eve-1/1");
@@ -129,7 +130,9 @@ class PhoneCommandsTest {
         assertThat(terminal.run("cards --lots @lots.html --paddles @paddles.html --numbers 47..48"))
                 .contains("2 lot cards with 2 QR codes", "delete the file after printing");
         assertThat(codesIn("lots.html")).containsExactly(url + "/#sale=eve-1&lot=1", url + "/#sale=eve-1&lot=2%20A");
-        assertThat(codesIn("paddles.html")).map(link -> paddleOf(link).orElse(0)).containsExactly(47, 48);
+        assertThat(codesIn("paddles.html"))
+                .map(link -> paddleOf(link).orElse(0))
+                .containsExactly(47, 48);
         assertThat(terminal.run("cards --paddles @paddles.html --numbers 500..501"))
                 .contains("2 paddle cards with 1 QR code;", "has no code: 501");
         assertThat(terminal.run("cards --paddles @paddles.html --no-codes")).doesNotContain("QR");
@@ -142,10 +145,10 @@ class PhoneCommandsTest {
 
         terminal.run("web-address --save @poster.html");
         assertThat(codesIn("poster.html")).containsExactly(url + "/");
-        assertThat(terminal.run(2, "web-address --save @poster.html --paddle 47")).contains("a poster is public");
+        assertThat(terminal.run(2, "web-address --save @poster.html --paddle 47"))
+                .contains("a poster is public");
         assertThat(terminal.run(2, "web-address --save @poster.pdf")).contains("must end in .html");
-        assertThat(ScanPoster.html("<i>Gala", url, url, "K7PQ2"))
-                .contains("&lt;i&gt;Gala", "join code", "K7PQ2");
+        assertThat(ScanPoster.html("<i>Gala", url, url, "K7PQ2")).contains("&lt;i&gt;Gala", "join code", "K7PQ2");
     }
 
     @Test

@@ -84,7 +84,8 @@ class PicturesCommandTest {
 
     private int servedWidth(PictureNode node, String subject, String lot) throws IOException {
         var picture = new PictureClient().download(node.url(), recorded(subject).get(lot));
-        return TestPictures.decode(picture.orElseThrow().jpeg(PictureSize.LARGE)).getWidth();
+        return TestPictures.decode(picture.orElseThrow().jpeg(PictureSize.LARGE))
+                .getWidth();
     }
 
     @Test

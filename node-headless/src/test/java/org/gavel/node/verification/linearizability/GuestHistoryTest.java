@@ -70,8 +70,8 @@ class GuestHistoryTest {
 
     private void clerk(SaleWord command) {
         Call call = recorder.invoke(SALE, CLERK, command);
-        byte[] outcome = sale.apply(0, new CommandId(CLERK, 1, ++seq), command.toBytes())
-                .toJson();
+        byte[] outcome =
+                sale.apply(0, new CommandId(CLERK, 1, ++seq), command.toBytes()).toJson();
         recorder.answered(call, new BidResult(seq, Outcome.of(outcome)));
     }
 
@@ -230,7 +230,8 @@ class GuestHistoryTest {
                         .uid();
                 String lot = "" + (1 + i % 3);
                 BidKind kind = i == 2 ? BidKind.BUY_NOW : BidKind.values()[random.nextInt(2)];
-                String field = List.of("amountCents", "maximumCents", "buyNowCents").get(kind.ordinal());
+                String field =
+                        List.of("amountCents", "maximumCents", "buyNowCents").get(kind.ordinal());
                 long cents = i == 2 ? 90_00 : i * 1_00 + random.nextInt(15_00) + 1;
                 GuestHistory.Bid bid = history.begin(saleId, lot, guest, kind, cents);
                 for (int node = 0; node < 2; node++) {
@@ -242,7 +243,8 @@ class GuestHistoryTest {
                 }
             }
             await(clerk.say(saleId, SaleWord.closeLots("")));
-            WebCluster.until("the sale ends", () -> await(clerk.sale(saleId)).state().equals("finished"));
+            WebCluster.until(
+                    "the sale ends", () -> await(clerk.sale(saleId)).state().equals("finished"));
             history.results(await(clerk.sale(saleId)), CLERK);
         }
         AuctionVerdict verdict = check().get(0);

@@ -260,7 +260,9 @@ class MaximumBidPropertyTest {
         }
 
         private Standing standing() {
-            return lot.isEmpty() ? rules.standing() : rules.lot(lot).orElseThrow().standing();
+            return lot.isEmpty()
+                    ? rules.standing()
+                    : rules.lot(lot).orElseThrow().standing();
         }
 
         private String actual() {

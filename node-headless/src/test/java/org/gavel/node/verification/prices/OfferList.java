@@ -69,7 +69,9 @@ record OfferList(long startCents, long reserveCents, long buyNowCents, LongUnary
     }
 
     Uid winner() {
-        return offers.isEmpty() ? Uid.NOBODY : isBought() ? last().bidder : ranking().get(0);
+        return offers.isEmpty()
+                ? Uid.NOBODY
+                : isBought() ? last().bidder : ranking().get(0);
     }
 
     /** Returns the most that was ever needed to be winning. */

@@ -46,7 +46,8 @@ final class FakeModel implements WebModel {
 
     static SaleView sale(String saleId, long seq, LotViews lots) {
         SaleView.Clock clock = new SaleView.Clock(0, true, 0);
-        return new SaleView(saleId, "Evening", "silent", "running", seq, clock, true, 0, "EUR", 2, true, LIST_SEQ, lots);
+        return new SaleView(
+                saleId, "Evening", "silent", "running", seq, clock, true, 0, "EUR", 2, true, LIST_SEQ, lots);
     }
 
     static LotView lot(String number, long priceCents, long seq) {

@@ -63,9 +63,13 @@ class GuestRoutesTest {
                 "{\"amountCents\":" + "[".repeat(1_000))) {
             assertThat(server.guest.bid(SALE, "1", body).problem()).as(body).isEqualTo("400 bad-request");
         }
-        assertThat(server.guest.post(API + "/sales/" + SALE + "/lots/1/bids", "{\"amountCents\":5}").problem())
+        assertThat(server.guest
+                        .post(API + "/sales/" + SALE + "/lots/1/bids", "{\"amountCents\":5}")
+                        .problem())
                 .isEqualTo("400 key-required");
-        server.guest.bid(SALE, "1", "{\"amountCents\":null,\"maximumCents\":9000000000000000}").ok();
+        server.guest
+                .bid(SALE, "1", "{\"amountCents\":null,\"maximumCents\":9000000000000000}")
+                .ok();
 
         assertThat(server.model.offers).containsExactly(new Offer(Offer.Kind.MAXIMUM, 9_000_000_000_000_000L));
     }
@@ -79,7 +83,9 @@ class GuestRoutesTest {
                 .isEqualTo("The name is empty; give it 1 to 40 visible characters.");
         assertThat(server.stranger.post(API + "/bidders", "{\"name\":7}").problem())
                 .isEqualTo("400 bad-request");
-        assertThat(server.stranger.post(API + "/bidders", "{\"name\":\"A\",\"token\":\"1234\"}").text())
+        assertThat(server.stranger
+                        .post(API + "/bidders", "{\"name\":\"A\",\"token\":\"1234\"}")
+                        .text())
                 .contains("32 random bytes");
     }
 
@@ -89,7 +95,9 @@ class GuestRoutesTest {
         LotViews lots = LotViews.of(List.of(FakeModel.lot("1/2 +%\\é;", 1, 1)));
         server.model.sales = List.of(FakeModel.sale(SALE, 1, lots));
 
-        assertThat(server.guest.get(API + "/sales/" + SALE + "/lots/1%2F2%20+%25%5C%C3%A9%3B/bids").status())
+        assertThat(server.guest
+                        .get(API + "/sales/" + SALE + "/lots/1%2F2%20+%25%5C%C3%A9%3B/bids")
+                        .status())
                 .isEqualTo(200);
     }
 
@@ -98,22 +106,28 @@ class GuestRoutesTest {
         server = new ApiServer(JOIN_CODE, Limits.STANDARD);
         Phone stranger = server.stranger;
 
-        assertThat(stranger.get(API + "/event").text()).contains("\"secured\":true").doesNotContain(JOIN_CODE);
+        assertThat(stranger.get(API + "/event").text())
+                .contains("\"secured\":true")
+                .doesNotContain(JOIN_CODE);
         assertThat(stranger.get(API + "/sales").problem()).isEqualTo("401 join-code-required");
-        assertThat(stranger.with("Gavel-Join-Code", "7H2K9QX4MC").get(API + "/sales").problem())
+        assertThat(stranger.with("Gavel-Join-Code", "7H2K9QX4MC")
+                        .get(API + "/sales")
+                        .problem())
                 .isEqualTo("401 wrong-join-code");
         assertThat(stranger.with("Gavel-Join-Code", JOIN_CODE).get(API + "/me").problem())
                 .isEqualTo("401 token-required");
         assertThat(server.guest.post(API + "/bidders", NAME).problem()).isEqualTo("401 join-code-required");
         server.guest.get(API + "/sales").ok();
-        stranger.post(API + "/bidders", "{\"name\":\"Anna\",\"joinCode\":\"" + JOIN_CODE + "\"}").ok();
+        stranger.post(API + "/bidders", "{\"name\":\"Anna\",\"joinCode\":\"" + JOIN_CODE + "\"}")
+                .ok();
     }
 
     @Test
     void shouldLimitGuessesWithoutLockingOutAGuestAtTheSameAddress() throws Exception {
         server = new ApiServer(JOIN_CODE, ApiServer.TIGHT);
 
-        assertThat(untilLimited(() -> server.stranger.with("Gavel-Join-Code", "WRONG").get(API + "/sales")))
+        assertThat(untilLimited(
+                        () -> server.stranger.with("Gavel-Join-Code", "WRONG").get(API + "/sales")))
                 .isEqualTo("429 too-many-attempts");
         assertThat(untilLimited(() -> server.stranger.withToken("wrong").get(API + "/me")))
                 .isEqualTo("429 too-many-attempts");

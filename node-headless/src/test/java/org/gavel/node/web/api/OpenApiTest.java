@@ -81,7 +81,8 @@ class OpenApiTest {
 
     @Test
     void shouldDescribeExactlyTheServersRoutes() {
-        assertThat(server.routes.stream().map(route -> route.method() + " " + route.pattern().replace("...", "")))
+        assertThat(server.routes.stream()
+                        .map(route -> route.method() + " " + route.pattern().replace("...", "")))
                 .containsExactlyInAnyOrderElementsOf(OpenApi.operations().keySet());
     }
 

@@ -34,7 +34,9 @@ class PageFilesTest {
             assertThat(index.header("Cache-Control")).isEqualTo("max-age=86400");
             assertThat(index.header("Content-Security-Policy")).startsWith("default-src 'none'; script-src 'self';");
             for (String name : page.names()) {
-                assertThat(server.stranger.get("/assets/" + page.version() + "/" + name).header("Cache-Control"))
+                assertThat(server.stranger
+                                .get("/assets/" + page.version() + "/" + name)
+                                .header("Cache-Control"))
                         .contains("immutable");
                 assertThat(server.stranger.get("/assets/older/" + name).header("Cache-Control"))
                         .isEqualTo("no-store");

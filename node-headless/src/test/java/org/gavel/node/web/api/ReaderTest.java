@@ -41,8 +41,8 @@ class ReaderTest {
             if (!name.equals("sale")) {
                 return name;
             }
-            JsonObject sale =
-                    JsonParser.parseString(lines.get(2).replaceFirst("data: ", "")).getAsJsonObject();
+            JsonObject sale = JsonParser.parseString(lines.get(2).replaceFirst("data: ", ""))
+                    .getAsJsonObject();
             String lots = sale.getAsJsonArray("lots").asList().stream()
                     .map(lot -> lot.getAsJsonObject())
                     .map(lot -> " " + lot.get("lot").getAsString() + (lot.has("title") ? "*" : ""))
@@ -123,11 +123,16 @@ class ReaderTest {
         model.raise(0, "1", 20_00);
         model.raise(0, "3", 20_00);
         Map<Long, String> expected = Map.of(
-                LIST_SEQ - 1, "evening-1 whole 1* 2* 3*",
-                LIST_SEQ, "evening-1 1 3",
-                LIST_SEQ + 1, "evening-1 3",
-                LIST_SEQ + 2, "evening-1",
-                LIST_SEQ + 3, "evening-1 whole 1* 2* 3*");
+                LIST_SEQ - 1,
+                "evening-1 whole 1* 2* 3*",
+                LIST_SEQ,
+                "evening-1 1 3",
+                LIST_SEQ + 1,
+                "evening-1 3",
+                LIST_SEQ + 2,
+                "evening-1",
+                LIST_SEQ + 3,
+                "evening-1 whole 1* 2* 3*");
 
         expected.forEach((seq, event) -> {
             round(reader(sink, SALE, Map.of(SALE, seq)));
@@ -176,7 +181,8 @@ class ReaderTest {
         Sink resumed = new Sink();
         Reader late = reader(resumed, SALE, Map.of(SALE, LIST_SEQ));
 
-        assertThat(round(reader(new Sink(), SALE, Map.of()), late, reader(fresh, SALE, Map.of()), live).hasPutOff())
+        assertThat(round(reader(new Sink(), SALE, Map.of()), late, reader(fresh, SALE, Map.of()), live)
+                        .hasPutOff())
                 .isTrue();
         assertThat(sink.take()).containsExactly("evening-1 2");
         assertThat(fresh.take()).hasSize(3);

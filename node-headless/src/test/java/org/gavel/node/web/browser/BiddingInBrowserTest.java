@@ -156,7 +156,8 @@ class BiddingInBrowserTest extends SharedSale {
         venue.cluster.command(sale, SaleWord.paddle(23, "Ines"));
         venue.cluster.command(sale, SaleWord.bid(lot, 30_00, 23));
         venue.cluster.command(sale, SaleWord.closeLots(lot));
-        String token = await(venue.cluster.clerk().addTokens(List.of(23))).get(0).token();
+        String token =
+                await(venue.cluster.clerk().addTokens(List.of(23))).get(0).token();
         page.open(links().signIn(token));
 
         page.awaitAnnounced("You are bidding as paddle 23");
@@ -196,7 +197,11 @@ class BiddingInBrowserTest extends SharedSale {
         String name = "<img src=x onerror=alert(1)>";
         String description = "</p><script>alert(2)</script> &amp; {{version}}";
         addLot("<svg onload=alert(3)>\"'&lt;", description, "<b style=color:red>Shop</b>");
-        venue.cluster.phone(1).checkIn("<i>Eve</i>").bid(sale, lot, "amountCents", 10_00).ok();
+        venue.cluster
+                .phone(1)
+                .checkIn("<i>Eve</i>")
+                .bid(sale, lot, "amountCents", 10_00)
+                .ok();
         arriveAtLot(name);
         page.awaitAnnounced("Welcome, " + name);
         page.awaitIn("article", title, description, "From <b style=color:red>Shop</b>", "<i>Eve</i>");

@@ -28,7 +28,8 @@ final class Chromium implements AutoCloseable {
     private static final File BROWSER = new File("/usr/bin/chromium");
     private static final File DRIVER = new File("/usr/bin/chromedriver");
     /** Keeps what a screen reader is told. The page removes it after a few seconds, and a test may be slower. */
-    private static final String KEEP_ANNOUNCEMENTS = """
+    private static final String KEEP_ANNOUNCEMENTS =
+            """
             window.announced = [];
             new MutationObserver((changes) => changes
                 .filter((change) => change.target.ariaLive)
@@ -70,7 +71,8 @@ final class Chromium implements AutoCloseable {
                 "--force-renderer-accessibility",
                 "--enable-blink-features=ComputedAccessibilityInfo");
         options.setExperimentalOption(
-                "mobileEmulation", Map.of("deviceMetrics", Map.of("width", device.width(), "height", device.height(), "pixelRatio", 1)));
+                "mobileEmulation",
+                Map.of("deviceMetrics", Map.of("width", device.width(), "height", device.height(), "pixelRatio", 1)));
         options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
         options.setPageLoadTimeout(Duration.ofMillis(WebCluster.PATIENCE_MS));
         ChromeDriverService service = new ChromeDriverService.Builder()
@@ -80,7 +82,9 @@ final class Chromium implements AutoCloseable {
                 .build();
         // The class ChromeDriver needs Selenium Manager, which downloads browsers and is left out of the build.
         AddHasCdp cdp = new AddHasCdp();
-        driver = new RemoteWebDriver(new ChromiumDriverCommandExecutor(service, cdp.getAdditionalCommands(), ClientConfig.defaultConfig()), options);
+        driver = new RemoteWebDriver(
+                new ChromiumDriverCommandExecutor(service, cdp.getAdditionalCommands(), ClientConfig.defaultConfig()),
+                options);
         devTools = cdp.getImplementation(options, new RemoteExecuteMethod(driver));
     }
 

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class LayoutInBrowserTest {
     /** A phone widens its viewport to fit what overflows, so the limit is not read from the window. */
-    private static final String OVERFLOWING = """
+    private static final String OVERFLOWING =
+            """
             const width = arguments[0];
             const sticksOut = (one) => {
               const box = one.getBoundingClientRect();

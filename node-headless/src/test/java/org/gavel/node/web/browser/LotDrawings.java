@@ -22,7 +22,8 @@ final class LotDrawings {
     private static final int BLUE = 0x4f86b8;
     private static final int CREAM = 0xfffaf0;
 
-    private final BufferedImage image = new BufferedImage((400 + 2 * MARGIN) * SCALE, 300 * SCALE, BufferedImage.TYPE_INT_RGB);
+    private final BufferedImage image =
+            new BufferedImage((400 + 2 * MARGIN) * SCALE, 300 * SCALE, BufferedImage.TYPE_INT_RGB);
     private final Graphics2D canvas = image.createGraphics();
 
     private LotDrawings() {

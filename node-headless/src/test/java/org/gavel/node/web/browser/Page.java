@@ -16,7 +16,8 @@ import org.openqa.selenium.remote.RemoteWebDriver;
  */
 final class Page {
     /** Computing a role takes milliseconds, so only the elements that can have the role are asked. */
-    private static final String FIND = """
+    private static final String FIND =
+            """
             const [role, name] = arguments;
             const matches = (text) => name.endsWith("*") ? text.startsWith(name.slice(0, -1)) : text === name;
             const tags = { link: "a", heading: "h1, h2", textbox: "input", searchbox: "input", region: "section" };
@@ -90,7 +91,10 @@ final class Page {
 
     /** Returns the visible text as one line. */
     String text() {
-        return oneLine((String) script("""
+        return oneLine(
+                (String)
+                        script(
+                                """
                 return [...document.body.children].filter((one) => one.checkVisibility() && !one.ariaLive)
                   .map((one) => one.innerText).join(" ");
                 """));

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Writes the manual's picture of the page, or all its states. It is not part of the build: run {@code .ci/pictures}. */
+/**
+ * Writes the manual's picture of the page, or all its states. It is not part of the build: run {@code .ci/pictures}.
+ */
 class PagePictures {
     private static final String REVIEW = "gavel.review";
     private static final List<String> MANUAL_STATES = List.of("list", "outbid", "bill");
@@ -30,7 +32,8 @@ class PagePictures {
     private static final int HEIGHT = Device.USUAL.height();
     private static final int MARGIN = 32;
     private static final int CORNER = 44;
-    private static final String PICTURES_ARE_SHOWN = """
+    private static final String PICTURES_ARE_SHOWN =
+            """
             const inSight = (one) => one.checkVisibility() && one.getBoundingClientRect().top < innerHeight;
             return [...document.images].filter(inSight).every((one) => one.naturalWidth > 0);
             """;
@@ -89,9 +92,7 @@ class PagePictures {
 
     private static BufferedImage sideBySide(List<byte[]> screens) throws IOException {
         BufferedImage all = new BufferedImage(
-                MARGIN + screens.size() * (WIDTH + MARGIN),
-                HEIGHT + 2 * MARGIN,
-                BufferedImage.TYPE_INT_RGB);
+                MARGIN + screens.size() * (WIDTH + MARGIN), HEIGHT + 2 * MARGIN, BufferedImage.TYPE_INT_RGB);
         Graphics2D canvas = all.createGraphics();
         canvas.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
         canvas.setColor(new Color(0xeaeef2));

@@ -87,7 +87,10 @@ final class PageTour {
     private void arrive(Path folder) throws Exception {
         page.tap("Look at the lots first");
         at("no-lots", "There are no lots yet.");
-        start("School fundraiser", new SaleTerms(SaleWay.SILENT, 20 * MINUTE_MS, MINUTE_MS, 0, 100, "€", Steps.USUAL), LOTS);
+        start(
+                "School fundraiser",
+                new SaleTerms(SaleWay.SILENT, 20 * MINUTE_MS, MINUTE_MS, 0, 100, "€", Steps.USUAL),
+                LOTS);
         // An open page hears of a picture just before its upload, and asks again later.
         venue.expectStatus(404, "/pictures");
         LotDrawings.write(folder);
@@ -190,8 +193,8 @@ final class PageTour {
 
     private void meetLongTexts() throws Exception {
         String title = LONG_WORD + " with its original box, papers and a letter from the captain";
-        command(SaleWord.lots(List.of(
-                new SaleLot("123456789abc", title, LONG_WORD.repeat(3), 1_234_567_89, 0, 0, LONG_WORD, "", 9_876_543_21))));
+        command(SaleWord.lots(List.of(new SaleLot(
+                "123456789abc", title, LONG_WORD.repeat(3), 1_234_567_89, 0, 0, LONG_WORD, "", 9_876_543_21))));
         goTo("123456789abc");
         page.tap("Buy now*");
         at("long-question", "This ends the bidding at once.");
@@ -256,9 +259,12 @@ final class PageTour {
     }
 
     private void attendLiveSale() throws Exception {
-        start("Grand finale", new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL), List.of(
-                new SaleLot("1", "Dinner for two", "", 60_00, 5_00, 0, "", ""),
-                new SaleLot("2", "Balloon ride", "", 150_00, 10_00, 0, "", "")));
+        start(
+                "Grand finale",
+                new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL),
+                List.of(
+                        new SaleLot("1", "Dinner for two", "", 60_00, 5_00, 0, "", ""),
+                        new SaleLot("2", "Balloon ride", "", 150_00, 10_00, 0, "", "")));
         command(SaleWord.begin());
         page.tap("link", "Lots");
         at("two-sales", "Open now");
@@ -283,15 +289,18 @@ final class PageTour {
 
     private void start(String title, SaleTerms terms, List<SaleLot> lots) throws Exception {
         awaitIdleNodes();
-        sale = await(clerk.startSale(SaleRequest.of(terms.way().name().toLowerCase(Locale.ROOT), title, terms))).auctionId();
+        sale = await(clerk.startSale(SaleRequest.of(terms.way().name().toLowerCase(Locale.ROOT), title, terms)))
+                .auctionId();
         command(SaleWord.lots(lots));
     }
 
     private void awaitIdleNodes() throws Exception {
-        until("three nodes are idle", () -> await(clerk.status()).nodes().stream()
-                        .filter(node -> node.role().equals("idle"))
-                        .count()
-                >= 3);
+        until(
+                "three nodes are idle",
+                () -> await(clerk.status()).nodes().stream()
+                                .filter(node -> node.role().equals("idle"))
+                                .count()
+                        >= 3);
     }
 
     private void finishSale() throws Exception {
@@ -322,7 +331,8 @@ final class PageTour {
 
     private void at(String state, String... texts) throws Exception {
         for (String text : texts) {
-            page.until("the state " + state + " shows '" + text + "'", () -> page.text().contains(text));
+            page.until("the state " + state + " shows '" + text + "'", () -> page.text()
+                    .contains(text));
         }
         visitor.visit(state, venue);
     }

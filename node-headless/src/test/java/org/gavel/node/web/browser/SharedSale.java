@@ -99,7 +99,9 @@ abstract class SharedSale {
     /** Asserts the lot's bids, once the web node has caught up with all that the auctioneer has accepted. */
     void assertBids(String... expected) throws Exception {
         long seq = venue.cluster.command(sale, SaleWord.moveEnd("A", 1_000)).seq();
-        until("the web node has caught up", () -> rival.get(API + "/sales/" + sale).ok().get("seq").getAsLong() >= seq);
+        until(
+                "the web node has caught up",
+                () -> rival.get(API + "/sales/" + sale).ok().get("seq").getAsLong() >= seq);
         assertThat(bids()).containsExactly(expected);
     }
 

@@ -82,7 +82,8 @@ final class Venue implements AutoCloseable {
         boolean isUnreachable = line.startsWith("http://127.0.0.1:")
                 || servers().stream().anyMatch(proxy -> proxy.hasFailed() && line.startsWith(proxy.url()));
         return isUnreachable && line.contains(FAILED_REQUEST)
-                || expectedStatuses.stream().anyMatch(status -> status.matcher(line).find());
+                || expectedStatuses.stream()
+                        .anyMatch(status -> status.matcher(line).find());
     }
 
     @Override

@@ -114,7 +114,8 @@ class HttpPortTest {
     void shouldRefuseALargeBodyWithoutWaitingForIt() throws IOException {
         serve();
 
-        assertThat(exchange(POST + "Content-Length: 10\r\n" + LAST + "0123456789")).endsWith("\r\n0123456789");
+        assertThat(exchange(POST + "Content-Length: 10\r\n" + LAST + "0123456789"))
+                .endsWith("\r\n0123456789");
         assertProblem(POST + "Content-Length: 1000000000\r\n\r\n", 413, "too-large");
         assertProblem(POST + "Transfer-Encoding: chunked\r\n\r\n6\r\n012345\r\n6\r\n012345\r\n", 413, "too-large");
     }

@@ -18,7 +18,8 @@ class LateWebNodeTest {
     @Test
     void shouldServeAPictureAfterTheOnlyNodeThatReceivedItHasStopped(@TempDir Path folder) throws Exception {
         try (WebCluster cluster = new WebCluster(3, 1)) {
-            String item = WebCluster.await(cluster.clerk().list()).items().get(0).id();
+            String item =
+                    WebCluster.await(cluster.clerk().list()).items().get(0).id();
             PictureReport report = new PicturePublisher(cluster.clerk())
                     .publishFile(item, null, TestPictures.photo(folder.resolve("any.jpg"), 41));
             String id = report.pictures().get("1");

@@ -97,7 +97,8 @@ class WebPicturesTest {
             HttpResponse<String> reply = send(request(first, vase.id() + "/" + size.word()));
             assertThat(reply.body()).isEqualTo(size.word() + " vase");
             assertThat(reply.headers().firstValue("Content-Type")).hasValue("image/jpeg");
-            assertThat(reply.headers().firstValue("Cache-Control").orElseThrow()).contains("immutable");
+            assertThat(reply.headers().firstValue("Cache-Control").orElseThrow())
+                    .contains("immutable");
         }
     }
 

@@ -60,7 +60,8 @@ class GuestCheckTest {
 
     @Test
     void shouldNoticeAKeyThatTakesEffectTwice() {
-        assertThatThrownBy(() -> commit(WEB_NODE, maximum(1, 30_00).toBytes(), maximum(2, 30_00).toBytes()))
+        assertThatThrownBy(() -> commit(
+                        WEB_NODE, maximum(1, 30_00).toBytes(), maximum(2, 30_00).toBytes()))
                 .hasMessageStartingWith(InvariantNames.KEY_ONCE);
     }
 

@@ -103,8 +103,10 @@ class SaleModelTest {
             case 16 -> (onceIn(9) ? SaleWord.clerk() : onceIn(9) ? SaleWord.end() : SaleWord.call()).toBytes();
             case 17 -> onceIn(2) ? AuctionCommand.leave() : AuctionCommand.join(onceIn(2) ? "Anna" : "");
             case 18 -> (onceIn(2) ? SaleWord.accept(lot()) : SaleWord.reoffer(lot(), "")).toBytes();
-            case 19, 20 -> SaleWord.restore(NUMBERS[random.nextInt(NUMBERS.length)]).toBytes();
-            case 21 -> SaleWord.buyNow(lot(), BUY_NOW_CENTS - (onceIn(4) ? 1 : 0), 0).toBytes();
+            case 19, 20 ->
+                SaleWord.restore(NUMBERS[random.nextInt(NUMBERS.length)]).toBytes();
+            case 21 ->
+                SaleWord.buyNow(lot(), BUY_NOW_CENTS - (onceIn(4) ? 1 : 0), 0).toBytes();
             case 22, 23, 24, 25 ->
                 SaleWord.maximum(lot(), 500 * random.nextLong(1, 24), onceIn(3) ? random.nextInt(9) : 0)
                         .toBytes();
