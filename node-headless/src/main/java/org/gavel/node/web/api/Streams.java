@@ -22,7 +22,7 @@ final class Streams implements WebModel.Listener {
     /** A page notices a silent server by the beats that it misses. */
     private static final long BEAT_MS = 2_000;
     /** Changes within this time after a round share the next one, which bounds the work however fast bids come. */
-    private static final long GAP_MS = 25;
+    private static final long GAP_MS = 60;
 
     private final WebModel model;
     private final Limits limits;
