@@ -3,6 +3,7 @@ package org.gavel.node.text;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,8 +19,8 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
 
 /**
- * Parses a clerk's commands, which are short because a live sale leaves little time for typing. A word that a command
- * has no use for is refused, because the clerk probably meant something else.
+ * Parses a clerk's commands for the terminal and the app. They are short, because a live sale leaves little time for
+ * typing. A word that a command has no use for is refused, because the clerk probably meant something else.
  */
 public final class ClerkInput {
     /** Lists one command per line. {@code %n} ends a line. */
@@ -29,6 +30,7 @@ public final class ClerkInput {
             + "  47 max 200           enters a maximum for paddle 47 (timed and silent sales)%n"
             + "  47 buy               paddle 47 buys at the buy-now price%n"
             + "  max 12 47 200        the same two for lot 12; the second is 'buy 12 47'%n"
+            + "  #12 47 130, #12 undo any bid or command for lot 12; '#12' alone opens it%n"
             + "  once                 calls 'going once', and the second time 'going twice'%n"
             + "  sold, passed         closes the current lot as sold, or as not sold%n"
             + "  accept, accept 12    sells an open or passed lot now, even below its reserve%n"
@@ -39,7 +41,7 @@ public final class ClerkInput {
             + "  extend 12 10m        lets lot 12, or 'all' open lots, end 10 minutes later%n"
             + "  shorten all 10m      the reverse; bidders keep their last 30 seconds%n"
             + "  pause, resume        stops or restarts all timers%n"
-            + "  name 47 Anna Berger  records who holds paddle 47%n"
+            + "  name 47 Anna Berger  records who holds paddle 47; the word 'name' is optional%n"
             + "  withdraw 12          takes a lot out of the sale; 'restore 12' brings it back%n"
             + "  reoffer 12           puts a sold or passed lot up again, without its bids%n"
             + "  begin, end           begins or ends the whole sale%n"
@@ -53,8 +55,18 @@ public final class ClerkInput {
     private static final List<String> KNOWN = List.of(("begin next once twice sold passed accept undo pause resume end "
                     + "desk admit name withdraw restore reoffer close extend shorten bid max buy")
             .split(" "));
+    private static final List<String> LOT_COMMANDS =
+            List.of("accept", "close", "extend", "reoffer", "restore", "shorten", "undo", "withdraw");
 
-    private ClerkInput() {}
+    private final SaleInfo sale;
+    private final long askingCents;
+    private final ToLongFunction<String> amounts;
+
+    private ClerkInput(SaleInfo sale, long askingCents, ToLongFunction<String> amounts) {
+        this.sale = sale;
+        this.askingCents = askingCents;
+        this.amounts = amounts;
+    }
 
     /**
      * Parses one command.
@@ -63,14 +75,116 @@ public final class ClerkInput {
      * @throws IllegalArgumentException with a message for the user, if the text is not a clerk command
      */
     public static SaleWord read(String typed, SaleInfo sale) {
+        LotInfo current = sale.inFront();
+        return read(typed, sale, current != null && current.isOpen() ? current.minimumCents() : -1, Money::parse);
+    }
+
+    /**
+     * Parses one command for a screen that shows prices in its own way.
+     *
+     * @param askingCents the current lot's asking price as the clerk saw it, or -1 if no lot is open
+     * @param amounts reads an amount as cents, or throws an {@link IllegalArgumentException}
+     */
+    public static SaleWord read(String typed, SaleInfo sale, long askingCents, ToLongFunction<String> amounts) {
+        ClerkInput input = new ClerkInput(sale, askingCents, amounts);
+        String text = typed.strip();
+        // The app needs a slash before a word, because a first letter is one of its keys.
+        return text.startsWith("#")
+                ? input.ofLot(text.substring(1).strip())
+                : input.command(text.replaceFirst("^/\\s*", ""));
+    }
+
+    /** Parses a line that starts with a lot's number. */
+    private SaleWord ofLot(String text) {
+        LotInfo lot = known(firstWord(text));
+        String rest = afterFirstWord(text);
+        String word = firstWord(rest);
+        if (LOT_COMMANDS.contains(word.toLowerCase(Locale.ROOT))) {
+            return command(word + " " + lot.lot() + " " + afterFirstWord(rest));
+        }
+        if (rest.isEmpty()) {
+            if (isSilent(sale)) {
+                throw new IllegalArgumentException("add the paddle and the amount, as in: #" + lot.lot() + " 17 130");
+            }
+            return SaleWord.next(lot.lot());
+        }
+        if (!word.matches("\\d+")) {
+            throw new IllegalArgumentException(
+                    "'" + word + "' is not a command for a lot; use a paddle, or " + String.join(", ", LOT_COMMANDS));
+        }
+        if (isName(afterFirstWord(rest))) {
+            return named(rest);
+        }
+        if (!lot.isOpen()) {
+            throw new IllegalArgumentException("lot " + lot.lot() + " is " + lot.state() + ", so it takes no bids");
+        }
+        return bid(lot.lot(), lot.minimumCents(), rest);
+    }
+
+    /** Parses a line that starts with a paddle. */
+    private SaleWord ofPaddle(String text) {
+        if (isName(afterFirstWord(text))) {
+            return named(text);
+        }
+        if (isSilent(sale)) {
+            throw new IllegalArgumentException("all lots are open at once, so start with the lot, as in: #12 " + text);
+        }
+        if (askingCents < 0 || sale.front() == null) {
+            throw new IllegalArgumentException("no lot is open; N opens the next one");
+        }
+        return bid(sale.front(), askingCents, text);
+    }
+
+    /** Parses a paddle, and the offer if one follows. */
+    private SaleWord bid(String lot, long minimumCents, String text) {
+        int paddle = paddle(firstWord(text));
+        String offer = afterFirstWord(text);
+        return offer.isEmpty() ? SaleWord.bid(lot, minimumCents, paddle) : offer(lot, paddle, offer);
+    }
+
+    /** Tells whether a name follows a paddle. Max is also a name, so it is a command only before an amount. */
+    private boolean isName(String text) {
+        Matcher maximum = MAXIMUM.matcher(text);
+        Matcher buyNow = BUY_NOW.matcher(text);
+        if (text.isEmpty()
+                || isAmount(text)
+                || maximum.matches() && (text.equals("max") || isAmount(maximum.group(1)))
+                || buyNow.matches() && (buyNow.group(1).isEmpty() || isAmount(buyNow.group(1)))) {
+            return false;
+        }
+        if (KNOWN.contains(text)) {
+            throw new IllegalArgumentException("'" + text + "' is a command, so leave out the paddle before it");
+        }
+        return true;
+    }
+
+    /** A text that starts like a number counts too, so that a mistyped amount is refused and names nobody. */
+    private boolean isAmount(String text) {
+        if (text.matches("(" + Pattern.quote(sale.currency()) + ")?[\\p{Sc}\\s.,+-]*\\d.*")) {
+            return true;
+        }
+        try {
+            amounts.applyAsLong(text);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private LotInfo known(String number) {
+        LotInfo lot = sale.lot(number);
+        if (lot == null) {
+            throw new IllegalArgumentException("there is no lot '" + number + "' in this sale");
+        }
+        return lot;
+    }
+
+    private SaleWord command(String typed) {
         String[] words = typed.strip().split("\\s+", 2);
         String first = words.length == 1 ? spelledOut(words[0], sale) : words[0].toLowerCase(Locale.ROOT);
         String rest = words.length > 1 ? words[1].strip() : "";
         if (first.matches("\\d+")) {
-            LotInfo lot = currentLot(sale);
-            return rest.isEmpty()
-                    ? SaleWord.bid(lot.lot(), lot.minimumCents(), paddle(first))
-                    : offer(lot.lot(), paddle(first), rest, sale);
+            return ofPaddle(typed);
         }
         return switch (first) {
             case "begin" -> alone(SaleWord.begin(), rest, "'next 12' opens one lot");
@@ -79,11 +193,10 @@ public final class ClerkInput {
             case "sold" -> SaleWord.sold(rest);
             case "passed", "pass" -> SaleWord.passed(rest);
             case "accept" -> SaleWord.accept(isSilent(sale) ? oneLot(first, rest) : rest);
-            case "bid" -> slip(rest, "", "the lot, the paddle and the amount, as in: bid 12 47 130", sale);
-            case "max", "maximum" ->
-                slip(rest, "max ", "the lot, the paddle and the maximum, as in: max 12 47 200", sale);
+            case "bid" -> slip(rest, "", "the lot, the paddle and the amount, as in: bid 12 47 130");
+            case "max", "maximum" -> slip(rest, "max ", "the lot, the paddle and the maximum, as in: max 12 47 200");
             case "buy" ->
-                slip(rest.replaceFirst("(?i)^now\\s+", ""), "buy ", "the lot and the paddle, as in: buy 12 47", sale);
+                slip(rest.replaceFirst("(?i)^now\\s+", ""), "buy ", "the lot and the paddle, as in: buy 12 47");
             case "undo" -> undo(rest, sale);
             case "close" -> {
                 if (rest.isEmpty()) {
@@ -175,7 +288,11 @@ public final class ClerkInput {
     }
 
     private static boolean startsWithBecause(String text) {
-        return text.split("\\s+", 2)[0].equalsIgnoreCase(BECAUSE);
+        return firstWord(text).equalsIgnoreCase(BECAUSE);
+    }
+
+    private static String firstWord(String text) {
+        return text.split("\\s+", 2)[0];
     }
 
     private static String afterFirstWord(String text) {
@@ -184,7 +301,7 @@ public final class ClerkInput {
     }
 
     private static String firstLot(String word, String rest) {
-        return oneLot(word, startsWithBecause(rest) ? "" : rest.split("\\s+", 2)[0]);
+        return oneLot(word, startsWithBecause(rest) ? "" : firstWord(rest));
     }
 
     private static String oneLot(String word, String rest) {
@@ -245,17 +362,17 @@ public final class ClerkInput {
      * @param kind the word that is put before the offer, or an empty string for a plain bid
      * @param usage says what to type
      */
-    private static SaleWord slip(String rest, String kind, String usage, SaleInfo sale) {
+    private SaleWord slip(String rest, String kind, String usage) {
         String[] slip = rest.split("\\s+", 3);
         String offer = (kind + (slip.length > 2 ? slip[2] : "")).strip();
         if (slip.length < 2 || !slip[1].matches("\\d+") || offer.isEmpty() || offer.equals("max")) {
             throw new IllegalArgumentException("give " + usage);
         }
-        return offer(slip[0], paddle(slip[1]), offer, sale);
+        return offer(slip[0], paddle(slip[1]), offer);
     }
 
     /** Parses an amount, {@code max} with an amount, or {@code buy} with an optional price. */
-    private static SaleWord offer(String lot, int paddle, String text, SaleInfo sale) {
+    private SaleWord offer(String lot, int paddle, String text) {
         Matcher maximum = MAXIMUM.matcher(text);
         Matcher buyNow = BUY_NOW.matcher(text);
         if (maximum.matches()) {
@@ -265,17 +382,13 @@ public final class ClerkInput {
             return SaleWord.maximum(lot, amount(maximum.group(1)), paddle);
         }
         if (buyNow.matches()) {
-            return SaleWord.buyNow(
-                    lot, buyNow.group(1).isEmpty() ? buyNowCents(lot, sale) : amount(buyNow.group(1)), paddle);
+            return SaleWord.buyNow(lot, buyNow.group(1).isEmpty() ? buyNowCents(lot) : amount(buyNow.group(1)), paddle);
         }
         return SaleWord.bid(lot, amount(text), paddle);
     }
 
-    private static long buyNowCents(String number, SaleInfo sale) {
-        LotInfo lot = sale.lot(number);
-        if (lot == null) {
-            throw new IllegalArgumentException("there is no lot '" + number + "' in this sale");
-        }
+    private long buyNowCents(String number) {
+        LotInfo lot = known(number);
         if (lot.buyNowCents() == null) {
             throw new IllegalArgumentException("lot " + lot.lot() + " cannot be bought now"
                     + (lot.isOpen()
@@ -294,12 +407,12 @@ public final class ClerkInput {
     }
 
     /** Refuses two numbers, which would otherwise be read as one amount with grouped digits. */
-    private static long amount(String text) {
+    private long amount(String text) {
         if (text.matches(".*\\d\\s+\\d.*")) {
             throw new IllegalArgumentException(
                     "'" + text + "' is more than one number; write the amount without spaces");
         }
-        return Money.parse(text);
+        return amounts.applyAsLong(text);
     }
 
     private static int paddle(String digits) {
@@ -308,17 +421,5 @@ public final class ClerkInput {
                     "a paddle number must be 1 to " + SaleWord.PADDLE_MAX + ", not " + digits);
         }
         return Integer.parseInt(digits);
-    }
-
-    private static LotInfo currentLot(SaleInfo sale) {
-        if (isSilent(sale)) {
-            throw new IllegalArgumentException(
-                    "all lots are open at once, so name the lot: 'bid 12 47 130' bids 130 on lot 12 for paddle 47");
-        }
-        LotInfo lot = sale.inFront();
-        if (lot == null || !lot.isOpen()) {
-            throw new IllegalArgumentException("no lot is open; 'next' opens one");
-        }
-        return lot;
     }
 }

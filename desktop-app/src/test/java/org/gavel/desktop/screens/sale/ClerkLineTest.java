@@ -65,13 +65,13 @@ class ClerkLineTest {
     @ParameterizedTest
     @CsvSource({
         "live, 17, -1, No lot is open",
-        "live, 0, 100, not a paddle number",
-        "live, 17000, 100, not a paddle number",
+        "live, 0, 100, A paddle number must be",
+        "live, 17000, 100, A paddle number must be",
         "live, #99, 100, no lot '99'",
         "live, 17 1.2345, 100, decimals",
         "live, #3 end, 100, not a command for a lot",
         "live, #1 undo 3, 100, one lot at a time",
-        "silent, 17, 100, Start with the lot number",
+        "silent, 17, 100, start with the lot",
         "silent, #3, 100, Add the paddle"
     })
     void shouldSayWhatIsWrong(String way, String typed, long askingCents, String sentence) {

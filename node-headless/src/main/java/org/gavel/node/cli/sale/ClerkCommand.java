@@ -49,6 +49,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  gavel-node clerk evening-1",
             "  gavel-node clerk evening-1 47 130",
+            "  gavel-node clerk evening-1 '#12 undo'",
             "  gavel-node clerk evening-1 sold"
         })
 public final class ClerkCommand extends BidderCommand {
@@ -114,7 +115,7 @@ public final class ClerkCommand extends BidderCommand {
                 if (CommandReader.isTooLong(line)) {
                     context.lines().err(CommandReader.TOO_LONG);
                     allDone = false;
-                } else if (!line.isBlank()) {
+                } else if (!line.isBlank() && !isComment(line)) {
                     allDone &= send(house, await(house.sale(sale)), line);
                 }
             }
@@ -124,12 +125,17 @@ public final class ClerkCommand extends BidderCommand {
         return allDone ? ExitCode.DONE : ExitCode.REFUSED;
     }
 
+    /** In a script, a space tells a comment from a line for a lot, such as {@code #12 undo}. */
+    private boolean isComment(String line) {
+        return !context.interactive() && line.strip().matches("#(\\s.*)?");
+    }
+
     private static CliException unreadable(IOException e) {
         return new CliException(ExitCode.UNEXPECTED, "standard input cannot be read (" + e.getMessage() + ")", e);
     }
 
     private boolean send(AuctionHouse house, SaleInfo info, String typed) {
-        if (typed.strip().equalsIgnoreCase("help")) {
+        if (typed.strip().matches("(?i)/?help")) {
             String.format(Locale.ROOT, HELP).lines().forEach(this::out);
             return true;
         }
@@ -263,6 +269,7 @@ public final class ClerkCommand extends BidderCommand {
             case "admit" -> result.outcome().name() + " is a clerk of " + now.saleId();
             case "close-desk" -> "the desk is closed, and you are the only clerk; 'admit NAME' adds another";
             case "open-desk" -> "the desk is open; 'desk' makes others clerks again";
+            case "close-lots" -> describeClosing(lot, now);
             case "move-end" -> describeEnd(lot, now);
             case "bid", "maximum" -> describeBid(command, result) + (lot == null ? currentLot(now) : line(lot));
             default -> lot == null ? currentLot(now) : line(lot);
@@ -275,6 +282,14 @@ public final class ClerkCommand extends BidderCommand {
             return "paddle " + bid.paddle() + " was outbid at once by an earlier maximum; ";
         }
         return bid.bidKind() == BidKind.MAXIMUM ? "the maximum of paddle " + bid.paddle() + " is recorded; " : "";
+    }
+
+    /** The lots are sold or passed one by one after the answer, so a count of the sold ones would be too low. */
+    private static String describeClosing(LotInfo lot, SaleInfo sale) {
+        if (lot == null) {
+            return "the open lots are closing; 'sale " + sale.saleId() + "' shows the results";
+        }
+        return line(lot, lot.isOpen() ? "closing" : lot.state());
     }
 
     private static String describeEnd(LotInfo lot, SaleInfo sale) {
@@ -314,12 +329,16 @@ public final class ClerkCommand extends BidderCommand {
     }
 
     private static String line(LotInfo lot) {
-        String highBid = lot.leader() == null ? "" : ", " + Money.format(lot.priceCents()) + " by " + lot.who();
         String state = !lot.isOpen()
                 ? lot.state()
                 : "asking " + Money.format(lot.minimumCents())
                         + (lot.calls() == 1 ? ", going once" : lot.calls() > 1 ? ", going twice" : "")
                         + (lot.buyNowCents() == null ? "" : ", buy now " + Money.format(lot.buyNowCents()));
+        return line(lot, state);
+    }
+
+    private static String line(LotInfo lot, String state) {
+        String highBid = lot.leader() == null ? "" : ", " + Money.format(lot.priceCents()) + " by " + lot.who();
         return "lot " + lot.lot() + " " + lot.title() + highBid + ": " + state;
     }
 }

@@ -175,7 +175,7 @@ class SaleCommandsTest {
             sale sale-1: 3 lots, silent; the first lot is open for 2:00:00
             ! READING
             $ clerk sale-1 47 --as clara
-            ! all lots are open at once, so name the lot: 'bid 12 47 130' bids 130 on lot 12 for paddle 47
+            ! all lots are open at once, so start with the lot, as in: #12 47
             [2]
             $ clerk sale-1 bid 12a 47 90 --as clara
             lot 12a Bicycle, 90.00 by paddle 47: asking 95.00
