@@ -1,6 +1,8 @@
 package org.gavel.desktop.shell;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.Failures;
@@ -86,10 +88,19 @@ final class Connection implements Feeds {
 
     @Override
     public void withName(Runnable then) {
+        withName(FieldQuestion::name, then);
+    }
+
+    @Override
+    public void withClerkName(Runnable then) {
+        withName(FieldQuestion::clerkName, then);
+    }
+
+    private void withName(BiConsumer<Desk, Consumer<String>> question, Runnable then) {
         if (feed.mode() != FeedMode.LIVE || !settings.name().isEmpty()) {
             then.run();
         } else {
-            FieldQuestion.name(desk, name -> rename(name, then));
+            question.accept(desk, name -> rename(name, then));
         }
     }
 

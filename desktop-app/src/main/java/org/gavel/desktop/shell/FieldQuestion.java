@@ -16,18 +16,32 @@ final class FieldQuestion {
 
     /** Asks for the bidder's name before the first bid. */
     static void name(Desk desk, Consumer<String> chosen) {
+        name(
+                desk,
+                "What is your name?",
+                "Other bidders see this name beside your bids. You can change it later in Preferences without losing"
+                        + " your bids or the items that you have won.",
+                chosen);
+    }
+
+    /** Asks for the clerk's name before the first change to a sale, a bill or a guest. */
+    static void clerkName(Desk desk, Consumer<String> chosen) {
+        name(
+                desk,
+                "Who is the clerk at this computer?",
+                "Enter your own name, not a guest's. Gavel asks once, and records it with your corrections and"
+                        + " payments. You can change it in Preferences.",
+                chosen);
+    }
+
+    private static void name(Desk desk, String title, String explanation, Consumer<String> chosen) {
         TextField name = new TextField();
         name.setId(Ids.NAME_FIELD);
         name.setPromptText("Your name");
-        name.setAccessibleText("Your name, as other bidders see it");
+        name.setAccessibleText("Your name, as others see it");
         Dialogs.askForText(
                 desk,
-                new Dialogs.Question(
-                        Ids.NAME_QUESTION,
-                        "What is your name?",
-                        "Other bidders see this name beside your bids. You can change it later in Preferences without losing your bids or the items that you have won.",
-                        "Use this name",
-                        "Cancel"),
+                new Dialogs.Question(Ids.NAME_QUESTION, title, explanation, "Use this name", "Cancel"),
                 name,
                 PreferencesModel::nameComplaint,
                 typed -> !typed.isEmpty(),

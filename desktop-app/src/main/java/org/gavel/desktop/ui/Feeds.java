@@ -19,6 +19,9 @@ public interface Feeds {
      */
     void withName(Runnable then);
 
+    /** Is {@link #withName} for a clerk's work, where a plain question would seem to ask for a guest's name. */
+    void withClerkName(Runnable then);
+
     /** Renames the current bidder, who keeps their auctions, bids and won items. */
     void rename(String name);
 

@@ -202,6 +202,16 @@ class LeavingTest {
     }
 
     @Test
+    void shouldSayThatItAsksForTheClerksName() {
+        try (TestWindow window = window(NAMELESS)) {
+            TestWindow.run(() -> window.window().feeds().withClerkName(() -> {}));
+            TestWindow.await("the question", () -> isAsked(Ids.NAME_FIELD));
+            assertThat(robot.lookup("Who is the clerk at this computer?").tryQuery())
+                    .isPresent();
+        }
+    }
+
+    @Test
     void shouldChangeOnlyTheNameWhenRenaming() {
         feed.nodesOfItsOwn(3);
         try (TestWindow window =

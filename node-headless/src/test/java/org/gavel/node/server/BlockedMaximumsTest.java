@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
-import org.gavel.node.client.HighBids;
+import org.gavel.node.client.StandingBids;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.web.view.BidAnswer;
 import org.gavel.node.web.view.GuestView;
@@ -121,11 +121,13 @@ class BlockedMaximumsTest {
         cluster.run(3_000);
         AuctionHouse house = new ConfinedClient(evening.clerk.host, evening.clerk.client, "closed");
 
-        assertThat(evening.await(HighBids.of(house, joker.paddle())).clause())
-                .endsWith("the high bidder on lots 1, 3 of fair-1 and on " + lamp);
-        assertThat(evening.await(HighBids.of(house, anna.paddle())).clause()).endsWith("on lot 2 of fair-1");
-        assertThat(evening.await(HighBids.of(house, idle.paddle())).clause())
-                .isEqualTo("the guest is not the high bidder on any open lot");
+        assertThat(evening.await(StandingBids.of(house, joker.paddle())).bids())
+                .map(bid -> bid.role() + " " + bid.auctionId() + "/" + bid.lot())
+                .containsExactly("HIGH_BIDDER fair-1/1", "HIGH_BIDDER fair-1/3", "HIGH_BIDDER " + lamp + "/");
+        assertThat(evening.await(StandingBids.of(house, anna.paddle())).bids())
+                .map(StandingBids.Bid::lot)
+                .containsExactly("2");
+        assertThat(evening.await(StandingBids.of(house, idle.paddle())).bids()).isEmpty();
     }
 
     @Test

@@ -141,7 +141,7 @@ public final class WebCalls {
                         + " at check-in";
     }
 
-    /** Bars the holder of a paddle from bidding by phone, or lifts the bar. Earlier bids and maxima stand. */
+    /** Bars the holder of a paddle from bidding by phone, or lifts the bar. A bar ends maxima, but bids stand. */
     public CompletableFuture<Void> block(int paddle, boolean blocked) {
         return name.afterClaim(() -> call("block", Json.object("paddle", paddle, "blocked", blocked)))
                 .thenApply(body -> null);

@@ -152,7 +152,7 @@ public final class CheckoutScreen implements Screen {
     public Parent build(Desk window) {
         desk = window;
         source = new LedgerModel(desk::house, desk.ui(), this::refresh);
-        model = new CheckoutModel(source, desk::readOnly, then -> desk.feeds().withName(then), this::refresh);
+        model = new CheckoutModel(source, desk::readOnly, then -> desk.feeds().withClerkName(then), this::refresh);
         dialogs = new CheckoutDialogs(desk, source, model);
         files = new LedgerFiles(desk);
         Parent root = Fxml.load(this, "checkout.fxml");

@@ -15,8 +15,9 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
-import org.gavel.node.client.HighBids;
+import org.gavel.node.client.StandingBids;
 import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.text.PlainText;
 
 /** The dialog in which a clerk signs a guest's phone in or out, or blocks it. */
 final class GuestPhone {
@@ -76,7 +77,7 @@ final class GuestPhone {
         button.setAccessibleHelp(explanation);
         button.setOnAction(event -> {
             overlay.close();
-            desk.feeds().withName(run);
+            desk.feeds().withClerkName(run);
         });
         Node text = Labels.wrapping(explanation, "small");
         HBox.setHgrow(text, Priority.ALWAYS);
@@ -95,19 +96,43 @@ final class GuestPhone {
     }
 
     private void block() {
-        afterwards(desk.house().block(guest.paddle(), true), () -> HighBids.of(desk.house(), guest.paddle())
-                .handleAsync((bids, failure) -> failure == null ? bids.clause() : HighBids.UNKNOWN, desk.ui())
-                .thenAccept(this::showBlocked));
+        afterwards(desk.house().block(guest.paddle(), true), () -> StandingBids.of(desk.house(), guest.paddle())
+                .whenCompleteAsync((standing, failure) -> showBlocked(standing), desk.ui()));
     }
 
-    /** Uses a dialog, because a notice would vanish before the clerk has noted the lots. */
-    private void showBlocked(String clause) {
-        Node text = Labels.wrapping("Any maxima have ended. " + LedgerModel.sentence(clause));
+    /**
+     * Uses a dialog, because a notice would vanish before the clerk has noted the lots.
+     *
+     * @param standing the guest's bids, or null if they could not be looked up
+     */
+    void showBlocked(StandingBids standing) {
+        String summary = standing == null ? StandingBids.UNKNOWN : standing.summary();
+        VBox text = new VBox(GAP_PX, Labels.wrapping("Any maxima have ended. " + LedgerModel.sentence(summary)));
         text.setId(BLOCKED_ID + "-text");
+        for (StandingBids.Bid bid : standing == null ? List.<StandingBids.Bid>of() : standing.bids()) {
+            text.getChildren()
+                    .add(new VBox(
+                            Labels.wrapping(LedgerModel.sentence(PlainText.line(bid.clause())), "strong"),
+                            Labels.wrapping(repair(bid), "small")));
+        }
         Overlay result =
                 new Overlay(BLOCKED_ID, ReadingOrder.leftToRight(guest.label() + " is blocked"), text, WIDTH_EM);
         result.setDefault(result.addButton("Close", () -> {}));
         desk.overlays().show(result);
+    }
+
+    private static String repair(StandingBids.Bid bid) {
+        if (bid.isSingle()) {
+            return "In a terminal, 'correct " + bid.auctionId() + " --void' cancels the purchase after the end.";
+        }
+        String undo = "type #" + bid.lot() + " undo in the sale";
+        return switch (bid.role()) {
+            case BUYER -> "In the sale's Results, select the lot and choose Void or Put up again.";
+            case HIGH_BIDDER -> "To take back the last bid, " + undo + ", up to three times in a row.";
+            case RUNNER_UP ->
+                "That bid set the price. If the guest bid last, " + undo
+                        + ". Otherwise, correct the price in Results once the lot is sold.";
+        };
     }
 
     private void change(CompletableFuture<Void> request, String result) {

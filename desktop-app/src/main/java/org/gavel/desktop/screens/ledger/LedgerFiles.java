@@ -70,7 +70,7 @@ public final class LedgerFiles {
                     PaddleCards.html(title(ledger), cards),
                     List.of("the cards have no QR codes, because this app is read-only"));
         } else {
-            desk.feeds().withName(write);
+            desk.feeds().withClerkName(write);
         }
     }
 

@@ -187,7 +187,7 @@ final class ClerkPane extends HBox implements SaleTab {
     /** Builds the view for a user who is not a clerk, so that opening the tab changes nothing. */
     private void nonClerk() {
         becomeClerk.setId(Ids.Sale.CLERK_TAKE);
-        becomeClerk.setOnAction(event -> desk.feeds().withName(() -> controller.submit(SaleWord.clerk())));
+        becomeClerk.setOnAction(event -> desk.feeds().withClerkName(() -> controller.submit(SaleWord.clerk())));
         nonClerk.getStyleClass().addAll("card", "clerk-work");
         HBox.setHgrow(nonClerk, Priority.ALWAYS);
         nonClerk.getChildren().addAll(whyNoClerk, becomeClerk);

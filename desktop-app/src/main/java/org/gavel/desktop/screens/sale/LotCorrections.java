@@ -165,6 +165,6 @@ final class LotCorrections {
     }
 
     private Runnable named(Runnable write) {
-        return () -> desk.feeds().withName(write);
+        return () -> desk.feeds().withClerkName(write);
     }
 }

@@ -1,8 +1,6 @@
 package org.gavel.node.cli.ledger;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -16,14 +14,13 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ListOptions;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.HighBids;
+import org.gavel.node.client.StandingBids;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.Json;
@@ -140,22 +137,16 @@ public final class GuestsCommand extends EntryCommand {
 
     /** The block has taken effect, so the command succeeds even if the guest's bids cannot be looked up. */
     private void showBlocked(AuctionHouse house, int paddle, String done, JsonObject json) {
-        HighBids bids = await(HighBids.of(house, paddle).exceptionally(failure -> null));
+        StandingBids bids = await(StandingBids.of(house, paddle).exceptionally(failure -> null));
         if (bids == null) {
             out(json, done);
-            notice(HighBids.UNKNOWN);
+            notice(StandingBids.UNKNOWN);
             return;
         }
-        JsonArray winning = Json.array(
-                bids.auctions(), one -> Json.object("auctionId", one.auctionId(), "lots", texts(one.lots())));
-        out(Json.add(json, "highBids", winning, "unread", texts(bids.unread())), done);
+        out(StandingBidsReport.addTo(json, bids), done);
         if (!json()) {
-            out(PlainText.line(bids.clause()));
+            StandingBidsReport.lines(bids).forEach(this::out);
         }
-    }
-
-    private static JsonArray texts(List<String> values) {
-        return Json.array(values, JsonPrimitive::new);
     }
 
     private void importList(AuctionHouse house, Ledger before, GuestList guests) {

@@ -169,13 +169,42 @@ class PhoneCommandsTest {
     }
 
     @Test
+    void shouldSayHowToRepairEachBidOfABlockedGuest() throws IOException {
+        terminal.run("clerk eve-1 buy 1 47 --as clara");
+        Files.writeString(folder.resolve("more.csv"), "lot,title,start price,step\n3,Vase,50,5\n4,Kite,8,1\n");
+        terminal.run("sell @more.csv --into eve-1 --as clara");
+        terminal.program.input = "max 3 48 200\nbid 3 47 130\nbid 4 47 9\n";
+        terminal.run("clerk eve-1 --as clara");
+        terminal.world.run(3_000);
+
+        assertThat(terminal.run("guests --block 47 --as clara"))
+                .containsSubsequence(
+                        "has won lot 1 of eve-1 (Lamp)",
+                        "'correct eve-1/1 --void'",
+                        "is the high bidder on lot 4 of eve-1 (Kite)",
+                        "'clerk eve-1 undo 4'",
+                        "is the runner-up on lot 3 of eve-1 (Vase)",
+                        "'clerk eve-1 undo 3'");
+        assertThat(terminal.run("guests --block 47 --as clara --json"))
+                .contains(
+                        "\"highBids\":[{\"auctionId\":\"eve-1\",\"lots\":[\"4\"]}]",
+                        "\"won\":[{\"auctionId\":\"eve-1\",\"lots\":[\"1\"]}]",
+                        "\"runnerUp\":[{\"auctionId\":\"eve-1\",\"lots\":[\"3\"]}]");
+
+        terminal.run("correct eve-1/1 --void --as clara");
+        assertThat(terminal.run("clerk eve-1 undo 3 --as clara")).contains("50.00 by paddle 48");
+        terminal.run("clerk eve-1 undo 4 --as clara");
+        assertThat(terminal.run("guests --block 47 --as clara")).contains("the guest has won nothing");
+    }
+
+    @Test
     void shouldBlockAndUnblockAGuest() {
         int paddle = house.checkIn("Zoë", new NewTokens().get()).join().paddle();
 
         assertThat(terminal.run("guests")).containsPattern(paddle + " +Zoë +yes");
         assertThat(terminal.run("guests --block " + paddle))
                 .startsWith("paddle " + paddle + " (Zoë) is blocked")
-                .contains("the guest is not the high bidder on any open lot");
+                .contains("the guest has won nothing");
         assertThat(terminal.run("guests --json --block " + paddle)).contains("\"blocked\":true,\"highBids\":[]");
         assertThat(terminal.run("guests")).containsPattern("Zoë +blocked");
         assertThat(terminal.run("guests --json")).contains("\"signIn\":true,\"blocked\":true");

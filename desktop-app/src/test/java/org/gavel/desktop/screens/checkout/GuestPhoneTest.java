@@ -1,0 +1,87 @@
+package org.gavel.desktop.screens.checkout;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import javafx.application.Platform;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.testing.FakeDesk;
+import org.gavel.desktop.testing.FakeLedger;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.StandingBids;
+import org.gavel.node.client.StandingBids.Bid;
+import org.gavel.node.client.StandingBids.Role;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.ledger.Ledger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests what the app tells a clerk before and after blocking a guest. */
+class GuestPhoneTest {
+    private final Ledger ledger =
+            new FakeLedger(FakeLedger.sale("fair-1", "", FakeLedger.sold("fair-1", "6", 47, "Joker", 20_00))).ledger();
+    private final List<Object> blockRequests = new ArrayList<>();
+    private final AuctionHouse house =
+            FakeDesk.proxy(AuctionHouse.class, (proxy, method, arguments) -> switch (method.getName()) {
+                case "block" -> {
+                    blockRequests.addAll(List.of(arguments));
+                    yield completedFuture(null);
+                }
+                default -> failedFuture(new RefusedException("there is no quorum"));
+            });
+    private FakeDesk app;
+    private GuestPhone dialog;
+
+    @BeforeEach
+    void chooseAGuest() throws TimeoutException {
+        app = new FakeDesk(house, Optional.empty());
+        LedgerModel source = new LedgerModel(() -> house, Platform::runLater, () -> {});
+        dialog = TestWindow.call(() -> new GuestPhone(app.desk(), source, ledger.guest("47")));
+    }
+
+    private String result() {
+        String id = GuestPhone.BLOCKED_ID + "-text";
+        TestWindow.await("the result", () -> app.find(id, Node.class) != null);
+        return TestWindow.call(() -> app.find(id, Node.class).lookupAll(".label").stream()
+                .map(label -> ((Label) label).getText())
+                .toList()
+                .toString());
+    }
+
+    @Test
+    void shouldBlockEvenIfTheLotsCannotBeLookedUp() {
+        TestWindow.run(dialog::show);
+        Button block = TestWindow.call(() -> app.find(GuestPhone.ID + "-block", Button.class));
+        assertThat(block.getAccessibleHelp()).contains("ends all maxima", "Placed bids stand");
+
+        TestWindow.run(block::fire);
+
+        assertThat(result()).contains("Any maxima have ended", "could not be looked up");
+        assertThat(blockRequests).containsExactly(47, true);
+    }
+
+    @Test
+    void shouldNameEachLotWithItsRepair() {
+        List<Bid> bids = List.of(
+                new Bid(Role.BUYER, "fair-1", "6", "Cake"),
+                new Bid(Role.HIGH_BIDDER, "fair-1", "2", "Kite"),
+                new Bid(Role.RUNNER_UP, "fair-1", "3", "Vase"));
+
+        TestWindow.run(() -> dialog.showBlocked(new StandingBids(bids, List.of("lamp-1"))));
+
+        assertThat(result())
+                .contains("lamp-1 could not be checked")
+                .contains("has won lot 6 of fair-1 (Cake)", "choose Void")
+                .contains("high bidder on lot 2 of fair-1 (Kite)", "#2 undo")
+                .contains("runner-up on lot 3 of fair-1 (Vase)", "#3 undo");
+    }
+}
