@@ -60,7 +60,7 @@ public final class SimulateCommand extends BoundedCommand {
     @Option(names = "--catalogue", description = "keep the items in a simulated database that is slow, fails and is shared with a rival cluster")
     boolean catalogue;
 
-    @Option(names = "--guests", description = "add guests who bid through web nodes that crash, and let all bidders use maximum bids and buy now")
+    @Option(names = "--guests", description = "add guests who bid through web nodes that crash and who may be blocked, and let all bidders use maximum bids and buy now")
     boolean guests;
 
     @Option(names = "--faults", paramLabel = "LIST", description = "inject only these faults of the seed's plan, by number, or 'none' (default: all)")

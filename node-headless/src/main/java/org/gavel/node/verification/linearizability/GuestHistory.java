@@ -49,6 +49,11 @@ public final class GuestHistory {
             this.call = call;
         }
 
+        /** Returns the name under which the checker reports this bid's lot or auction. */
+        public String auction() {
+            return call.auction();
+        }
+
         /**
          * Records the HTTP response to an attempt. An error is no answer, because another attempt may have counted.
          *

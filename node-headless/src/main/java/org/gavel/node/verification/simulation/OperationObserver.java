@@ -37,6 +37,9 @@ public interface OperationObserver {
     /** A web node has checked a guest in, perhaps not for the first time. */
     default void onCheckIn(String token, WebGuest guest) { }
 
+    /** A clerk asks to block a guest. The request may take effect at any later time, or never. */
+    default void onBlock(WebGuest guest) { }
+
     /** A web node relays one attempt of a guest's bid. */
     default void onRelay(String auctionId, RelayedBid bid) { }
 

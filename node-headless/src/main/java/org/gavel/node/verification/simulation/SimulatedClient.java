@@ -110,6 +110,14 @@ public final class SimulatedClient {
         return checkedIn;
     }
 
+    /** Blocks or unblocks a guest, as a clerk does. */
+    public CompletableFuture<Void> block(WebGuest guest, boolean blocked) {
+        if (blocked) {
+            world.observers().forEach(o -> o.onBlock(guest));
+        }
+        return client.web().block(guest.paddle(), blocked);
+    }
+
     /** Bids for a guest through one of this client's relays. */
     public CompletableFuture<RelayAnswer> relay(String auctionId, AuctionRelay relay, RelayedBid bid) {
         world.observers().forEach(o -> o.onRelay(auctionId, bid));

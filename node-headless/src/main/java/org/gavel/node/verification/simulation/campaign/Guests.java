@@ -19,6 +19,7 @@ import org.gavel.protocol.web.WebGuest;
 /**
  * Simulates guests who check in and bid through several web nodes. A phone sends each request to a random node, and
  * repeats it until it has an answer, and often afterwards too. Web nodes crash with bids in flight, and are replaced.
+ * In half of the runs, a clerk blocks and unblocks one guest again and again.
  */
 final class Guests {
     private static final int WEB_NODES = 3;
@@ -26,6 +27,8 @@ final class Guests {
     private static final long THINKS_MS = 2_000;
     private static final long REPEATS_WITHIN_MS = 1_500;
     private static final long CRASHES_WITHIN_MS = 8;
+    private static final long BLOCKED_MS = 4_000;
+    private static final long UNBLOCKED_MS = 12_000;
     private static final int ATTEMPTS_PER_CRASH = 25;
     /** An auction remembers this many keys of a guest (protocol.md section 12), so it forgets none in a run. */
     private static final int KEYS_PER_AUCTION = 32;
@@ -64,6 +67,25 @@ final class Guests {
             phones.add(phone);
             world.in(random.nextLong(quietFromMs / 2 + 1), phone::checkIn);
         }
+        // The other runs and guests stay unblocked, because the history checker cannot judge an ended maximum.
+        if (spec.guests() && random.nextBoolean()) {
+            blockLater(phones.get(0), true);
+        }
+    }
+
+    /** Sends the request through a web node's client, so that it meets the same crashes as a bid. */
+    private void blockLater(Phone phone, boolean blocked) {
+        world.in(1 + random.nextLong(blocked ? UNBLOCKED_MS : BLOCKED_MS), () -> {
+            if (world.nowMs() >= stopsAtMs) {
+                return;
+            }
+            if (phone.guest != null) {
+                send(node -> node.client()
+                        .block(phone.guest, blocked)
+                        .thenRun(() -> coverage.count(blocked ? "guests blocked" : "guests unblocked")));
+            }
+            blockLater(phone, !blocked);
+        });
     }
 
     private void startNode() {
@@ -200,6 +222,8 @@ final class Guests {
         private void count(RelayAnswer answer, RelayedBid bid) {
             if (answer.hasReason(ReasonCode.KEY_REUSED)) {
                 coverage.count("guests' reused keys refused");
+            } else if (answer.hasReason(ReasonCode.GUEST_BLOCKED)) {
+                coverage.count("blocked guests' bids refused");
             } else if (answer.repeated()) {
                 coverage.count("guests' repeats answered");
             } else {

@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.gavel.node.verification.linearizability.AuctionVerdict;
 import org.gavel.node.verification.linearizability.GuestHistory;
 import org.gavel.node.verification.linearizability.HistoryChecker;
@@ -23,6 +25,7 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
@@ -31,6 +34,7 @@ import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.WebGuest;
 
 /**
  * The history of a run, line by line as {@code --history} writes it, and its verdict. Terms are those that the seller asked for: nothing is taken from a server's
@@ -47,6 +51,7 @@ final class RunHistory implements OperationObserver {
     private final Map<Long, Call> calls = new HashMap<>();
     private final GuestHistory guests;
     private final Map<GuestBid, GuestHistory.Bid> guestBids = new HashMap<>();
+    private final Set<Uid> everBlocked = new HashSet<>();
     private final Map<Listener, Call> results = new HashMap<>();
     /** Answered; of a sale the lots follow. */
     private final Map<Listener, Call> answered = new HashMap<>();
@@ -77,13 +82,25 @@ final class RunHistory implements OperationObserver {
      * @throws Violation otherwise
      */
     void judge() {
-        judge(lines());
+        judge(lines(), withBlockedMaximums());
+    }
+
+    /** Names the lots and auctions on which a block may have ended a maximum. Only the models of the log check them. */
+    private Set<String> withBlockedMaximums() {
+        return guestBids.entrySet().stream()
+            .filter(one -> one.getKey().bid().kind() == BidKind.MAXIMUM && everBlocked.contains(one.getKey().bid().guest()))
+            .map(one -> one.getValue().auction())
+            .collect(Collectors.toSet());
     }
 
     static void judge(String lines) {
+        judge(lines, Set.of());
+    }
+
+    private static void judge(String lines, Set<String> exempt) {
         try {
             for (AuctionVerdict verdict : new HistoryChecker(HistoryChecker.BUDGET).check(new BufferedReader(new StringReader(lines)))) {
-                if (!verdict.isOk()) {
+                if (!verdict.isOk() && !exempt.contains(verdict.auction())) {
                     throw new Violation(InvariantNames.LINEARIZABLE, verdict.auction() + ": " + verdict.verdict() + ", " + verdict.sentence()
                         + (verdict.stuck().isEmpty() ? "" : "; the first " + verdict.shortestPrefix() + " lines already fail: " + String.join("; ", verdict.stuck())));
                 }
@@ -125,6 +142,11 @@ final class RunHistory implements OperationObserver {
         } else if (starts.remove(operation.id()) != null && result instanceof StartResult started) {
             recorder.terms(started.auctionId(), terms(operation));
         }
+    }
+
+    @Override
+    public void onBlock(WebGuest guest) {
+        everBlocked.add(guest.uid());
     }
 
     @Override

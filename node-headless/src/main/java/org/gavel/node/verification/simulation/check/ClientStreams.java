@@ -130,7 +130,8 @@ final class ClientStreams implements OperationObserver {
         }
         String outcome = new String(committed.outcome(), StandardCharsets.UTF_8);
         boolean isVoid = outcome.contains("\"result\":\"void\"");
-        boolean isPrivate = outcome.startsWith("{\"type\":\"maximum\"") || outcome.startsWith("{\"type\":\"relay\"");
+        boolean isPrivate = outcome.startsWith("{\"type\":\"maximum\"") || outcome.startsWith("{\"type\":\"relay\"")
+            || outcome.startsWith("{\"type\":\"end-maximums\"");
         return !isVoid && !isPrivate && !outcome.startsWith("{\"type\":\"unknown\"") && !outcome.startsWith("{\"type\":\"close\"") && !outcome.startsWith("{\"type\":\"cancel\"");
     }
 

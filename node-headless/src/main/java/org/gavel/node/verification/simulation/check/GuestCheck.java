@@ -1,7 +1,9 @@
 package org.gavel.node.verification.simulation.check;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gavel.node.verification.simulation.OperationObserver;
@@ -9,6 +11,7 @@ import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.client.RelayAnswer;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.WebGuest;
 
 /**
@@ -19,6 +22,7 @@ final class GuestCheck implements OperationObserver {
     private final Function<String, AuctionRecord> auctions;
     private final Consumer<Violation> violations;
     private final Map<String, WebGuest> guests = new HashMap<>();
+    private final Set<Uid> everBlocked = new HashSet<>();
 
     /** @param auctions looks up an auction by ID; returns null if nothing of it was ever committed */
     GuestCheck(Function<String, AuctionRecord> auctions, Consumer<Violation> violations) {
@@ -40,6 +44,11 @@ final class GuestCheck implements OperationObserver {
     }
 
     @Override
+    public void onBlock(WebGuest guest) {
+        everBlocked.add(guest.uid());
+    }
+
+    @Override
     public void onRelayAnswer(String process, String auctionId, RelayedBid bid, RelayAnswer answer) {
         AuctionRecord auction = auctions.apply(auctionId);
         RelayedKeys.First first = auction == null ? null : auction.model().firstWithKeyOf(bid);
@@ -51,7 +60,11 @@ final class GuestCheck implements OperationObserver {
         }
     }
 
-    private static boolean isRight(RelayedBid bid, RelayAnswer answer, RelayedKeys.First first) {
+    private boolean isRight(RelayedBid bid, RelayAnswer answer, RelayedKeys.First first) {
+        if (answer.hasReason(ReasonCode.GUEST_BLOCKED)) {
+            // The refusal does not use the key up, and the auctioneer's copy of the ring may lag behind an unblock.
+            return answer.seq() == 0 && everBlocked.contains(bid.guest());
+        }
         if (answer.hasReason(ReasonCode.AUCTION_OVER)) {
             // A stored result has no keys, so this is no answer to the bid, unless it names a place in the log.
             return answer.seq() == 0 || first != null && !first.outcome().accepted();

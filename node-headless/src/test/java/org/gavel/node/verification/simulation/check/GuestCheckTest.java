@@ -11,6 +11,7 @@ import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.identity.Uid;
@@ -73,6 +74,17 @@ class GuestCheckTest {
         check.onRelayAnswer("web-1", "lamp-1", maximum(2, 30_00), FIRST_ANSWER);
 
         assertThat(violations).hasSize(3).allMatch(one -> one.invariant().equals(InvariantNames.KEY_ONCE));
+    }
+
+    @Test
+    void shouldAllowTheRefusalOfABlockOnlyForABlockedGuest() {
+        RelayAnswer refusal = new RelayAnswer(0, 0, 0, "blocked", ReasonCode.GUEST_BLOCKED.code(), false);
+        check.onRelayAnswer("web-1", "lamp-1", maximum(2, 40_00), refusal);
+        assertThat(violations).hasSize(1);
+
+        check.onBlock(new WebGuest(new Uid(70), 501, "Ana", false, List.of()));
+        check.onRelayAnswer("web-1", "lamp-1", maximum(2, 40_00), refusal);
+        assertThat(violations).hasSize(1);
     }
 
     @Test
