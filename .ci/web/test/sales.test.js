@@ -2,7 +2,11 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { filterLots, searchFor } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/lot-filter.js";
 import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
-import { answerMessage, risks } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/wording.js";
+import {
+  answerMessage,
+  risks,
+  standingMessage,
+} from "../../../node-headless/src/main/resources/org/gavel/node/web/page/wording.js";
 
 const SALE = { saleId: "s", way: "silent", state: "running", currency: "€", seq: 1, timeMs: 0, clockRunning: true };
 const LOT = { lot: "1", state: "open", priceCents: 5000, minimumCents: 5500, confirmAboveCents: 55000, bids: 1 };
@@ -98,4 +102,36 @@ test("being outbid at once differs from being outbid later", () => {
   const [lot] = salesOf([{ paddle: 8 }]).lots;
   const title = (winning) => answerMessage(BID, { result: "accepted", winning }, lot, "outbid").title;
   assert.deepEqual([title(false), title(true)], ["Outbid at once on Clock", "Outbid on Clock"]);
+});
+
+test("the ledger overrules the hammer, which counts until the ledger has heard of it", () => {
+  const id = { saleId: "s", lot: "1" };
+  const bills = [{ purchases: [{ ...id, priceCents: 4000 }] }];
+  const cases = [
+    [{ paddle: 23, state: "sold" }, { bills: [] }, "won", 5000],
+    [{ paddle: 23, state: "sold" }, { cancelledLots: [id] }, "cancelled", 5000],
+    [{ paddle: 8, state: "sold" }, { bills }, "won", 4000],
+    [{ bids: 0, state: "passed" }, { bills }, "won", 4000],
+  ];
+  for (const [lot, ledger, standing, cents] of cases) {
+    const sales = salesOf([lot]);
+    sales.setMe({ paddle: 23, lots: [], ...ledger });
+    assert.equal(sales.standing(sales.lots[0]), standing);
+    assert.equal(sales.priceCents(sales.lots[0]), cents);
+  }
+});
+
+test("a maximum below the reserve is named, and not the price", () => {
+  const [lot] = salesOf([{ paddle: 23, reserveMet: false }]).lots;
+  const text = (bid) => answerMessage(bid, { result: "accepted", winning: true }, lot, "reserve").text;
+  assert.match(
+    text({ ...BID, kind: "maximumCents", cents: 7000 }),
+    /^Your maximum of €70 is below the reserve, so it cannot win/,
+  );
+  assert.match(text(BID), /^€50 is below the reserve/);
+});
+
+test("a message cuts a long title, and still isolates it", () => {
+  const [lot] = salesOf([{ title: `\u2068${"ש".repeat(90)}\u2069` }]).lots;
+  assert.equal(standingMessage(lot, "unsold").title, `\u2068${"ש".repeat(38)}…\u2069 was not sold`);
 });

@@ -14,9 +14,15 @@ import org.gavel.protocol.wire.MalformedException;
  * @param next the position to ask from next time; it equals the client's position if the node knows nothing newer
  * @param more whether further pages follow
  * @param addresses all addresses, unless nothing has changed
+ * @param earlierUrls the addresses that have stopped serving, latest first, unless nothing has changed
  */
 public record DirectoryPage(
-        Position next, boolean more, List<WebGuest> guests, List<LotPicture> pictures, List<WebAddress> addresses) {
+        Position next,
+        boolean more,
+        List<WebGuest> guests,
+        List<LotPicture> pictures,
+        List<WebAddress> addresses,
+        List<String> earlierUrls) {
     /**
      * How far a client has read. Versions are comparable only within one epoch of one ring, because an operator who
      * forgets nodes may lose the latest changes. A client therefore starts again in each epoch.
@@ -49,7 +55,7 @@ public record DirectoryPage(
 
     /** Returns the answer for a client that lacks nothing. */
     public static DirectoryPage unchanged(Position known) {
-        return new DirectoryPage(known, false, List.of(), List.of(), List.of());
+        return new DirectoryPage(known, false, List.of(), List.of(), List.of(), List.of());
     }
 
     public JsonObject toJson() {
@@ -62,7 +68,9 @@ public record DirectoryPage(
                 "pictures",
                 pictures.isEmpty() ? null : Json.array(pictures, LotPicture::toJson),
                 "addresses",
-                addresses.isEmpty() ? null : Json.array(addresses, WebAddress::toJson));
+                addresses.isEmpty() ? null : Json.array(addresses, WebAddress::toJson),
+                "earlierUrls",
+                earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url));
     }
 
     /** Reads what {@link #toJson} wrote. */
@@ -72,6 +80,7 @@ public record DirectoryPage(
                 in.flagOr("more", false),
                 in.list("guests", WebLimits.PAGE_ENTRIES_MAX, WebGuest::fromJson),
                 in.list("pictures", WebLimits.PAGE_ENTRIES_MAX, LotPicture::fromJson),
-                in.list("addresses", RingView.MEMBERS_MAX, WebAddress::fromJson));
+                in.list("addresses", RingView.MEMBERS_MAX, WebAddress::fromJson),
+                WebAddress.earlierUrls(in));
     }
 }

@@ -1,7 +1,10 @@
 package org.gavel.protocol.web;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
@@ -44,10 +47,23 @@ public record WebAddress(Uid node, long incarnation, String url) {
 
     /** Reads what {@link #toJson} wrote. A request has no incarnation, because the manager supplies it. */
     public static WebAddress fromJson(JsonFields in) throws MalformedException {
-        String url = in.text("url", URL_CHARS_MAX);
-        if (!URL.matcher(url).matches()) {
+        String url = checkUrl(in.text("url", URL_CHARS_MAX));
+        return new WebAddress(in.uid("node"), in.numberOr("incarnation", 0L), url);
+    }
+
+    /** Reads the URLs that served earlier, which may be absent. */
+    public static List<String> earlierUrls(JsonFields in) throws MalformedException {
+        List<String> urls = new ArrayList<>();
+        for (JsonElement url : in.array("earlierUrls", WebLimits.EARLIER_URLS_MAX)) {
+            urls.add(checkUrl(url.isJsonPrimitive() ? url.getAsString() : ""));
+        }
+        return List.copyOf(urls);
+    }
+
+    private static String checkUrl(String url) throws MalformedException {
+        if (url.length() > URL_CHARS_MAX || !URL.matcher(url).matches()) {
             throw new MalformedException("a web address must have the form http://HOST:PORT");
         }
-        return new WebAddress(in.uid("node"), in.numberOr("incarnation", 0L), url);
+        return url;
     }
 }

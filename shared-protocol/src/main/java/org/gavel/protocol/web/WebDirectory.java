@@ -23,28 +23,31 @@ public final class WebDirectory {
     private final String joinCode;
     private final DirectoryPage.Position position;
     private final List<WebAddress> addresses;
+    private final List<String> earlierUrls;
     private final Map<Integer, WebGuest> byPaddle = new TreeMap<>();
     private final Map<Uid, WebGuest> byUid = new HashMap<>();
     private final Map<String, WebGuest> byTokenHash = new HashMap<>();
     private final Map<String, Map<String, String>> pictures = new HashMap<>();
     private final Set<String> pictureIds = new HashSet<>();
 
-    private WebDirectory(String joinCode, DirectoryPage.Position position, List<WebAddress> addresses) {
+    private WebDirectory(
+            String joinCode, DirectoryPage.Position position, List<WebAddress> addresses, List<String> earlierUrls) {
         this.joinCode = joinCode;
         this.position = position;
         this.addresses = addresses.stream().sorted(WebAddress.ORDER).toList();
+        this.earlierUrls = List.copyOf(earlierUrls);
     }
 
     /** Returns the directory before anything was read. The join code is empty in an open cluster. */
     public static WebDirectory empty(String joinCode) {
-        return new WebDirectory(joinCode, DirectoryPage.Position.START, List.of());
+        return new WebDirectory(joinCode, DirectoryPage.Position.START, List.of(), List.of());
     }
 
     /** Returns a directory with this content, for code that has no cluster to read one from. */
     public static WebDirectory of(
             String joinCode, List<WebGuest> guests, List<LotPicture> pictures, List<WebAddress> addresses) {
-        return empty(joinCode)
-                .with(new DirectoryPage(new DirectoryPage.Position(1, 1, 1), false, guests, pictures, addresses));
+        DirectoryPage.Position first = new DirectoryPage.Position(1, 1, 1);
+        return empty(joinCode).with(new DirectoryPage(first, false, guests, pictures, addresses, List.of()));
     }
 
     /** Returns the directory that results from the answer to a request with this directory's position. */
@@ -52,7 +55,7 @@ public final class WebDirectory {
         if (page.next().equals(position)) {
             return this;
         }
-        WebDirectory next = new WebDirectory(joinCode, page.next(), page.addresses());
+        WebDirectory next = new WebDirectory(joinCode, page.next(), page.addresses(), page.earlierUrls());
         if (page.next().isSameEpoch(position)) {
             next.byPaddle.putAll(byPaddle);
             pictures.forEach((subject, lots) -> next.pictures.put(subject, new LinkedHashMap<>(lots)));
@@ -115,6 +118,11 @@ public final class WebDirectory {
     /** Returns the URLs of {@link #addresses}. */
     public List<String> urls() {
         return addresses.stream().map(WebAddress::url).distinct().toList();
+    }
+
+    /** Returns the last few URLs that have stopped serving, latest first. A phone may keep its token under one. */
+    public List<String> earlierUrls() {
+        return earlierUrls;
     }
 
     /** Returns the picture IDs of a sale or an item by lot. A single auction has the pictures of its item. */

@@ -20,6 +20,8 @@ public final class WebLimits {
     public static final int PICTURES_PER_REQUEST_MAX = 250;
     /** The most guests and pictures in one page. A guest takes at most 1.8 kB, so a page fits into a message. */
     public static final int PAGE_ENTRIES_MAX = 500;
+    /** The most addresses that are remembered after they have stopped serving. A guest may have to try each. */
+    public static final int EARLIER_URLS_MAX = 4;
 
     private WebLimits() {}
 }

@@ -29,6 +29,7 @@ public final class WebState {
     private final PictureRegister pictures = new PictureRegister(this::nextVersion);
     private final Map<PeerId, WebAddress> addresses = new LinkedHashMap<>();
 
+    private List<String> earlierUrls = List.of();
     private long version;
 
     /** Creates an empty directory, given the names in the ledger. */
@@ -84,8 +85,9 @@ public final class WebState {
         if (!view.contains(peer(address))) {
             return Optional.of("the node is not a member of the ring; announce its address once it has joined");
         }
+        List<WebAddress> before = List.copyOf(addresses.values());
         if (!address.equals(addresses.put(peer(address), address))) {
-            nextVersion();
+            onAddressesChanged(before);
         }
         return Optional.empty();
     }
@@ -100,9 +102,21 @@ public final class WebState {
     }
 
     private void dropAddresses(Predicate<PeerId> ofNode) {
+        List<WebAddress> before = List.copyOf(addresses.values());
         if (addresses.keySet().removeIf(ofNode)) {
-            nextVersion();
+            onAddressesChanged(before);
         }
+    }
+
+    /** Remembers the URLs that have stopped serving, because phones keep their tokens under them. */
+    private void onAddressesChanged(List<WebAddress> before) {
+        List<String> serving = addresses.values().stream().map(WebAddress::url).toList();
+        earlierUrls = Stream.concat(before.stream().map(WebAddress::url), earlierUrls.stream())
+                .filter(url -> !serving.contains(url))
+                .distinct()
+                .limit(WebLimits.EARLIER_URLS_MAX)
+                .toList();
+        nextVersion();
     }
 
     void onNamesGiven(Map<Uid, String> names) {
@@ -135,7 +149,8 @@ public final class WebState {
                 end < version,
                 upTo(changedGuests, end),
                 upTo(changedPictures, end),
-                List.copyOf(addresses.values()));
+                List.copyOf(addresses.values()),
+                earlierUrls);
     }
 
     private static <T> List<T> upTo(List<Versioned<T>> entries, long end) {
@@ -153,7 +168,8 @@ public final class WebState {
                         "version", version,
                         "guests", guests.toJson(),
                         "pictures", pictures.toJson(),
-                        "addresses", Json.array(addresses.values(), WebAddress::toJson));
+                        "addresses", Json.array(addresses.values(), WebAddress::toJson),
+                        "earlierUrls", earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url));
     }
 
     static WebState fromJson(JsonFields in, Map<Uid, String> givenNames) throws MalformedException {
@@ -164,6 +180,7 @@ public final class WebState {
         for (WebAddress address : in.list("addresses", RingView.MEMBERS_MAX, WebAddress::fromJson)) {
             restored.addresses.put(peer(address), address);
         }
+        restored.earlierUrls = WebAddress.earlierUrls(in);
         return restored;
     }
 }

@@ -44,7 +44,8 @@ final class Credentials {
         return cluster.await(call, model.guest(token(call)))
                 .thenApply(guest -> guest.orElseThrow(() -> {
                     mistakes.take(call.address());
-                    return unauthorized("unknown-token", "This token is not known here. Check in again.");
+                    return unauthorized(
+                            "unknown-token", "This token was revoked or is from another event. Ask at the desk.");
                 }));
     }
 

@@ -121,12 +121,15 @@ final class Responses {
                 account.lots(),
                 own -> Json.object(
                         "saleId", own.saleId(), "lot", own.lot(), "maximumCents", unlessZero(own.maximumCents())));
+        JsonArray cancelled =
+                Json.array(account.cancelled(), lot -> Json.object("saleId", lot.saleId(), "lot", lot.lot()));
         return Json.object(
                 "paddle", account.paddle(),
                 "name", account.name(),
                 "blocked", account.blocked(),
                 "lots", lots,
                 "bills", Json.array(account.bills(), Responses::bill),
+                "cancelledLots", cancelled,
                 "billsKnown", account.billsKnown());
     }
 

@@ -83,6 +83,7 @@ public final class WebApi {
                         "instance", event.instance(),
                         "secured", credentials.isSecured(),
                         "connected", event.connected(),
-                        "servers", Json.array(event.servers(), Function.identity())));
+                        "servers", Json.array(event.servers(), Function.identity()),
+                        "earlierServers", Json.array(event.earlierServers(), Function.identity())));
     }
 }

@@ -229,7 +229,12 @@ final class ClusterFollower {
         }
         announced = directory;
         EventView before = event;
-        event = new EventView(loaded ? directory.instance() : "", connected, directory.urls(), directory.pictureIds());
+        event = new EventView(
+                loaded ? directory.instance() : "",
+                connected,
+                directory.urls(),
+                directory.earlierUrls(),
+                directory.pictureIds());
         if (!event.equals(before)) {
             listeners.forEach(WebModel.Listener::onEvent);
         }

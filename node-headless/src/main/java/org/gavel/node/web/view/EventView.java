@@ -10,9 +10,11 @@ import java.util.Set;
  *     sales
  * @param connected whether this node hears the cluster
  * @param servers the addresses of the web nodes, such as {@code http://192.168.1.7:8080}, lowest address first
+ * @param earlierServers the last few addresses that have stopped serving, latest first
  * @param pictures the IDs of all pictures that the cluster names
  */
-public record EventView(String instance, boolean connected, List<String> servers, Set<String> pictures) {
+public record EventView(
+        String instance, boolean connected, List<String> servers, List<String> earlierServers, Set<String> pictures) {
     /** The view of a node that has not reached its cluster yet. */
-    public static final EventView UNKNOWN = new EventView("", false, List.of(), Set.of());
+    public static final EventView UNKNOWN = new EventView("", false, List.of(), List.of(), Set.of());
 }

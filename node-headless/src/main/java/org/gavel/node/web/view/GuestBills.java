@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
@@ -21,10 +22,11 @@ import org.gavel.protocol.web.WebGuest;
 /**
  * The bills of all guests, from one reading of the ledger.
  *
+ * @param cancelled the lots that were knocked down to a bidder and are not on their bill
  * @param known false if the ledger has not been read, or purchases may be missing from it
  */
-record GuestBills(Map<Uid, List<Account.OwnBill>> byGuest, boolean known) {
-    static final GuestBills UNKNOWN = new GuestBills(Map.of(), false);
+record GuestBills(Map<Uid, List<Account.OwnBill>> byGuest, Map<Uid, List<Account.LotId>> cancelled, boolean known) {
+    static final GuestBills UNKNOWN = new GuestBills(Map.of(), Map.of(), false);
 
     static GuestBills of(Ledger ledger, WebDirectory directory) {
         Set<String> singles = ledger.sales().stream()
@@ -41,7 +43,23 @@ record GuestBills(Map<Uid, List<Account.OwnBill>> byGuest, boolean known) {
                     .map(byPayer::get)
                     .ifPresent(bills -> byGuest.put(guest.uid(), List.copyOf(bills)));
         }
-        return new GuestBills(byGuest, ledger.gaps().isEmpty());
+        return new GuestBills(byGuest, cancelled(ledger), ledger.gaps().isEmpty());
+    }
+
+    private static Map<Uid, List<Account.LotId>> cancelled(Ledger ledger) {
+        Map<Uid, List<Account.LotId>> byBidder = new HashMap<>();
+        for (SaleResult sale : ledger.sales()) {
+            for (ResultRow row : ledger.rows(sale.saleId())) {
+                Guest winner = row.hammerBuyer();
+                if (winner != null && (ledger.isExcluded(sale.saleId()) || !winner.equals(row.buyer()))) {
+                    Account.LotId lot = new Account.LotId(row.saleId(), lot(row, sale.single()));
+                    winner.bidders().stream().map(Bidder::id).distinct().forEach(id -> byBidder.computeIfAbsent(
+                                    id, none -> new ArrayList<>())
+                            .add(lot));
+                }
+            }
+        }
+        return byBidder;
     }
 
     private static Account.OwnBill ownBill(Bill bill, Set<String> singles, WebDirectory directory) {
@@ -63,8 +81,12 @@ record GuestBills(Map<Uid, List<Account.OwnBill>> byGuest, boolean known) {
     }
 
     /** In the ledger, the lot of a single auction has the ID of its item. */
+    private static String lot(ResultRow row, boolean single) {
+        return single ? AuctionRelay.ONLY_LOT : row.lot();
+    }
+
     private static Account.Purchase purchase(ResultRow row, boolean single, WebDirectory directory) {
-        String lot = single ? AuctionRelay.ONLY_LOT : row.lot();
+        String lot = lot(row, single);
         String picture = directory.pictures(single ? row.lot() : row.saleId()).get(lot);
         return new Account.Purchase(row.saleId(), lot, row.title(), row.priceCents(), row.premiumCents(), picture);
     }
@@ -73,11 +95,17 @@ record GuestBills(Map<Uid, List<Account.OwnBill>> byGuest, boolean known) {
         return byGuest.getOrDefault(guest, List.of());
     }
 
-    /** Returns the guests whose bills differ between the two. */
+    List<Account.LotId> cancelledOf(Uid guest) {
+        return cancelled.getOrDefault(guest, List.of());
+    }
+
+    /** Returns the guests whose bills or cancelled lots differ between the two. */
     List<Uid> changedSince(GuestBills earlier) {
-        return Stream.concat(byGuest.keySet().stream(), earlier.byGuest.keySet().stream())
+        return Stream.of(byGuest, earlier.byGuest, cancelled, earlier.cancelled)
+                .flatMap(map -> map.keySet().stream())
                 .distinct()
-                .filter(guest -> !of(guest).equals(earlier.of(guest)))
+                .filter(guest -> !of(guest).equals(earlier.of(guest))
+                        || !cancelledOf(guest).equals(earlier.cancelledOf(guest)))
                 .toList();
     }
 }

@@ -135,6 +135,7 @@ public final class LiveModel implements WebModel {
                         .flatMap(sale -> sale.ownLots().of(guest.uid()).stream())
                         .toList(),
                 bills.of(guest.uid()),
+                bills.cancelledOf(guest.uid()),
                 bills.known());
     }
 

@@ -52,14 +52,16 @@ export class BidHistory {
     setText(byId("history-empty"), !lot.bids && lot.state === "open" && "No bids yet.");
 
     const paddle = this.#page.session.guest?.paddle;
-    const drawn = JSON.stringify([shown, paddle, lot.key, lot.state]);
+    const hasWon = this.#page.sales.standing(lot) === "won";
+    const isBuyer = lot.state === "sold" && hasWon === (lot.paddle === paddle);
+    const drawn = JSON.stringify([shown, paddle, lot.key, isBuyer]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
     const rows = shown.map((bid, index) => {
       const isOwn = paddle && bid.paddle === paddle;
       const who = element("span", "who", element(isOwn ? "strong" : "span", "", isOwn ? "You" : bidderName(bid)), " ");
       if (bid.paddle && (isOwn || bid.name)) who.append(element("span", "muted small", `Paddle ${bid.paddle}`), " ");
-      if (!index) who.append(element("span", "badge plain", lot.state === "sold" ? "Buyer" : "High bidder"));
+      if (!index) who.append(element("span", "badge plain", isBuyer ? "Buyer" : "High bidder"));
       return element(
         "li",
         "line",

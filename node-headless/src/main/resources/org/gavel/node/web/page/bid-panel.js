@@ -63,7 +63,11 @@ export class BidPanel {
       : saleNote(sale) || (!isOpen && "This lot is not open yet.");
     setText(byId("panel-note"), closed);
     show(byId("bid-buttons"), canBid);
-    setText(byId("bid-minimum"), maximum ? `Your maximum is ${money(maximum)}` : `Min bid ${money(lot.minimumCents)}`);
+    const shortfall = sales.standing(lot) === "reserve" ? ", below the reserve" : "";
+    setText(
+      byId("bid-minimum"),
+      maximum ? `Your maximum is ${money(maximum)}${shortfall}` : `Min bid ${money(lot.minimumCents)}`,
+    );
     setText(
       byId("bid"),
       pending ? (isStale(pending) ? "Not confirmed" : "Sending…") : `Bid ${money(lot.minimumCents)}`,

@@ -50,6 +50,7 @@ export class BillView {
     if (drawn !== this.#drawn) {
       this.#drawn = drawn;
       this.#pictures = [];
+      byId("bill-due").replaceChildren(...bills.map((bill) => createDue(bill, isFinal)));
       byId("bills").replaceChildren(...bills.map((bill) => this.#createBill(bill, isFinal)));
     }
     for (const [picture, id] of this.#pictures) picture.render(servers.current, id);
@@ -93,4 +94,15 @@ export class BillView {
     const heading = element("h2", "", rows.length ? `You won ${count(rows.length, "lot")}` : "Your account");
     return element("section", "", heading, element("ul", "rows", ...rows), sums);
   }
+}
+
+/**
+ * Shows the bill's last line, for the top of the page.
+ * @param {Bill} bill
+ * @param {boolean} isFinal
+ */
+function createDue(bill, isFinal) {
+  const owed = bill.paidCents ? "Left to pay" : isFinal ? "To pay" : "To pay so far";
+  const label = element("span", "muted", bill.balanceCents < 0 ? "To be refunded" : owed);
+  return element("p", "", label, " ", element("strong", "", formatMoney(Math.abs(bill.balanceCents), bill, true)));
 }

@@ -1,6 +1,6 @@
 import { byId, inputById, setAttribute, setText, show } from "./dom.js";
 import { isUnanswered } from "./http.js";
-import { searchForPaddle } from "./sign-in.js";
+import { searchEarlierAddress, searchForPaddle } from "./sign-in.js";
 import { isolate } from "./text.js";
 import { sentence } from "./wording.js";
 
@@ -11,6 +11,8 @@ export class CheckInView {
   isPostponed = false;
   /** What the guest is waiting for, if anything. */
   #busy = "";
+  /** Whether somebody else wants to check in on a phone whose paddle was signed out. */
+  #isOtherGuest = false;
   #page;
 
   /** @param {Page} page */
@@ -27,6 +29,12 @@ export class CheckInView {
     byId("check-in-search").onclick = () => {
       if (!this.#busy) this.#search("");
     };
+    byId("check-in-earlier-look").onclick = () => searchEarlierAddress(page);
+    byId("check-in-other").onclick = () => {
+      this.#isOtherGuest = true;
+      page.render();
+      byId("name").focus();
+    };
     byId("check-in-later").onclick = () => {
       this.isPostponed = true;
       this.#leave();
@@ -38,12 +46,17 @@ export class CheckInView {
     const running = [...sales.byId.values()].filter((sale) => sale.state !== "finished");
     const sale = sales.byId.get(router.route.sale ?? "") ?? (running.length === 1 ? running[0] : undefined);
     setText(byId("check-in-title"), sale?.title ?? "Welcome to the auction");
-    const taken = isolate(session.failedSearch?.name ?? "");
-    const finding = taken
-      ? `Somebody named ${taken} has already checked in. If that is you, scan`
-      : "No paddle was found in this browser. Scan";
-    const advice = session.failedSearch && `${finding} your paddle card, or ask at the desk for a sign-in code.`;
-    setText(byId("check-in-problem"), advice ?? session.problem);
+    const search = session.failedSearch;
+    const taken = isolate(search?.name ?? "");
+    const refused = this.#isOtherGuest ? undefined : session.refused;
+    const hasEarlier = !!search?.earlier[search.tried];
+    const mustAsk = refused?.isRevoked && !search;
+    setText(byId("check-in-problem"), search ? searchAdvice(taken, hasEarlier) : refused && refusalAdvice(refused));
+    show(byId("check-in-earlier"), search?.earlier.length);
+    setText(byId("check-in-earlier-text"), search && earlierAdvice(search));
+    setText(byId("check-in-earlier-look"), hasEarlier && `Look at ${search?.tried ? "another" : "an"} earlier address`);
+    show(byId("check-in-other"), mustAsk);
+    for (const part of ["intro", "form", "known"]) show(byId("check-in-" + part), !mustAsk);
     setText(byId("check-in-namesake"), taken && `I am another ${taken}`);
     setText(byId("check-in-submit"), this.#busy || "Check in");
     setAttribute(byId("check-in-submit"), "aria-disabled", !!this.#busy);
@@ -70,6 +83,7 @@ export class CheckInView {
     render();
     if (session.guest) {
       name.value = code.value = "";
+      this.#isOtherGuest = false;
       messages.add({
         tone: "good",
         title: `Welcome, ${session.guest.name}`,
@@ -93,6 +107,8 @@ export class CheckInView {
     this.#page.render();
     await searchForPaddle(this.#page, name);
     this.#busy = "";
+    this.#page.render();
+    scrollTo(0, 0);
   }
 
   #leave() {
@@ -110,4 +126,36 @@ export class CheckInView {
     for (const id of ["name", "code"]) setAttribute(byId(id), "aria-invalid", byId(id) === field);
     field?.focus();
   }
+}
+
+/**
+ * @param {string} taken the name in use, or ""
+ * @param {boolean} hasEarlier
+ */
+function searchAdvice(taken, hasEarlier) {
+  const remedy = `${hasEarlier ? "look at an earlier address, " : ""}scan your paddle card, or ask at the desk for a sign-in code`;
+  return taken
+    ? `Somebody named ${taken} has already checked in. If that is you, ${remedy}.`
+    : `No paddle was found${hasEarlier ? " yet" : " in this browser"}. ${sentence(remedy)}`;
+}
+
+/**
+ * Chrome does not give the cached page of a scanned code to a link from another host, but does to a typed address.
+ * @param {FailedSearch} search
+ */
+function earlierAdvice({ earlier, tried }) {
+  const addresses = earlier
+    .slice(0, tried)
+    .map((server) => new URL(server).host)
+    .join(" or ");
+  return tried
+    ? `Did you get an error page? Then scan the code that you first used, or type ${addresses} into the address bar.`
+    : "Your paddle may be stored under an address that has stopped answering. If your browser shows an error page or keeps loading, go back.";
+}
+
+/** @param {{paddle: number, isRevoked: boolean}} refused */
+function refusalAdvice({ paddle, isRevoked }) {
+  return isRevoked
+    ? `This phone was signed out of paddle ${paddle}. Your bids and your bill stay. Please ask at the desk for a new sign-in code.`
+    : `Paddle ${paddle} was for another event. Please check in again.`;
 }

@@ -3,6 +3,7 @@ import { open, sleep } from "./http.js";
 
 /** A server sends a beat every 2 s. */
 const SILENCE_MAX_MS = 5000;
+const LATE_BEAT_MS = 2500;
 /** A reconnection that is quicker than this is not worth a notice. */
 const GRACE_MS = 2000;
 /** After this many beats without the cluster or a sale, another server may know more. */
@@ -13,6 +14,7 @@ export class Connection {
   /** @type {AbortController | undefined} */
   #run;
   #trustedUntilMs = Infinity;
+  #heardAtMs = -Infinity;
   #failures = 0;
   #instance = "";
   #page;
@@ -31,9 +33,15 @@ export class Connection {
     return performance.now() > this.#trustedUntilMs && !this.#page.session.needsJoinCode;
   }
 
+  /** Whether the stream has ended, or its beat is late. */
+  get isQuiet() {
+    return performance.now() - this.#heardAtMs > LATE_BEAT_MS;
+  }
+
   /** A browser allows six connections to a host over all tabs, so a hidden tab must not hold one. */
   stop() {
     this.#run?.abort();
+    this.#heardAtMs = -Infinity;
   }
 
   /** Starts a new stream, which first brings everything that the page has missed. */
@@ -50,6 +58,7 @@ export class Connection {
       this.#onChange();
       if (server && !session.needsJoinCode) await this.#follow(server, signal);
       if (signal.aborted) return;
+      this.#heardAtMs = -Infinity;
       servers.reconsider(server);
       this.#trustedUntilMs = Math.min(this.#trustedUntilMs, performance.now() + GRACE_MS);
       // The random part spreads out the phones that have all lost the same server.
@@ -78,12 +87,16 @@ export class Connection {
     try {
       const path = "/events?descriptions=false" + (after && "&after=" + encodeURIComponent(after));
       const response = await open(server, path, session.credentials, stream.signal);
-      if (response.status === 401 || response.status === 403) session.noteRefusal();
+      if (response.status === 401 || response.status === 403) {
+        sales.setMe(undefined);
+        session.noteRefusal();
+      }
       const reader = response.ok && response.body?.getReader();
       const parser = new EventParser();
       for (let poorBeats = 0; reader && poorBeats < POOR_BEATS_MAX;) {
         const { value } = await reader.read();
         if (!value || signal.aborted) break;
+        this.#heardAtMs = performance.now();
         clearTimeout(watchdog);
         watchdog = setTimeout(abort, SILENCE_MAX_MS);
         for (const { type, data } of parser.push(value)) {

@@ -5,10 +5,11 @@ import { byId, inputById, setAttribute, setText, show } from "./dom.js";
  * @property {string} title
  * @property {string} text
  * @property {string} yes
+ * @property {HTMLElement} [picture] fills the screen, in place of a question
  * @property {{label: string, check: (text: string) => {yes?: string, error?: string}}} [field]
  */
 
-/** Asks one question at a time, which the back button cancels. Safari 15 has no dialog element. */
+/** Shows one question or picture at a time, which the back button cancels. Safari 15 has no dialog element. */
 export class Dialog {
   /** @type {(Question & {close: () => void}) | undefined} */
   #question;
@@ -33,6 +34,7 @@ export class Dialog {
       this.render();
     };
     byId("dialog-no").onclick = () => this.#finish(false);
+    byId("dialog-picture").onclick = () => touch.isHeld || this.#finish(false);
     byId("dialog").onclick = ({ target, currentTarget }) => {
       if (target === currentTarget && !touch.isHeld) this.#finish(false);
     };
@@ -68,6 +70,10 @@ export class Dialog {
     setText(byId("dialog-title"), question.title);
     setText(byId("dialog-text"), question.text);
     setText(byId("dialog-label"), question.field?.label);
+    setText(byId("dialog-no"), question.picture ? "Close" : "Cancel");
+    setAttribute(byId("dialog"), "class", question.picture ? "viewer" : "");
+    byId("dialog-picture").replaceChildren(question.picture ?? "");
+    show(byId("dialog-picture"), question.picture);
     show(this.#input, question.field);
     this.#input.value = text;
     this.#answer = undefined;

@@ -1,8 +1,10 @@
+import { sleep } from "./http.js";
 import { formatLink } from "./router.js";
 
-const CHECK_EVERY_MS = 4000;
-/** A server that is merely restarting comes back within this many checks. */
-const MISSES_MAX = 4;
+const CHECK_EVERY_MS = 400;
+/** A needless move costs little, because the token stays at both addresses. */
+const PROBE_TIMEOUT_MS = 1500;
+const PROBE_PAUSE_MS = 2000;
 
 /**
  * Replaces the page when its own server is dead or has another version. Storage does not cross hosts, so without the
@@ -10,27 +12,33 @@ const MISSES_MAX = 4;
  * @param {Page} page
  * @param {string} version the version of this page
  */
-export function startHandover({ servers, session, outbox, router, dialog, touch }, version) {
+export async function startHandover(
+  { servers, connection, messages, session, outbox, router, dialog, touch },
+  version,
+) {
   const isIdle = () =>
     !document.hidden &&
     !touch.isRecent &&
+    !messages.isRecent &&
     !dialog.isOpen &&
     !router.isSigningIn &&
     !outbox.bids.length &&
-    ![...document.querySelectorAll("input")].some((input) => input.offsetParent && input.value);
+    ![...document.querySelectorAll("input")].some((input) => input.form && input.offsetParent && input.value);
   const link = () => formatLink({ ...router.route, token: session.guest?.token, join: session.credentials.joinCode });
-  let misses = 0;
 
-  setInterval(async () => {
-    if (document.hidden) return;
-    const own = servers.current === servers.origin ? servers.event : await servers.probe(servers.origin);
-    misses = own ? 0 : misses + 1;
-    if (own && own.version !== version && history.state?.reloadedFor !== own.version && isIdle()) {
+  for (;;) {
+    await sleep(CHECK_EVERY_MS);
+    if (!isIdle()) continue;
+    const isHeard = servers.current === servers.origin && !connection.isQuiet;
+    const own = isHeard ? servers.event : await servers.probe(servers.origin, PROBE_TIMEOUT_MS);
+    if (!own) {
+      // The page's own server gets a second chance, at a moment when another one proves that the network works.
+      const { living } = await servers.survey(PROBE_TIMEOUT_MS);
+      if (living.length && !living.includes(servers.origin) && isIdle()) location.replace(`${living[0]}/${link()}`);
+    } else if (own.version !== version && history.state?.reloadedFor !== own.version && isIdle()) {
       history.replaceState({ reloadedFor: own.version }, "", session.isDurable ? location.href : link());
       location.reload();
-    } else if (misses > MISSES_MAX && isIdle()) {
-      const [target] = await servers.living();
-      if (target && target !== servers.origin && isIdle()) location.replace(`${target}/${link()}`);
     }
-  }, CHECK_EVERY_MS);
+    if (!isHeard) await sleep(PROBE_PAUSE_MS);
+  }
 }

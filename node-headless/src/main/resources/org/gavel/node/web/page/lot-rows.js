@@ -55,8 +55,8 @@ export class LotRows {
     const leftMs = sales.leftMs(lot);
     row.picture.render(servers.current, lot.picture);
     setText(row.title, lot.title);
-    setText(row.price, formatMoney(lot.priceCents, lot.sale));
-    setText(row.time, progress(lot, leftMs));
+    setText(row.price, formatMoney(sales.priceCents(lot), lot.sale));
+    setText(row.time, progress(lot, leftMs, sales.standing(lot)));
     setAttribute(row.time, "class", `${leftMs < Infinity ? "clock" : ""} ${isEndingSoon(sales, lot) ? "soon" : ""}`);
     setAttribute(row.item, "class", isOver(lot) ? "over" : lot.state === "open" ? lot.sale.way : "");
     const noBids = lot.state === "waiting" ? "Start price" : isOver(lot) ? "No bids" : "No bids yet";

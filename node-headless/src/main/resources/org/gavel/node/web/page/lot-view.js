@@ -5,6 +5,7 @@ import { isEndingSoon } from "./lot-filter.js";
 import { renderBadge } from "./lot-rows.js";
 import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
+import { shorten } from "./text.js";
 import { lotName, progress } from "./wording.js";
 
 /** Shows one lot. */
@@ -21,7 +22,7 @@ export class LotView {
     this.#page = page;
     this.#history = new BidHistory(page);
     this.#panel = new BidPanel(page);
-    this.element.prepend(this.#picture.element);
+    byId("lot-picture").prepend(this.#picture.element);
   }
 
   render() {
@@ -29,18 +30,21 @@ export class LotView {
     const lot = sales.find(router.route.sale, router.route.lot ?? "");
     const title = lot?.title ?? (sales.isLoaded ? "This lot is not on sale" : "Loading the lot…");
     setText(byId("lot-title"), title);
-    show(this.#picture.element, lot?.picture);
+    show(byId("lot-picture"), lot?.picture);
+    show(byId("lot-missing"), !lot && sales.isLoaded);
     for (const part of ["lot-facts", "lot-body", "panel"]) show(byId(part), lot);
     if (!lot) return title;
 
     const { sale } = lot;
     const leftMs = sales.leftMs(lot);
-    const state = progress(lot, leftMs);
+    const state = progress(lot, leftMs, sales.standing(lot));
     const isTicking = state.endsWith(" left");
     const premium = sale.premiumPermille && `Plus ${sale.premiumPermille / 10}% buyer’s premium`;
-    const reserve = lot.state !== "sold" && lot.reserveMet !== undefined && (lot.reserveMet ? "met" : "not met");
-    const price = lot.state === "sold" ? "Sold for" : lot.state === "open" ? "Current bid" : "Highest bid";
+    const isSold = lot.state === "sold" || sales.standing(lot) === "won";
+    const reserve = !isSold && lot.reserveMet !== undefined && (lot.reserveMet ? "met" : "not met");
+    const price = isSold ? "Sold for" : lot.state === "open" ? "Current bid" : "Highest bid";
     this.#picture.render(servers.current, lot.picture, `Picture of ${title}`);
+    byId("lot-picture").onclick = () => this.#enlarge(lot);
     setText(
       byId("lot-number"),
       sale.way !== "single" && lotName(lot) + (sales.byId.size > 1 ? ` · ${sale.title}` : ""),
@@ -49,8 +53,8 @@ export class LotView {
     this.#page.descriptions.loadOne(lot, this.#page.render);
     setText(byId("lot-description"), lot.description);
     setText(byId("lot-seller"), lot.seller && `From ${lot.seller}`);
-    setText(byId("lot-price-label"), lot.bids ? price : "Start price");
-    setText(byId("lot-price"), formatMoney(lot.priceCents, sale));
+    setText(byId("lot-price-label"), lot.bids || isSold ? price : "Start price");
+    setText(byId("lot-price"), formatMoney(sales.priceCents(lot), sale));
     setText(byId("lot-time-label"), isTicking ? "Time left" : "Status");
     setText(byId("lot-time"), state.replace(" left", ""));
     setAttribute(
@@ -65,5 +69,12 @@ export class LotView {
     this.#history.render(lot);
     this.#panel.render(lot);
     return title;
+  }
+
+  /** @param {Lot} lot */
+  #enlarge({ picture: id, title }) {
+    const picture = new Picture("large");
+    picture.render(this.#page.servers.current, id, `Picture of ${title}`);
+    this.#page.dialog.ask({ title: shorten(title), text: "", yes: "", picture: picture.element });
   }
 }

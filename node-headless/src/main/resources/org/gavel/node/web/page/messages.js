@@ -5,8 +5,9 @@ import { linkTo } from "./router.js";
 import { lotKey } from "./sales.js";
 import { answerMessage, bidName, BLOCKED, standingMessage } from "./wording.js";
 
-/** A confirmation goes away by itself. Wins, and news that calls for action, stay until they are dismissed. */
+/** News that calls for action stays until it is dismissed. Other news goes away by itself. */
 const BRIEF_MS = 6000;
+const READING_MS = 3000;
 const CATCH_UP_MS = 1500;
 const SLOW_BID_MS = 1500;
 
@@ -17,11 +18,17 @@ export class Messages {
   /** @type {Map<string, Standing>} */
   #standings = new Map();
   #staleKey = "";
+  #addedAtMs = -Infinity;
   #page;
 
   /** @param {Page} page */
   constructor(page) {
     this.#page = page;
+  }
+
+  /** Whether the guest may still be reading the latest message. */
+  get isRecent() {
+    return performance.now() - this.#addedAtMs < READING_MS;
   }
 
   clear() {
@@ -34,7 +41,8 @@ export class Messages {
    * @param {string} key the lot that the message is about
    */
   add(message, key = "") {
-    const isBrief = message.tone === "plain" || (message.tone === "good" && message.standing !== "won");
+    const isBrief = message.tone === "plain" || message.tone === "good";
+    this.#addedAtMs = performance.now();
     this.#messages.delete(key);
     this.#messages.set(key, { ...message, untilMs: isBrief ? performance.now() + BRIEF_MS : Infinity });
     this.announce(`${message.title}. ${message.text ?? ""}`);
@@ -92,7 +100,9 @@ export class Messages {
     setText(byId("notice"), notice);
     this.#renderStale(outbox.bids.find(isStale));
 
-    const [key, message] = [...this.#messages].pop() ?? [""];
+    // The bill itself shows what the guest has won.
+    const fits = (/** @type {Message} */ { tone }) => tone !== "good" || router.route.view !== "bill";
+    const [key, message] = [...this.#messages].filter(([, one]) => fits(one)).pop() ?? [""];
     show(byId("message"), message);
     if (!message) return;
     const lot = lots.get(key);
@@ -123,7 +133,7 @@ export class Messages {
     const before = this.#standings.get(lot.key);
     const standing = sales.standing(lot);
     const shown = this.#messages.get(lot.key);
-    const message = standing && standingMessage(lot, standing);
+    const message = standing && standingMessage(lot, standing, sales.priceCents(lot));
     if (shown?.standing && shown.standing !== standing) this.#messages.delete(lot.key);
     // The price moves on while the message is shown.
     else if (shown && message && shown.title === message.title) shown.text = message.text;

@@ -1,4 +1,5 @@
 import { bidsPath, isUnanswered, randomId, sleep } from "./http.js";
+import { shorten } from "./text.js";
 
 /** This covers a failover and a change of server. Later, the guest may have changed their mind, and is asked. */
 const REPEAT_FOR_MS = 60_000;
@@ -42,7 +43,7 @@ export class Outbox {
     const token = this.#page.session.guest?.token;
     if (!token || this.pendingOn(target)) return;
     const { saleId, currency, decimals } = target.sale;
-    const { lot, title } = target;
+    const [lot, title] = [target.lot, shorten(target.title)];
     this.repeat({ key: randomId(), token, saleId, lot, title, kind, cents, money: { currency, decimals } });
   }
 

@@ -20,6 +20,10 @@ export class Sales {
   me;
   /** @type {Map<string, number>} The lots that the guest has bid on, each with the guest's maximum or 0. */
   #mine = new Map();
+  /** @type {Map<string, number>} The lots on the guest's bill, with their prices. */
+  #bought = new Map();
+  /** @type {Set<string>} The lots that a clerk has taken off the guest's bill. */
+  #cancelled = new Set();
   #now;
 
   /** @param {() => number} now a clock that the phone's owner cannot set */
@@ -95,6 +99,9 @@ export class Sales {
   setMe(me) {
     this.me = me;
     this.#mine = new Map(me?.lots.map((one) => [lotKey(one.saleId, one.lot), one.maximumCents ?? 0]));
+    const purchases = me?.bills?.flatMap((bill) => bill.purchases);
+    this.#bought = new Map(purchases?.map((one) => [lotKey(one.saleId, one.lot), one.priceCents]));
+    this.#cancelled = new Set(me?.cancelledLots?.map((one) => lotKey(one.saleId, one.lot)));
   }
 
   /**
@@ -106,16 +113,26 @@ export class Sales {
   }
 
   /**
+   * The ledger decides who has won. It hears of a hammer a moment later, and until then the hammer counts.
    * @param {Lot} lot
    * @returns {Standing}
    */
   standing(lot) {
+    if (isOver(lot) && this.#bought.has(lot.key)) return "won";
     const isHigh = !!this.me && lot.paddle === this.me.paddle;
     if (!lot.bids || !(isHigh || this.#mine.has(lot.key))) return "";
-    if (lot.state === "sold") return isHigh ? "won" : "lost";
+    if (lot.state === "sold") return !isHigh ? "lost" : this.#cancelled.has(lot.key) ? "cancelled" : "won";
     if (isOver(lot)) return "unsold";
     if (!isHigh) return "outbid";
     return lot.reserveMet === false ? "reserve" : "winning";
+  }
+
+  /**
+   * Returns the lot's price, which for a lot that the guest has won is the one on the bill.
+   * @param {Lot} lot
+   */
+  priceCents(lot) {
+    return (isOver(lot) ? this.#bought.get(lot.key) : undefined) ?? lot.priceCents;
   }
 
   /** @param {Lot} lot */

@@ -51,18 +51,23 @@ export class Servers {
    * @param {string} server
    * @returns {Promise<EventInfo | undefined>}
    */
-  async probe(server) {
-    const { status, body } = await send(server, "/event", {}, PROBE_TIMEOUT_MS);
+  async probe(server, timeoutMs = PROBE_TIMEOUT_MS) {
+    const { status, body } = await send(server, "/event", {}, timeoutMs);
     // A remembered address may belong to another cluster by now, which must not get the guest's token.
     const isOurs = server === this.origin || body.cluster === this.#store.get("servers")?.cluster;
     return status === 200 && isOurs ? body : undefined;
   }
 
-  /** Returns the listed servers that answer and reach the cluster, in the list's order. */
-  async living() {
+  /**
+   * Returns the listed servers that answer and reach the cluster, in the list's order, and the cluster's other present
+   * and earlier addresses. Anybody may have those by now, so they get no secret.
+   */
+  async survey(timeoutMs = PROBE_TIMEOUT_MS) {
     const { listed } = this;
-    const events = await Promise.all(listed.map((server) => this.probe(server)));
-    return listed.filter((_, index) => events[index]?.connected);
+    const events = await Promise.all(listed.map((server) => this.probe(server, timeoutMs)));
+    const living = listed.filter((_, index) => events[index]?.connected);
+    const all = new Set([...listed, ...(events.find((event) => event?.connected)?.earlierServers ?? [])]);
+    return { living, earlier: [...all].filter((server) => !living.includes(server)) };
   }
 
   /**

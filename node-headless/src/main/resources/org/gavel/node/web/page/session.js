@@ -6,15 +6,13 @@ const REFUSALS_MAX = 4;
 
 /** Knows who the guest is. All tabs share this through the store. */
 export class Session {
-  /** @type {{guest?: Guest, joinCode?: string, proposedToken?: string}} */
+  /** @type {{guest?: Guest, refused?: Omit<Guest, "token" | "name">, joinCode?: string, proposedToken?: string}} */
   #saved;
   #refusals = 0;
   #store;
   #servers;
   #onChange;
-  /** Why the guest has to check in again. */
-  problem = "";
-  /** @type {{name: string} | undefined} Set when no server has a paddle for this browser, with the name in use. */
+  /** @type {FailedSearch | undefined} */
   failedSearch;
 
   /**
@@ -42,6 +40,14 @@ export class Session {
     return !!this.#servers.event?.secured && !this.guest && !this.#saved.joinCode;
   }
 
+  /** The paddle whose token has stopped working. If it is of this event, it still has its bids and its bill. */
+  get refused() {
+    const { refused } = this.#saved;
+    const instance = this.#servers.event?.instance;
+    const isOfOtherEvent = !!instance && !!refused?.instance && instance !== refused.instance;
+    return refused && { paddle: refused.paddle, isRevoked: !isOfOtherEvent };
+  }
+
   get isDurable() {
     return this.#store.isDurable;
   }
@@ -61,16 +67,18 @@ export class Session {
   }
 
   /** @param {Guest} [guest] nothing to sign out */
-  setGuest(guest, problem = "") {
-    this.problem = problem;
+  setGuest(guest) {
     this.failedSearch = undefined;
-    this.#save({ guest, proposedToken: undefined });
+    this.#save({ guest, refused: undefined, proposedToken: undefined });
   }
 
   /** @param {Me} me */
   confirm({ name, paddle }) {
     this.#refusals = 0;
-    if (this.guest && this.guest.name !== name) this.setGuest({ ...this.guest, name, paddle });
+    const { guest } = this;
+    const instance = this.#servers.event?.instance || guest?.instance;
+    if (guest && (guest.name !== name || guest.instance !== instance))
+      this.setGuest({ ...guest, name, paddle, instance });
   }
 
   /** Notes that a server has refused the credentials. */
@@ -78,7 +86,8 @@ export class Session {
     if (!this.guest) {
       this.setJoinCode("");
     } else if (this.#servers.event?.connected && ++this.#refusals >= REFUSALS_MAX) {
-      this.setGuest(undefined, `Paddle ${this.guest.paddle} is not valid at this event. Please check in again.`);
+      const { paddle, instance } = this.guest;
+      this.#save({ guest: undefined, refused: { paddle, instance } });
     }
   }
 

@@ -11,7 +11,8 @@ export async function signIn(page, link) {
   const { join, token } = link;
   if (join) session.setJoinCode(join);
   if (link.home) return continueSearch(page, link);
-  if (link.missing) session.failedSearch = { name: link.name ?? "" };
+  if (link.missing)
+    session.failedSearch = { ...(await survey(page)), name: link.name ?? "", tried: Number(link.tried) || 0 };
   if (!token || token === session.guest?.token) return;
   const guest = await session.lookUp(token);
   if (!guest) {
@@ -33,15 +34,38 @@ export async function signIn(page, link) {
  * @param {Page} page
  * @param {string} name the name that the guest has typed, if it is in use
  */
-export async function searchForPaddle({ servers, session, router }, name) {
-  const living = await servers.living();
-  const [next, ...via] = living.filter((server) => server !== servers.origin);
-  if (!next) {
-    session.failedSearch = { name };
-    return;
-  }
-  const home = living.includes(servers.origin) ? servers.origin : next;
-  visit(next, { ...router.route, view: "", join: session.credentials.joinCode, home, via: via.join(), name });
+export async function searchForPaddle(page, name) {
+  const { session, router } = page;
+  const { home, others, earlier } = await survey(page);
+  const [next, ...via] = others;
+  if (next) visit(next, { ...router.route, view: "", join: session.credentials.joinCode, home, via: via.join(), name });
+  else session.failedSearch = { name, home, earlier, tried: 0 };
+}
+
+/**
+ * Looks at the next address that has stopped answering. If the guest has used it, the browser may load its page from
+ * the cache. Otherwise it shows an error, from which the back button returns to this search.
+ * @param {Page} page
+ */
+export function searchEarlierAddress({ session, router }) {
+  const search = session.failedSearch;
+  if (!search?.earlier[search.tried]) return;
+  const next = search.earlier[search.tried++];
+  const link = { ...router.route, name: search.name, tried: String(search.tried) };
+  history.replaceState(history.state, "", formatLink({ ...link, missing: "1" }));
+  location.assign(`${next}/${formatLink({ ...link, view: "", home: search.home })}`);
+}
+
+/**
+ * Returns where a search can look, and where it ends.
+ * @param {Page} page
+ */
+async function survey({ servers }) {
+  await servers.choose();
+  const { living, earlier } = await servers.survey();
+  const isOther = (/** @type {string} */ server) => server !== servers.origin;
+  const home = living.includes(servers.origin) ? servers.origin : (living[0] ?? servers.origin);
+  return { home, others: living.filter(isOther), earlier: earlier.filter(isOther) };
 }
 
 /**
@@ -50,7 +74,7 @@ export async function searchForPaddle({ servers, session, router }, name) {
  * @param {Page} page
  * @param {Link} link
  */
-async function continueSearch({ servers, session, router }, { home = "", via = "", name, join }) {
+async function continueSearch({ servers, session, router }, { home = "", via = "", name, join, tried }) {
   await servers.choose();
   if (!servers.listed.includes(home)) return;
   const guest = session.guest && (await session.lookUp(session.guest.token));
@@ -58,7 +82,7 @@ async function continueSearch({ servers, session, router }, { home = "", via = "
   const link = { ...router.route, join };
   if (guest) visit(home, { ...link, token: guest.token });
   else if (next) visit(next, { ...link, home, via: rest.join(), name });
-  else visit(home, { ...link, missing: "1", name });
+  else visit(home, { ...link, missing: "1", name, tried });
 }
 
 /**

@@ -1,6 +1,7 @@
 // Prepares text for display.
 
 const USER_FIELDS = new Set(["title", "description", "name", "leaderName", "seller", "currency", "reason", "detail"]);
+const TITLE_CHARS_MAX = 40;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /**
@@ -11,6 +12,22 @@ export function isolate(text) {
   return text
     .replace(/\p{Bidi_Control}/gu, "")
     .replace(/.+/g, (line) => (RIGHT_TO_LEFT.test(line) ? `\u2068${line}\u2069` : line));
+}
+
+/**
+ * Cuts a long title, so that the rest of a message stays in sight.
+ * @param {string} title
+ */
+export function shorten(title) {
+  const letters = [...title];
+  return letters.length > TITLE_CHARS_MAX
+    ? isolate(
+        letters
+          .slice(0, TITLE_CHARS_MAX - 1)
+          .join("")
+          .trim() + "…",
+      )
+    : title;
 }
 
 /**

@@ -8,6 +8,7 @@
  * @property {boolean} secured
  * @property {boolean} connected
  * @property {string[]} servers
+ * @property {string[]} [earlierServers]
  */
 
 /**
@@ -68,7 +69,7 @@
 
 /**
  * Where the guest stands on a lot. "reserve" is the highest bid below the reserve, and "" is no part in the lot.
- * @typedef {"" | "winning" | "reserve" | "outbid" | "won" | "lost" | "unsold"} Standing
+ * @typedef {"" | "winning" | "reserve" | "outbid" | "won" | "lost" | "unsold" | "cancelled"} Standing
  */
 
 /** @typedef {{name?: string, paddle?: number, amountCents: number}} PastBid */
@@ -95,10 +96,23 @@
  * @property {boolean} [blocked]
  * @property {{saleId: string, lot: string, maximumCents?: number}[]} lots
  * @property {Bill[]} [bills]
+ * @property {{saleId: string, lot: string}[]} [cancelledLots]
  * @property {boolean} [billsKnown]
  */
 
-/** @typedef {{token: string, paddle: number, name: string}} Guest */
+/**
+ * `instance` names the event that last accepted the token.
+ * @typedef {{token: string, paddle: number, name: string, instance?: string}} Guest
+ */
+
+/**
+ * A search for the guest's paddle that has found nothing at the living servers.
+ * @typedef {object} FailedSearch
+ * @property {string} name the name in use that started the search, or ""
+ * @property {string} home the server to which the search returns
+ * @property {string[]} earlier the addresses that have stopped answering
+ * @property {number} tried how many of those the guest has looked at
+ */
 
 /** @typedef {{token?: string, joinCode?: string}} Credentials */
 
@@ -125,6 +139,7 @@
  * @property {number} [seq]
  * @property {number} [priceCents]
  * @property {number} [minimumCents]
+ * @property {number} [maximumCents]
  * @property {boolean} [winning]
  * @property {string} [reason]
  * @property {string} [reasonCode]
@@ -144,6 +159,7 @@
  * @property {string} [via] the servers that the search has yet to visit, separated by commas
  * @property {string} [name] the name in use that started the search
  * @property {string} [missing] set when the search has found no paddle
+ * @property {string} [tried] how many earlier addresses the search has looked at
  */
 
 /**

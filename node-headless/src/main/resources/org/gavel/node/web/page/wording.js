@@ -1,7 +1,7 @@
 // Says what the state of a lot and the answer to a bid mean for a guest.
 import { formatMoney } from "./money.js";
 import { isOver } from "./sales.js";
-import { formatDuration, isolate } from "./text.js";
+import { formatDuration, isolate, shorten } from "./text.js";
 
 /** @type {Record<Standing, [label: string, tone: string]>} */
 export const STANDINGS = {
@@ -12,6 +12,7 @@ export const STANDINGS = {
   won: ["Won", "good"],
   lost: ["Not won", "plain"],
   unsold: ["", ""],
+  cancelled: ["Cancelled", "plain"],
 };
 
 export const BLOCKED = "Your paddle is blocked. Please ask at the desk.";
@@ -52,8 +53,10 @@ export function saleNote(sale) {
  * Says in a word or two how far a lot is.
  * @param {Lot} lot
  * @param {number} leftMs
+ * @param {Standing} standing
  */
-export function progress(lot, leftMs) {
+export function progress(lot, leftMs, standing) {
+  if (standing === "won") return "Sold";
   if (isOver(lot)) return lot.state === "sold" ? "Sold" : lot.state === "withdrawn" ? "Withdrawn" : "Not sold";
   if (lot.state === "waiting") return "Not open yet";
   if (lot.sale.state === "paused") return "Paused";
@@ -86,15 +89,17 @@ export function bidName({ kind, cents, money }) {
  * @param {Standing} standing
  * @returns {Message | undefined}
  */
-export function standingMessage(lot, standing) {
-  const price = formatMoney(lot.priceCents, lot.sale);
+export function standingMessage(lot, standing, priceCents = lot.priceCents) {
+  const price = formatMoney(priceCents, lot.sale);
+  const title = shorten(lot.title);
   const leader = bidderName({ name: lot.leaderName, paddle: lot.paddle });
   /** @type {Partial<Record<Standing, Message>>} */
   const messages = {
-    outbid: { tone: "bad", title: `Outbid on ${lot.title}`, text: `${leader} bid ${price}.` },
-    won: { tone: "good", title: `You won ${lot.title}`, text: `It is yours for ${price}.` },
-    lost: { tone: "plain", title: `You did not win ${lot.title}`, text: `It sold for ${price}.` },
-    unsold: { tone: "plain", title: `${lot.title} was not sold`, text: "You owe nothing for it." },
+    outbid: { tone: "bad", title: `Outbid on ${title}`, text: `${leader} bid ${price}.` },
+    won: { tone: "good", title: `You won ${title}`, text: `It is yours for ${price}.` },
+    lost: { tone: "plain", title: `You did not win ${title}`, text: `It sold for ${price}.` },
+    unsold: { tone: "plain", title: `${title} was not sold`, text: "You owe nothing for it." },
+    cancelled: { tone: "warn", title: `Your purchase of ${title} was cancelled`, text: "It is not on your bill." },
   };
   const message = messages[standing];
   return message && { ...message, standing };
@@ -126,7 +131,10 @@ export function answerMessage(bid, answer, lot, standing) {
     return { tone: "bad", title: `Outbid at once on ${bid.title}`, text, standing };
   }
   if (standing === "reserve") {
-    const text = `${price} is below the reserve, so the lot will not sell at this price.`;
+    const maximum = answer.maximumCents ?? (bid.kind === "maximumCents" ? bid.cents : 0);
+    const text = maximum
+      ? `Your maximum of ${formatMoney(maximum, bid.money)} is below the reserve, so it cannot win. Raise it to have a chance.`
+      : `${price} is below the reserve, so the lot will not sell at this price.`;
     return { tone: "warn", title: `You have the highest bid on ${bid.title}`, text, standing };
   }
   const text = bid.kind === "maximumCents" ? `${yours} is set. The price is ${price}.` : `${yours} was accepted.`;

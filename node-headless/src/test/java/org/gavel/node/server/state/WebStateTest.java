@@ -131,11 +131,28 @@ class WebStateTest {
                 new Position(here.foundation() + 1, here.epoch(), 9))) {
             WebGuest lost = new WebGuest(new Uid(7), 507, "Lost", false, List.of());
             WebDirectory known =
-                    WebDirectory.EMPTY.with(new DirectoryPage(stale, false, List.of(lost), List.of(), List.of()));
+                    WebDirectory.EMPTY.with(
+                            new DirectoryPage(stale, false, List.of(lost), List.of(), List.of(), List.of()));
             assertThat(known.with(ring.webPage(stale)).guests())
                     .extracting(WebGuest::name)
                     .containsExactly("Anna");
         }
+    }
+
+    @Test
+    void shouldRememberTheLastFewAddressesThatHaveStoppedServing() throws MalformedException {
+        NodeRef node = RingLab.node(1);
+        for (int port : List.of(1, 2, 3, 4, 5, 6, 4)) {
+            change(new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), "http://a:" + port)));
+        }
+        assertThat(read(WebDirectory.EMPTY).earlierUrls())
+                .containsExactly("http://a:6", "http://a:5", "http://a:3", "http://a:2");
+
+        change(new WebChange.Withdraw(node.uid()));
+        RingState restored = new RingState();
+        restored.restore(ring.snapshot());
+        assertThat(restored.webPage(Position.START).earlierUrls())
+                .containsExactly("http://a:4", "http://a:6", "http://a:5", "http://a:3");
     }
 
     @Test

@@ -27,7 +27,7 @@ final class FakeModel implements WebModel {
     static final long LIST_SEQ = 10;
 
     final List<Offer> offers = new CopyOnWriteArrayList<>();
-    volatile EventView event = new EventView("first", true, List.of("http://127.0.0.1:8080"), Set.of());
+    volatile EventView event = new EventView("first", true, List.of("http://127.0.0.1:8080"), List.of(), Set.of());
     volatile List<SaleView> sales = List.of(sale(SALE, 3));
     volatile long maximumCents = 50_00;
     /** If this is set, bids, check-ins and unknown tokens fail with it. */
@@ -147,6 +147,7 @@ final class FakeModel implements WebModel {
                 0,
                 16_00);
         List<Account.OwnLot> lots = List.of(new Account.OwnLot(SALE, "1", maximumCents));
-        return new Account(guest.paddle(), guest.name(), false, lots, List.of(bill), true);
+        List<Account.LotId> cancelled = List.of(new Account.LotId("earlier-1", "3"));
+        return new Account(guest.paddle(), guest.name(), false, lots, List.of(bill), cancelled, true);
     }
 }

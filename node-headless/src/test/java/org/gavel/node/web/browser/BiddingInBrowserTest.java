@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.WebCluster.await;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.auction.SaleWord;
@@ -190,6 +191,51 @@ class BiddingInBrowserTest extends SharedSale {
         await(venue.cluster.clerk().block(paddle, false));
         page.tap("Bid €10");
         page.awaitAnnounced("Your bid of €10 was accepted.");
+    }
+
+    @Test
+    void shouldSendOnlyAGuestOfAnotherEventToTheCheckIn() throws Exception {
+        int paddle = arriveAtLot("Mona");
+        venue.expectStatus(401, "/");
+        buy();
+        page.tap("link", "Paddle *");
+        page.awaitText("To pay so far €550.00");
+        await(venue.cluster.clerk().signOut(paddle));
+
+        page.awaitText("This phone was signed out of paddle " + paddle);
+        assertThat(page.text()).contains("ask at the desk").doesNotContain("€550", "Your name");
+        page.reload();
+        page.tap("I am a different guest");
+        page.find("textbox", "Your name");
+
+        page.script("localStorage['gavel.session'] = JSON.stringify({ guest: arguments[0] })",
+                Map.of("token", "t".repeat(43), "paddle", 47, "name", "Mona", "instance", "last year's"));
+        page.reload();
+        page.awaitText("Paddle 47 was for another event. Please check in again.");
+        page.find("textbox", "Your name");
+    }
+
+    @Test
+    void shouldFollowTheLedgerAfterTheHammer() throws Exception {
+        int paddle = arriveAtLot("Nils");
+        buy();
+        page.until("the good news has gone", () -> !page.has("region", "Message"));
+        await(venue.cluster.clerk().voidSale(sale, lot, "a slip"));
+        page.awaitIn("article", title, "Cancelled");
+
+        addLot("Vase", "", "");
+        rivalBids("amountCents", 30_00);
+        venue.cluster.command(sale, SaleWord.closeLots(lot));
+        page.follow(links().lot(sale, lot));
+        page.awaitIn("article", title, "Sold for €30");
+        await(venue.cluster.clerk().correct(sale, lot, paddle, 25_00L, "the wrong paddle"));
+        page.awaitIn("article", title, "Won", "Sold for €25");
+    }
+
+    private void buy() throws Exception {
+        page.tap("Buy now €500");
+        page.tap("Buy for €500");
+        page.awaitAnnounced("You bought " + title);
     }
 
     @Test

@@ -119,16 +119,82 @@ class FailuresInBrowserTest extends SharedSale {
         venue.west.recover();
 
         page.open(venue.east.url() + "/#lot=" + lot);
+        awaitMoveToWest(paddle);
         page.tap("Bid €10");
         page.awaitAnnounced("You are winning Globe.");
         assertThat(venue.west.bidKeys()).isNotEmpty();
-
-        page.until("the page has moved", () -> page.address().startsWith(venue.west.url()));
-        page.find("link", "Paddle " + paddle);
         page.assertNotSecure();
         assertThat(page.address()).isEqualTo(venue.west.url() + "/#lot=" + lot);
         page.reload();
         page.awaitIn("article", "Globe", "Winning");
         assertBids("Finn 1000");
+    }
+
+    @Test
+    void shouldMoveToALivingAddressOnWakingWhileItsServerIsSilent() throws Exception {
+        int paddle = arriveAtLot("Gus");
+        venue.browser.freeze();
+        venue.east.fallSilent();
+        venue.browser.wake();
+
+        awaitMoveToWest(paddle);
+        page.reload();
+        page.find("link", "Paddle " + paddle);
+    }
+
+    @Test
+    void shouldFindAPaddleAtAnAddressThatHasLeftTheCluster() throws Exception {
+        WebCluster.Node node = venue.cluster.add(true);
+        Phone direct = new Phone(node.url());
+        WebCluster.until("the new node is listed", () -> direct.servers().contains(node.url()));
+        venue.east.reset(node.url());
+        // Chromium keeps a page that another host has led to apart from one that was scanned or typed.
+        page.open(venue.west.url());
+        page.script("location.replace(arguments[0])", links().lot(sale, lot));
+        page.until("the page has moved", () -> page.address().startsWith(venue.east.url()));
+        page.checkIn("Hana");
+        int paddle = page.paddle();
+        page.follow("about:blank");
+        node.stop();
+        venue.east.die();
+        Phone other = venue.cluster.phone(1);
+        WebCluster.until("the node has left", () -> !other.servers().contains(node.url()));
+
+        page.open(venue.west.url() + "/#lot=" + lot);
+        page.tap("I already have a paddle");
+        // The first node has lost its proxy, so this browser has never seen its address and cannot reach it.
+        page.tap("Look at an earlier address");
+        awaitErrorPage();
+        assertThat(page.address()).doesNotContain("token=", "join=");
+        page.back();
+        page.tap("Look at another earlier address");
+
+        page.find("link", "Paddle " + paddle);
+        awaitMoveToWest(paddle);
+        page.find("heading", title);
+    }
+
+    @Test
+    void shouldNameTheAddressToTypeToAGuestWhoHasReloadedADeadPage() throws Exception {
+        int paddle = arriveThroughEast("Ines");
+        venue.east.die();
+        page.reload();
+        awaitErrorPage();
+        page.follow("about:blank");
+        venue.west.recover();
+
+        page.open(venue.west.url() + "/#missing=1&tried=1");
+        page.awaitText("type " + venue.east.host() + ":" + venue.east.port() + " into the address bar");
+        page.follow(venue.east.url());
+        awaitMoveToWest(paddle);
+    }
+
+    private void awaitErrorPage() throws Exception {
+        page.until("the browser shows an error", () -> "chrome-error:".equals(page.script("return location.protocol")));
+    }
+
+    private void awaitMoveToWest(int paddle) throws Exception {
+        page.until("the page has moved", () -> page.address().startsWith(venue.west.url()));
+        page.find("link", "Paddle " + paddle);
     }
 }

@@ -24,10 +24,22 @@ class LayoutInBrowserTest {
             return parts.map((one) => `${one.localName}#${one.id}.${one.className}`).join(" ");
             """;
 
+    private static final String DUE_IS_IN_SIGHT =
+            """
+            const due = document.querySelector("#bill-due strong");
+            const box = due.getBoundingClientRect();
+            return scrollY === 0 && document.elementFromPoint(box.x + box.width / 2, box.bottom - 1) === due;
+            """;
+
     @Test
     void shouldFitEveryStateInto320PixelsInLightAndDark(@TempDir Path folder) throws Exception {
         SoftAssertions softly = new SoftAssertions();
         PageTour.take(Device.SMALLEST, folder, (state, venue) -> {
+            if (List.of("bill", "long-bill").contains(state)) {
+                softly.assertThat(venue.page.script(DUE_IS_IN_SIGHT))
+                        .as("the amount to pay is in sight in the state %s", state)
+                        .isEqualTo(true);
+            }
             for (String theme : List.of("dark", "light")) {
                 venue.browser.setTheme(theme);
                 softly.assertThat((String) venue.page.script(OVERFLOWING, Device.SMALLEST.width()))

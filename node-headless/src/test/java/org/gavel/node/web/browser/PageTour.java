@@ -102,6 +102,10 @@ final class PageTour {
         rivalBids("5", "maximumCents", 60_00);
         page.tap("link", "Mantel clock*");
         at("lot-without-paddle", "Check in to bid", "Mika");
+        page.tap("Enlarge the picture");
+        page.find("dialog", "Mantel clock");
+        at("picture");
+        page.tap("Close");
         page.tap("Check in to bid");
         at("check-in", "Your name");
         page.tap("Check in");
@@ -110,6 +114,10 @@ final class PageTour {
         page.type("textbox", "Your name", "Mika");
         page.tap("Check in");
         at("name-in-use", "I am another Mika");
+        venue.west.die();
+        page.tap("I already have a paddle");
+        at("earlier-address", "Look at an earlier address");
+        venue.west.recover();
         page.checkIn("Sam Lee");
         paddle = page.paddle();
         page.awaitAnnounced("Welcome, Sam Lee.");
@@ -158,6 +166,8 @@ final class PageTour {
         at("other-amount", "Bid €150");
         page.tap("Bid €150");
         at("reserve-not-met", "below the reserve");
+        page.setMaximum("170");
+        at("maximum-below-reserve", "Your maximum of €170 is below the reserve");
     }
 
     private void lookAround() throws Exception {
@@ -173,7 +183,7 @@ final class PageTour {
         page.tap("Bid again");
         at("outbid", "Bid €55", "You Paddle");
         page.tap("link", "Paddle *");
-        at("bill", "You won 2 lots");
+        at("bill", "You won 2 lots", "To pay so far");
         page.tap("link", "Lots");
         page.tap("Ending soon*");
         at("ending-soon", "Jazz records");
@@ -188,7 +198,7 @@ final class PageTour {
         command(SaleWord.closeLots("3"));
         at("lost", "Not won");
         page.follow(new WebLinks(venue.east.url(), "").lot(sale, "99"));
-        at("unknown-lot", "This lot is not on sale");
+        at("unknown-lot", "This lot is not on sale", "the list of lots");
     }
 
     private void meetLongTexts() throws Exception {
@@ -203,7 +213,7 @@ final class PageTour {
         page.awaitAnnounced("Your bid of €1,234,567.89 was accepted.");
         rival = venue.cluster.phone(1).checkIn("W".repeat(40));
         rivalBids("123456789abc", "amountCents", 2_345_678_90);
-        at("long-lot", "Outbid on " + LONG_WORD);
+        at("long-lot", "Outbid on " + LONG_WORD.substring(0, 39) + "…");
         page.bidAgain("€2,545,678.90");
         page.awaitAnnounced("Your bid of €2,545,678.90 was accepted.");
         command(SaleWord.closeLots("123456789abc"));
@@ -214,6 +224,9 @@ final class PageTour {
         at("long-list", "Ended 1 lot");
         page.type("searchbox", "Search lots", "");
         await(clerk.voidSale(sale, "123456789abc", "a joke"));
+        goTo("123456789abc");
+        page.awaitText("Cancelled");
+        at("cancelled");
     }
 
     private void meetTrouble() throws Exception {
@@ -285,6 +298,9 @@ final class PageTour {
         sale = await(clerk.start(StartRequest.of(item.id(), 30 * MINUTE_MS))).auctionId();
         goTo("1");
         at("single-auction", "Min bid");
+        venue.expectStatus(401, "/");
+        await(clerk.signOut(paddle));
+        at("signed-out", "This phone was signed out");
     }
 
     private void start(String title, SaleTerms terms, List<SaleLot> lots) throws Exception {
