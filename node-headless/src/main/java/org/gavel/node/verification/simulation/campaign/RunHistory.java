@@ -88,7 +88,8 @@ final class RunHistory implements OperationObserver {
     /** Names the lots and auctions on which a block may have ended a maximum. Only the models of the log check them. */
     private Set<String> withBlockedMaximums() {
         return guestBids.entrySet().stream()
-            .filter(one -> one.getKey().bid().kind() == BidKind.MAXIMUM && everBlocked.contains(one.getKey().bid().guest()))
+            .filter(one -> one.getKey().bid().kind() == BidKind.MAXIMUM)
+            .filter(one -> everBlocked.contains(one.getKey().bid().guest()))
             .map(one -> one.getValue().auction())
             .collect(Collectors.toSet());
     }
