@@ -62,7 +62,7 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
         unread = List.copyOf(unread);
     }
 
-    /** Looks through the ledger and all auctions that are under way, for a guest who is in the web directory. */
+    /** Looks through the ledger and all running auctions, for a guest who is in the web directory. */
     public static CompletableFuture<StandingBids> of(AuctionHouse house, int paddle) {
         // The ledger is read last, so that a lot that is sold meanwhile is not missed.
         return house.currentWebDirectory()

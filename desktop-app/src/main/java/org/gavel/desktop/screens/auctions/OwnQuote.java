@@ -49,7 +49,7 @@ final class OwnQuote {
         return new BidStanding.Options(true, row.iLead() ? quote.maximumCents() : null, quote.buyNowCents());
     }
 
-    /** Drops the answer that is under way, and asks again at the next call. */
+    /** Drops the answer that is in flight, and asks again at the next call. */
     void reload() {
         asking = null;
         dueMs = 0;

@@ -39,7 +39,7 @@ public final class PhoneDialogs {
         Overlay overlay = new Overlay(SIGN_IN, ReadingOrder.leftToRight("Sign-in code for " + guest), card, WIDTH_EM);
         PhoneAdvice privacy = new PhoneAdvice(
                 "Show this code only to this guest",
-                "Whoever scans it can bid as paddle " + signIn.paddle() + " and see the bill. The address alone signs"
+                "Anyone who scans it can bid as paddle " + signIn.paddle() + " and see the bill. The address alone signs"
                         + " nobody in.",
                 "");
         show(desk, overlay, status -> {

@@ -74,7 +74,7 @@ export class Connection {
   async #follow(server, signal) {
     const { servers, session, sales } = this.#page;
     const instance = servers.event?.instance || this.#instance;
-    // A cluster that is founded anew uses the same sale IDs and sequence numbers again.
+    // A cluster that is founded again uses the same sale IDs and sequence numbers again.
     if (instance !== this.#instance) sales.keepOnly();
     this.#instance = instance;
     const after = [...sales.byId.values()].map((sale) => `${sale.saleId}:${sale.seq}`).join();
