@@ -101,9 +101,9 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
             return CompletableFuture.completedFuture(guest.equals(auction.leaderId()) ? of(Stream.of(winning)) : NONE);
         }
         return house.sale(id)
-                .thenApply(sale -> of(sale.lots().stream()
-                        .filter(LotInfo::isOpen)
-                        .flatMap(lot -> role(lot, guest).map(role -> new Bid(role, id, lot.lot(), lot.title())))))
+                .thenApply(
+                        sale -> of(sale.lots().stream().filter(LotInfo::isOpen).flatMap(lot -> role(lot, guest)
+                                .map(role -> new Bid(role, id, lot.lot(), lot.title())))))
                 .exceptionally(failure -> unknown);
     }
 

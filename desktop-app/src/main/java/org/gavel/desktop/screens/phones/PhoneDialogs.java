@@ -39,8 +39,8 @@ public final class PhoneDialogs {
         Overlay overlay = new Overlay(SIGN_IN, ReadingOrder.leftToRight("Sign-in code for " + guest), card, WIDTH_EM);
         PhoneAdvice privacy = new PhoneAdvice(
                 "Show this code only to this guest",
-                "Anyone who scans it can bid as paddle " + signIn.paddle() + " and see the bill. The address alone signs"
-                        + " nobody in.",
+                "Anyone who scans it can bid as paddle " + signIn.paddle()
+                        + " and see the bill. The address alone signs" + " nobody in.",
                 "");
         show(desk, overlay, status -> {
             boolean reachable =

@@ -130,9 +130,8 @@ class WebStateTest {
                 new Position(here.foundation(), here.epoch() - 1, 9),
                 new Position(here.foundation() + 1, here.epoch(), 9))) {
             WebGuest lost = new WebGuest(new Uid(7), 507, "Lost", false, List.of());
-            WebDirectory known =
-                    WebDirectory.EMPTY.with(
-                            new DirectoryPage(stale, false, List.of(lost), List.of(), List.of(), List.of()));
+            WebDirectory known = WebDirectory.EMPTY.with(
+                    new DirectoryPage(stale, false, List.of(lost), List.of(), List.of(), List.of()));
             assertThat(known.with(ring.webPage(stale)).guests())
                     .extracting(WebGuest::name)
                     .containsExactly("Anna");

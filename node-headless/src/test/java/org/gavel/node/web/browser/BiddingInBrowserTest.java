@@ -208,7 +208,8 @@ class BiddingInBrowserTest extends SharedSale {
         page.tap("I am a different guest");
         page.find("textbox", "Your name");
 
-        page.script("localStorage['gavel.session'] = JSON.stringify({ guest: arguments[0] })",
+        page.script(
+                "localStorage['gavel.session'] = JSON.stringify({ guest: arguments[0] })",
                 Map.of("token", "t".repeat(43), "paddle", 47, "name", "Mona", "instance", "last year's"));
         page.reload();
         page.awaitText("Paddle 47 was for another event. Please check in again.");

@@ -27,7 +27,9 @@ import org.openqa.selenium.remote.http.ClientConfig;
 final class Chromium implements AutoCloseable {
     private static final File BROWSER = new File("/usr/bin/chromium");
     private static final File DRIVER = new File("/usr/bin/chromedriver");
-    /** Keeps the announcements for screen readers. The page removes each after a few seconds, and a test may be slower. */
+    /**
+     * Keeps the announcements for screen readers. The page removes each after a few seconds, and a test may be slower.
+     */
     private static final String KEEP_ANNOUNCEMENTS =
             """
             window.announced = [];
