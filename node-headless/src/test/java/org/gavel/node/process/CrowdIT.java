@@ -228,7 +228,13 @@ class CrowdIT {
 
     private SaleInfo endSale() throws Exception {
         assertThat(await(clerk.say(saleId, SaleWord.closeLots(""))).accepted()).isTrue();
-        crowd.until("the sale ends", () -> await(clerk.sale(saleId)).state().equals("finished"));
+        // Each lot closes in an entry of its own, and a failover gives the rest 30 s more, so only progress is awaited.
+        SaleInfo sale = await(clerk.sale(saleId));
+        while (!sale.state().equals("finished")) {
+            long seq = sale.seq();
+            crowd.until("another lot closes", () -> await(clerk.sale(saleId)).seq() > seq);
+            sale = await(clerk.sale(saleId));
+        }
         crowd.untilAll("every phone shows the end", guest -> guest.screen().isFinished());
         return await(clerk.sale(saleId));
     }
