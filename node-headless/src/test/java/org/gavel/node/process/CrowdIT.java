@@ -232,7 +232,7 @@ class CrowdIT {
         SaleInfo sale = await(clerk.sale(saleId));
         while (!sale.state().equals("finished")) {
             long seq = sale.seq();
-            crowd.until("another lot closes", () -> await(clerk.sale(saleId)).seq() > seq);
+            crowd.until("another lot closes", () -> await(clerk.sale(saleId)).seq() != seq);
             sale = await(clerk.sale(saleId));
         }
         crowd.untilAll("every phone shows the end", guest -> guest.screen().isFinished());
