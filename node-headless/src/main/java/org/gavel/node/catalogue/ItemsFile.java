@@ -20,8 +20,8 @@ import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The file behind {@code --items}: an organiser's list as spreadsheets save it ({@link ListedItems}), or a JSON array of {@code {id, title, description?, startPriceCents, incrementCents, reserveCents?, buyNowCents?}}. Whoever has to mend it
- * is told all mistakes at once.
+ * The file behind {@code --items}: an organiser's list as spreadsheets save it ({@link ListedItems}), or a JSON array of {@code {id, title, description?, startPriceCents, incrementCents, reserveCents?, buyNowCents?}}.
+ * All of its mistakes are reported at once.
  */
 public final class ItemsFile {
     /** Far above {@link ItemCatalogue#ITEMS_MAX} items; keeps a wrongly named file from filling the memory. */

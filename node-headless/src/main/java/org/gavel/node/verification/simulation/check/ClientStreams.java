@@ -48,7 +48,7 @@ final class ClientStreams implements OperationObserver {
         Committed entry = auction == null ? null : auction.log().at(auction.model().indexOf(note(operation)));
         boolean accepted = entry != null && new String(entry.outcome(), StandardCharsets.UTF_8).contains("\"result\":\"accepted\"");
         if (accepted != bid.accepted()) {
-            complain(InvariantNames.BID_KEPT, operation.process() + " was told by the result of " + operation.auctionId() + " that its bid " + note(operation) + " of "
+            complain(InvariantNames.BID_KEPT, operation.process() + " learnt from the result of " + operation.auctionId() + " that its bid " + note(operation) + " of "
                 + operation.amountCents() + " was " + (bid.accepted() ? "accepted" : "rejected") + ", which is false");
         }
     }
@@ -58,7 +58,7 @@ final class ClientStreams implements OperationObserver {
         Committed entry = auction == null ? null : auction.log().at(bid.seq());
         long place = auction == null ? 0 : auction.model().indexOf(note(operation));
         if (entry == null || place != bid.seq()) {
-            complain(InvariantNames.BID_KEPT, operation.process() + " was told that its bid " + note(operation) + " of " + operation.amountCents() + " is at position "
+            complain(InvariantNames.BID_KEPT, operation.process() + " received the answer that its bid " + note(operation) + " of " + operation.amountCents() + " is at position "
                 + bid.seq() + " of " + operation.auctionId() + ", " + (place == 0 ? "but it is in no committed log" : "but it is at position " + place));
         } else if (!entry.hasOutcome(bid.outcome())) {
             complain(InvariantNames.BID_KEPT, operation.process() + " was told " + bid + ", but the outcome is "
