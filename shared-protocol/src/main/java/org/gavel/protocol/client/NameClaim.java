@@ -41,6 +41,7 @@ final class NameClaim {
         this.host = host;
         this.calls = calls;
         this.name = name;
+        known = name.isEmpty(); // The app has no name to claim until its user gives one.
     }
 
     <T> CompletableFuture<T> afterClaim(Supplier<CompletableFuture<T>> call) {
