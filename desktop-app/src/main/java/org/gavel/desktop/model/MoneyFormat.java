@@ -15,7 +15,12 @@ public record MoneyFormat(String currency) {
     /** The format for amounts whose currency is not known. */
     public static final MoneyFormat PLAIN = new MoneyFormat("");
 
-    private static final Pattern PROTOCOL_AMOUNT = Pattern.compile("(?<![\\d.,])(\\d{1,14})\\.(\\d\\d)(?!\\.?\\d)");
+    /** What comes before a lot number or a quotation: "lot 1.10", "'close 1.10'", "fair-1/1.10" or "#1.10". */
+    private static final String NOT_AN_AMOUNT = "(?<![/#'])(?<!(?:[Ll]ot|'close) \\S{0,12})";
+
+    private static final Pattern PROTOCOL_AMOUNT =
+            Pattern.compile(NOT_AN_AMOUNT + "(?<![\\d.,])(\\d{1,14})\\.(\\d\\d)(?!\\.?\\d)");
+
     private static final Pattern THOUSANDS = Pattern.compile("(\\D*[1-9]\\d{0,2}),(\\d{3}\\D*)");
 
     /** Returns the format for an auction of one item. A sale has its own, which its board line carries. */

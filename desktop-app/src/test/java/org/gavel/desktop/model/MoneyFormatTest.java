@@ -57,4 +57,10 @@ class MoneyFormatTest {
                 .hasMessageContaining("99999999999999.00")
                 .hasMessageEndingWith("at most €90,000,000,000,000");
     }
+
+    @Test
+    void shouldLeaveLotNumbersAsTheyAre() {
+        assertThat(new MoneyFormat("€").reformat("Lot 1.10 is at 1.10; see lot A2.50, fair-1/1.10 or 'close 1.10'"))
+                .isEqualTo("Lot 1.10 is at €1.10; see lot A2.50, fair-1/1.10 or 'close 1.10'");
+    }
 }
