@@ -126,7 +126,7 @@ test("a maximum below the reserve is named, and not the price", () => {
   const text = (bid) => answerMessage(bid, { result: "accepted", winning: true }, lot, "reserve").text;
   assert.match(
     text({ ...BID, kind: "maximumCents", cents: 7000 }),
-    /^Your maximum of €70 is below the reserve, so it cannot win/,
+    /^Your maximum of €70 is below the reserve\. The organiser may still sell to you at your full maximum/,
   );
   assert.match(text(BID), /^€50 is below the reserve/);
 });

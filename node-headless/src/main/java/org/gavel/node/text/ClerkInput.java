@@ -20,7 +20,8 @@ import org.gavel.protocol.text.Names;
 
 /**
  * Parses a clerk's commands for the terminal and the app. They are short, because a live sale leaves little time for
- * typing. A word that a command has no use for is refused, because the clerk probably meant something else.
+ * typing. A line that may have been meant in another way comes with a doubt, about which a person is asked. It is not
+ * refused, because a script would run on without it.
  */
 public final class ClerkInput {
     /** Lists one command per line. {@code %n} ends a line. */
@@ -33,9 +34,9 @@ public final class ClerkInput {
             + "  #12 47 130, #12 undo any bid or command for lot 12; '#12' alone opens it%n"
             + "  once                 calls 'going once', and the second time 'going twice'%n"
             + "  sold, passed         closes the current lot as sold, or as not sold%n"
-            + "  accept, accept 12    sells an open or passed lot now, even below its reserve%n"
+            + "  accept, accept 12    sells an open or passed lot below its reserve, at the maximum%n"
             + "  next, next 12        opens the next lot, or lot 12%n"
-            + "  undo, undo 12        reverses 'sold' or 'passed', or removes the high bid%n"
+            + "  undo, undo 12        reverses 'sold' or 'passed', or the last bid or maximum%n"
             + "  undo because ...     the same with a reason, which all participants see%n"
             + "  close 12, close all  ends that lot, or all open lots, now (timed and silent sales)%n"
             + "  extend 12 10m        lets lot 12, or 'all' open lots, end 10 minutes later%n"
@@ -52,6 +53,7 @@ public final class ClerkInput {
     private static final String BECAUSE = "because";
     private static final Pattern MAXIMUM = Pattern.compile("(?i)max(?:imum)?\\s*(.*)");
     private static final Pattern BUY_NOW = Pattern.compile("(?i)buy(?:[\\s-]*now)?\\s*(.*)");
+    private static final Pattern SEVERAL_NUMBERS = Pattern.compile(".*\\d\\s+\\d.*");
     private static final List<String> KNOWN = List.of(("begin next once twice sold passed accept undo pause resume end "
                     + "desk admit name withdraw restore reoffer close extend shorten bid max buy")
             .split(" "));
@@ -61,6 +63,14 @@ public final class ClerkInput {
     private final SaleInfo sale;
     private final long askingCents;
     private final ToLongFunction<String> amounts;
+    private String doubt = "";
+
+    /**
+     * A line as it was understood.
+     *
+     * @param doubt sentences that say how an ambiguous line was read, or an empty string
+     */
+    public record Reading(SaleWord command, String doubt) {}
 
     private ClerkInput(SaleInfo sale, long askingCents, ToLongFunction<String> amounts) {
         this.sale = sale;
@@ -74,7 +84,7 @@ public final class ClerkInput {
      * @param sale the current state, which supplies the asking price when only a paddle number is typed
      * @throws IllegalArgumentException with a message for the user, if the text is not a clerk command
      */
-    public static SaleWord read(String typed, SaleInfo sale) {
+    public static Reading read(String typed, SaleInfo sale) {
         LotInfo current = sale.inFront();
         return read(typed, sale, current != null && current.isOpen() ? current.minimumCents() : -1, Money::parse);
     }
@@ -85,13 +95,14 @@ public final class ClerkInput {
      * @param askingCents the current lot's asking price as the clerk saw it, or -1 if no lot is open
      * @param amounts reads an amount as cents, or throws an {@link IllegalArgumentException}
      */
-    public static SaleWord read(String typed, SaleInfo sale, long askingCents, ToLongFunction<String> amounts) {
+    public static Reading read(String typed, SaleInfo sale, long askingCents, ToLongFunction<String> amounts) {
         ClerkInput input = new ClerkInput(sale, askingCents, amounts);
         String text = typed.strip();
         // The app needs a slash before a word, because a first letter is one of its keys.
-        return text.startsWith("#")
+        SaleWord command = text.startsWith("#")
                 ? input.ofLot(text.substring(1).strip())
                 : input.command(text.replaceFirst("^/\\s*", ""));
+        return new Reading(command, input.doubt);
     }
 
     /** Parses a line that starts with a lot's number. */
@@ -132,7 +143,13 @@ public final class ClerkInput {
         if (askingCents < 0 || sale.front() == null) {
             throw new IllegalArgumentException("no lot is open; N opens the next one");
         }
-        return bid(sale.front(), askingCents, text);
+        SaleWord bid = bid(sale.front(), askingCents, text);
+        if (sale.lot(firstWord(text)) != null
+                && SEVERAL_NUMBERS.matcher(afterFirstWord(text)).matches()) {
+            doubt = "This is a bid of " + Money.format(bid.amountCents()) + " by paddle " + bid.paddle() + " on lot "
+                    + bid.lot() + "; for lot " + firstWord(text) + ", write '#" + text + "'.";
+        }
+        return bid;
     }
 
     /** Parses a paddle, and the offer if one follows. */
@@ -189,7 +206,7 @@ public final class ClerkInput {
         return switch (first) {
             case "begin" -> alone(SaleWord.begin(), rest, "'next 12' opens one lot");
             case "next" -> SaleWord.next(rest);
-            case "once", "twice", "call", "going" -> call(first, rest, sale);
+            case "once", "twice", "call", "going" -> call(first, rest);
             case "sold" -> SaleWord.sold(rest);
             case "passed", "pass" -> SaleWord.passed(rest);
             case "accept" -> SaleWord.accept(isSilent(sale) ? oneLot(first, rest) : rest);
@@ -197,7 +214,7 @@ public final class ClerkInput {
             case "max", "maximum" -> slip(rest, "max ", "the lot, the paddle and the maximum, as in: max 12 47 200");
             case "buy" ->
                 slip(rest.replaceFirst("(?i)^now\\s+", ""), "buy ", "the lot and the paddle, as in: buy 12 47");
-            case "undo" -> undo(rest, sale);
+            case "undo" -> undo(rest);
             case "close" -> {
                 if (rest.isEmpty()) {
                     throw new IllegalArgumentException(
@@ -212,8 +229,8 @@ public final class ClerkInput {
             case "desk" -> desk(rest);
             case "admit" -> admit(rest, sale);
             case "name" -> named(rest);
-            case "withdraw" -> SaleWord.withdraw(firstLot(first, rest), reason(afterFirstWord(rest), sale));
-            case "reoffer" -> SaleWord.reoffer(firstLot(first, rest), reason(afterFirstWord(rest), sale));
+            case "withdraw" -> SaleWord.withdraw(firstLot(first, rest), reason(afterFirstWord(rest)));
+            case "reoffer" -> SaleWord.reoffer(firstLot(first, rest), reason(afterFirstWord(rest)));
             case "restore" -> SaleWord.restore(oneLot(first, rest));
             default ->
                 throw new IllegalArgumentException("'" + words[0] + "' is not a clerk command"
@@ -241,39 +258,37 @@ public final class ClerkInput {
         return sale.way().equals(SaleWay.SILENT.word());
     }
 
-    /** Returns a command for the whole sale, unless more was typed after it. */
-    private static SaleWord alone(SaleWord command, String rest, String remedy) {
+    /** Returns a command for the whole sale, which has no use for what was typed after it. */
+    private SaleWord alone(SaleWord command, String rest, String remedy) {
         if (!rest.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "'" + command.type() + "' concerns the whole sale, so nothing may follow it; " + remedy);
+            doubt = "'" + command.type() + "' concerns the whole sale, and '" + rest + "' is ignored; " + remedy + ".";
         }
         return command;
     }
 
-    private static SaleWord call(String word, String rest, SaleInfo sale) {
+    private SaleWord call(String word, String rest) {
         boolean current = sale.inFront() != null && sale.inFront().equals(sale.lot(rest));
         if (!current && !rest.matches("(?i)|once|twice")) {
-            throw new IllegalArgumentException("'" + word + "' calls the current lot, so leave out '" + rest + "'");
+            doubt = "'" + word + "' calls the current lot, and '" + rest + "' is ignored.";
         }
         return SaleWord.call();
     }
 
-    /** The word after {@code undo} is always a lot, unless it is {@code because}. */
-    private static SaleWord undo(String rest, SaleInfo sale) {
-        if (!isSilent(sale) && (rest.isEmpty() || startsWithBecause(rest))) {
-            return SaleWord.undo("", reason(rest, sale));
+    /** The word after {@code undo} means a lot if the sale has that lot. Otherwise the reason starts there. */
+    private SaleWord undo(String rest) {
+        if (!isSilent(sale) && (startsWithBecause(rest) || sale.lot(firstWord(rest)) == null)) {
+            return SaleWord.undo("", reason(rest));
         }
         String lot = firstLot("undo", rest);
         if (sale.lot(lot) == null && !Character.isDigit(lot.charAt(0))) {
-            throw new IllegalArgumentException(
-                    "there is no lot '" + lot + "' in this sale; to give a reason, write: undo "
-                            + (isSilent(sale) ? "12 " : "") + BECAUSE + " " + rest);
+            throw new IllegalArgumentException("there is no lot '" + lot
+                    + "' in this sale; to give a reason, write: undo 12 " + BECAUSE + " " + rest);
         }
-        return SaleWord.undo(lot, reason(afterFirstWord(rest), sale));
+        return SaleWord.undo(lot, reason(afterFirstWord(rest)));
     }
 
-    /** Returns the reason that follows a lot. Without {@code because}, it must not look like more lots or a paddle. */
-    private static String reason(String text, SaleInfo sale) {
+    /** Returns a reason. Without {@code because}, it is in doubt if it looks like more lots or a paddle. */
+    private String reason(String text) {
         if (text.length() > SaleWord.TEXT_CHARS_MAX) {
             throw new IllegalArgumentException("a reason has at most " + SaleWord.TEXT_CHARS_MAX + " characters");
         }
@@ -281,8 +296,7 @@ public final class ClerkInput {
             return afterFirstWord(text);
         }
         if (sale.lot(text) != null || Arrays.stream(text.split("[\\s,]+")).anyMatch(word -> word.matches("#?\\d.*"))) {
-            throw new IllegalArgumentException(
-                    "name one lot at a time; if '" + text + "' is the reason, write '" + BECAUSE + "' before it");
+            doubt = "'" + text + "' is taken as the reason, not as a lot or a paddle.";
         }
         return text;
     }
@@ -326,14 +340,15 @@ public final class ClerkInput {
         return SaleWord.moveEnd(lot.equalsIgnoreCase("all") ? "" : lot, word.equals("extend") ? byMs : -byMs);
     }
 
-    private static SaleWord desk(String rest) {
+    private SaleWord desk(String rest) {
         return switch (rest.toLowerCase(Locale.ROOT)) {
             case "" -> SaleWord.clerk();
             case "close" -> SaleWord.closeDesk();
             case "open" -> SaleWord.openDesk();
-            default ->
-                throw new IllegalArgumentException(
-                        "write 'desk', 'desk close' or 'desk open'; 'admit " + rest + "' makes somebody else a clerk");
+            default -> {
+                doubt = "'desk' makes you a clerk; 'admit " + rest + "' makes somebody else one.";
+                yield SaleWord.clerk();
+            }
         };
     }
 
@@ -384,7 +399,7 @@ public final class ClerkInput {
         if (buyNow.matches()) {
             return SaleWord.buyNow(lot, buyNow.group(1).isEmpty() ? buyNowCents(lot) : amount(buyNow.group(1)), paddle);
         }
-        return SaleWord.bid(lot, amount(text), paddle);
+        return SaleWord.bid(lot, amounts.applyAsLong(text), paddle);
     }
 
     private long buyNowCents(String number) {
@@ -398,17 +413,20 @@ public final class ClerkInput {
         return lot.buyNowCents();
     }
 
-    private static SaleWord named(String rest) {
+    private SaleWord named(String rest) {
         String[] who = rest.split("\\s+", 2);
-        if (who.length < 2 || !who[0].matches("\\d+") || who[1].matches("[\\d.,\\s]+")) {
+        if (who.length < 2 || !who[0].matches("\\d+")) {
             throw new IllegalArgumentException("write it like: name 47 Anna Berger");
+        }
+        if (who[1].matches("[\\d.,\\s]+")) {
+            doubt = "This gives paddle " + who[0] + " the name '" + who[1] + "'; for a bid, leave out 'name'.";
         }
         return SaleWord.paddle(paddle(who[0]), who[1]);
     }
 
-    /** Refuses two numbers, which would otherwise be read as one amount with grouped digits. */
+    /** Reads a maximum or a buy-now price. Only a plain bid may have spaces between its digits. */
     private long amount(String text) {
-        if (text.matches(".*\\d\\s+\\d.*")) {
+        if (SEVERAL_NUMBERS.matcher(text).matches()) {
             throw new IllegalArgumentException(
                     "'" + text + "' is more than one number; write the amount without spaces");
         }

@@ -19,8 +19,9 @@ import org.gavel.protocol.wire.MalformedException;
  * @param word        what is said to a sale of many lots, a bid for one of them included; else null
  * @param paddle      join: the paddle that the cluster allotted, or -1 if it could not be asked; else 0
  * @param holder      of a clerk's command for a paddle: the guest who checked in with that paddle, if the auctioneer has named one; else null
+ * @param rules       open, go-on: the rules that apply to a sale from this entry on; else null
  */
-public record AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle, Participant holder) {
+public record AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle, Participant holder, RuleSet rules) {
     /** A note pads a bid or says something to all; it stays in the entry and is no part of the state. */
     public static final int NOTE_CHARS_MAX = 500;
     private static final int TYPE_CHARS_MAX = 20;
@@ -29,6 +30,11 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     private static final byte[] USUAL_BID = "{\"type\":\"bid\",\"amountCents\":".getBytes(StandardCharsets.US_ASCII);
     /** How {@link SaleWord#maximum} begins. */
     private static final byte[] MAXIMUM = "{\"type\":\"maximum\"".getBytes(StandardCharsets.US_ASCII);
+
+    /** Creates a command that names no rules. */
+    public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle, Participant holder) {
+        this(type, name, amountCents, terms, word, paddle, holder, null);
+    }
 
     /** Creates a command that names no holder of a paddle. */
     public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle) {
@@ -45,7 +51,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     }
 
     public static byte[] open(AuctionTerms terms) {
-        return JsonFields.bytes(Json.add(terms.toJson(), "type", "open"));
+        return JsonFields.bytes(Json.add(terms.toJson(), "type", "open", RuleSet.FIELD, terms.item().sale() == null ? null : RuleSet.CURRENT.number()));
     }
 
     public static byte[] join(String name) {
@@ -90,7 +96,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
 
     /** Nobody could bid for a while, as there was no active, or too few followers: lots that end in a moment get more time. */
     public static byte[] goOn() {
-        return new FlatJsonWriter().field("type", "go-on").bytes();
+        return new FlatJsonWriter().field("type", "go-on").field(RuleSet.FIELD, RuleSet.CURRENT.number()).bytes();
     }
 
     /** Returns true if the body that begins at {@code start} was written by {@link SaleWord#maximum}, without parsing it. */
@@ -162,8 +168,8 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     private static AuctionCommand parseGeneral(JsonFields in) throws MalformedException {
         String type = in.text("type", TYPE_CHARS_MAX);
         switch (type) {
-            case "open" -> {
-                return new AuctionCommand(type, "", 0, AuctionTerms.fromJson(in));
+            case "open", "go-on" -> {
+                return new AuctionCommand(type, "", 0, type.equals("open") ? AuctionTerms.fromJson(in) : null, null, 0, null, RuleSet.fromJson(in));
             }
             case "bid", "maximum", "buy-now" -> {
                 in.textOr("note", NOTE_CHARS_MAX, "");
@@ -174,7 +180,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
                 int paddle = (int) Math.max(-1, Math.min(in.numberOr("paddle", 0L), SaleWord.PADDLE_MAX + 1));
                 return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null, null, paddle);
             }
-            case "leave", "close", "go-on", EndMaximums.TYPE -> {
+            case "leave", "close", EndMaximums.TYPE -> {
                 return new AuctionCommand(type, "", 0, null);
             }
             default -> {

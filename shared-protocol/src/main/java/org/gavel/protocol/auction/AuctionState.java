@@ -78,13 +78,13 @@ public final class AuctionState {
                 return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : leave(client);
             }
             case "open" -> {
-                return client.isNobody() ? open(command.terms()) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
+                return client.isNobody() ? open(command.terms(), command.rules()) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
             case "close" -> {
                 return client.isNobody() ? close() : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
             case "go-on" -> {
-                return client.isNobody() ? goOn() : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
+                return client.isNobody() ? goOn(command.rules()) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
             case EndMaximums.TYPE -> {
                 return client.isNobody() ? endMaximums(bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
@@ -105,13 +105,13 @@ public final class AuctionState {
         return outcome(command.type(), Result.REJECTED, client, command.type().equals("bid") ? command.amountCents() : 0, rule.with(command.type()));
     }
 
-    private Outcome open(AuctionTerms opened) {
+    private Outcome open(AuctionTerms opened, RuleSet rules) {
         if (phase != AuctionPhase.PENDING) {
             return outcome("open", Result.VOID, Uid.NOBODY, 0, ReasonCode.ALREADY_OPEN.with());
         }
         terms = opened;
         standing = Standing.opening(opened.item().startPriceCents(), timeMs + opened.durationMs());
-        sale = opened.item().sale() == null ? null : new Sale(opened, bidders);
+        sale = opened.item().sale() == null ? null : new Sale(opened, bidders, rules);
         phase = AuctionPhase.RUNNING;
         return outcome("open", Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
     }
@@ -196,10 +196,11 @@ public final class AuctionState {
                 ruling.reason(), CommandId.NONE, ruling.lot() == null ? "" : ruling.lot().lot().number(), leader == null ? 0 : leader.paddle(), ruling.details());
     }
 
-    private Outcome goOn() {
+    private Outcome goOn(RuleSet rules) {
         if (sale == null || phase != AuctionPhase.RUNNING) {
             return outcome("go-on", Result.VOID, Uid.NOBODY, 0, ReasonCode.NOTHING_TO_EXTEND.with());
         }
+        sale.adopt(rules);
         sale.extendAfterOutage(timeMs);
         return outcome("go-on", Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
     }
@@ -375,7 +376,7 @@ public final class AuctionState {
         reason = snapshot.reason();
         bidders.replaceAll(snapshot.participants());
         relayed.restore(snapshot.guests());
-        sale = terms == null || terms.item().sale() == null ? null : new Sale(terms, bidders);
+        sale = terms == null || terms.item().sale() == null ? null : new Sale(terms, bidders, RuleSet.FORMAT_7);
         if (snapshot.sale() != null) {
             sale.restore(snapshot.sale());
         }

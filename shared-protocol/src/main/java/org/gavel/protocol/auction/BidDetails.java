@@ -4,13 +4,14 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The fields that only maxima and buy now add to an {@link Outcome}.
+ * The fields that only maxima, buy now and undo add to an {@link Outcome}.
  *
  * @param buyNow true for a buy-now, and for the close of an item that was bought in that way
  * @param tied true for the close of an item on which a later bid equalled the winning one
  * @param outbid the losing bid if the command has placed two, and otherwise null
+ * @param undone what an undo took back, and otherwise null
  */
-public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid) {
+public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid, Undone undone) {
     public static final BidDetails NONE = new BidDetails(false, false, null);
 
     public static final String BUY_NOW_FIELD = "buyNow";
@@ -18,6 +19,11 @@ public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid) {
     public static final String OUTBID_FIELD = "outbid";
 
     private static final BidDetails BUY_NOW = new BidDetails(true, false, null);
+
+    /** Creates the details of a command that is not an undo. */
+    public BidDetails(boolean buyNow, boolean tied, PlacedBid outbid) {
+        this(buyNow, tied, outbid, null);
+    }
 
     static BidDetails of(BidKind kind) {
         return kind == BidKind.BUY_NOW ? BUY_NOW : NONE;
@@ -37,6 +43,9 @@ public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid) {
             }
             json.field("outbidCents", outbid.amountCents());
         }
+        if (undone != null) {
+            undone.writeTo(json);
+        }
     }
 
     static BidDetails fromJson(JsonFields outcome) throws MalformedException {
@@ -48,6 +57,10 @@ public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid) {
                         outcome.numberOr("outbidPaddle", 0L).intValue(),
                         outcome.number("outbidCents"),
                         !outcome.uid(OUTBID_FIELD).equals(outcome.uid("by")));
-        return new BidDetails(outcome.flagOr(BUY_NOW_FIELD, false), outcome.flagOr(TIED_FIELD, false), outbid);
+        return new BidDetails(
+                outcome.flagOr(BUY_NOW_FIELD, false),
+                outcome.flagOr(TIED_FIELD, false),
+                outbid,
+                Undone.fromJson(outcome));
     }
 }

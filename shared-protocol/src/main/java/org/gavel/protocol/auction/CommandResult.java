@@ -62,6 +62,11 @@ record CommandResult(
 
     /** Adds a remark that all participants see. A rejection keeps its own reason. */
     CommandResult withRemark(Reason remark) {
-        return accepted ? new CommandResult(type, true, lot, bidder, remark) : this;
+        return accepted ? new CommandResult(type, true, lot, bidder, remark, amountCents, details) : this;
+    }
+
+    CommandResult withUndone(Undone undone) {
+        return new CommandResult(
+                type, accepted, lot, bidder, reason, amountCents, new BidDetails(false, false, null, undone));
     }
 }

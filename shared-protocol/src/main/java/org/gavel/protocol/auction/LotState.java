@@ -17,7 +17,7 @@ import org.gavel.protocol.wire.MalformedException;
  *     opens
  * @param leadingBid the command that made the highest bid, or NONE
  * @param calls 0, 1 (going once) or 2 (going twice)
- * @param earlier up to {@link #EARLIER_MAX} previous high bids, newest first, which allow a bid to be undone
+ * @param earlier up to {@link #EARLIER_MAX} previous states, newest first, to which an undo returns
  * @param runnerUp the best bid of another bidder, which is kept when the lot has ended
  * @param maximumCents the high bidder's maximum, which nobody else may be shown; or 0
  */
@@ -40,6 +40,10 @@ public record LotState(
         /** Creates a high bid without a maximum. */
         public Lead(Standing standing, CommandId bid, RunnerUp runnerUp) {
             this(standing, bid, runnerUp, 0);
+        }
+
+        private Lead cappedAt(long cents) {
+            return new Lead(standing, bid, runnerUp, Math.min(maximumCents, cents));
         }
     }
 
@@ -66,11 +70,44 @@ public record LotState(
 
     /** Returns the lot after a command that has placed a bid; {@code leading} made the bid that is winning. */
     LotState withBid(BidEffect effect, CommandId leading, long endsAtMs) {
-        List<Lead> leads = new ArrayList<>(List.of(lead()));
-        leads.addAll(earlier.subList(0, Math.min(earlier.size(), EARLIER_MAX - 1)));
         RunnerUp second = effect.loser().bidder().isNobody() ? runnerUp : effect.loser();
         Standing now = effect.after().withEnd(endsAtMs);
-        return new LotState(lot, phase, now, leading, 0, List.copyOf(leads), second, effect.maximumCents());
+        return new LotState(lot, phase, now, leading, 0, historyWithPresent(), second, effect.maximumCents());
+    }
+
+    /**
+     * Returns the lot after a change of the high bidder's maximum that has placed no bid. The change can be undone,
+     * unless the bidder has lowered it: no undo may bind a bidder to an amount that the bidder has taken back.
+     */
+    LotState withChangedMaximum(long cents, boolean byClerk) {
+        List<Lead> leads = byClerk || cents > Math.max(maximumCents, standing.priceCents())
+                ? historyWithPresent()
+                : earlier.stream()
+                        .map(one -> one.standing().leader().equals(standing.leader()) ? one.cappedAt(cents) : one)
+                        .toList();
+        return new LotState(lot, phase, standing, leadingBid, calls, leads, runnerUp, cents);
+    }
+
+    private List<Lead> historyWithPresent() {
+        List<Lead> leads = new ArrayList<>(List.of(lead()));
+        leads.addAll(earlier.subList(0, Math.min(earlier.size(), EARLIER_MAX - 1)));
+        return List.copyOf(leads);
+    }
+
+    /** Describes the command that {@link #withoutLastBid} takes back. */
+    Undone lastEntered(Bidders bidders) {
+        Lead before = earlier.get(0);
+        if (before.standing().bids() == standing.bids()) {
+            return Undone.of(Undone.Kind.MAXIMUM, bidders.of(standing.leader()), 0);
+        }
+        return before.bid().equals(leadingBid)
+                ? Undone.of(Undone.Kind.BID, bidders.of(runnerUp.bidder()), runnerUp.amountCents())
+                : Undone.of(Undone.Kind.BID, bidders.of(standing.leader()), standing.priceCents());
+    }
+
+    /** Returns the price at which a clerk's accept sells this lot: the high bidder's maximum, up to the reserve. */
+    public long acceptCents() {
+        return Math.max(standing.priceCents(), Math.min(maximumCents, lot.reserveCents()));
     }
 
     private Lead lead() {
@@ -78,8 +115,8 @@ public record LotState(
     }
 
     /**
-     * Undoes the last command that placed a bid, together with the automatic reply to it. The previous high bidder is
-     * winning again, and the end time does not change.
+     * Undoes the last change of a maximum, or the last command that placed a bid together with the automatic reply to
+     * it. The previous high bidder is winning again, and the end time does not change.
      */
     LotState withoutLastBid() {
         Lead lead = earlier.get(0);
@@ -97,7 +134,8 @@ public record LotState(
 
     /** A bidder who stays winning may have changed the maximum since, and must not be held to a higher one. */
     private long maximumAfterUndo(Lead lead) {
-        if (!lead.standing().leader().equals(standing.leader())) {
+        if (!lead.standing().leader().equals(standing.leader())
+                || lead.standing().bids() == standing.bids()) {
             return lead.maximumCents();
         }
         boolean undoesRivalsBid = lead.bid().equals(leadingBid);

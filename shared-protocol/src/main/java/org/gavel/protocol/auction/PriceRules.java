@@ -139,7 +139,11 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
 
     /** Returns the standing with its price at the reserve, if a maximum reaches a reserve that was changed. */
     Standing liftedToReserve(Standing standing, long maximumCents) {
-        long priceCents = atLeastReserve(standing.priceCents(), maximumCents);
+        return liftedTo(standing, atLeastReserve(standing.priceCents(), maximumCents));
+    }
+
+    /** Returns the standing after the high bidder's maximum has bid this price, unless that is the price already. */
+    Standing liftedTo(Standing standing, long priceCents) {
         return priceCents == standing.priceCents()
                 ? standing
                 : raised(standing, standing.leader(), standing.leaderName(), priceCents);

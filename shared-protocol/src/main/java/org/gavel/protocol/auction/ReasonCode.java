@@ -94,6 +94,8 @@ public enum ReasonCode {
     ORGANISER_ONLY("organiser-only", "only the organiser, who started the sale, can close or open its desk"),
     CANNOT_ADMIT("cannot-admit", "a new clerk must first join the sale from their own terminal or app"),
     NO_BID_TO_ACCEPT("no-bid-to-accept", "lot {0} has no bid that could be accepted"),
+    ACCEPT_PRICE_CHANGED(
+            "accept-price-changed", "the price of lot {0} has just changed, so it was not sold; enter 'accept' again"),
     CANNOT_REOFFER("cannot-reoffer", "lot {0} is {1}; only a sold or passed lot can be put up again"),
     NOT_WITHDRAWN("not-withdrawn", "lot {0} is {1}; only a withdrawn lot can be restored"),
     INVALID_MOVE("invalid-move", "an end must move by more than nothing and by at most 30 days"),

@@ -1,7 +1,9 @@
 package org.gavel.protocol.auction;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -17,6 +19,10 @@ final class Sale {
     private final Bidders bidders;
     private final SaleDesk desk;
     private final SaleList lots = new SaleList();
+    /** The keys of the lots that a clerk has closed and that the clock has yet to sell or pass. */
+    private final Set<String> closing = new LinkedHashSet<>();
+
+    private RuleSet rules;
     private boolean begun;
     /** The auction time at which the sale was paused, or -1. */
     private long pausedAtMs = -1;
@@ -28,11 +34,21 @@ final class Sale {
     /** The earliest end of any open lot, or -1 if it must be recomputed. */
     private long nextEndMs = -1;
 
-    Sale(AuctionTerms auction, Bidders bidders) {
+    Sale(AuctionTerms auction, Bidders bidders, RuleSet rules) {
         terms = auction.item().sale();
         saleId = auction.auctionId();
         desk = new SaleDesk(auction.seller(), bidders);
         this.bidders = bidders;
+        this.rules = rules;
+    }
+
+    /** Applies newer rules from now on. */
+    void adopt(RuleSet named) {
+        rules = named.includes(rules) ? named : rules;
+    }
+
+    private boolean isClosing(LotState lot) {
+        return closing.contains(lot.lot().key());
     }
 
     boolean isClerk(Uid client) {
@@ -77,7 +93,7 @@ final class Sale {
             case "undo" -> undo(word.lot()).withRemark(Reason.ofText(word.text()));
             case "withdraw" -> withdraw(word.lot()).withRemark(Reason.ofText(word.text()));
             case "close-lots" -> closeLots(word.lot(), timeMs);
-            case "accept" -> accept(word.lot(), timeMs);
+            case "accept" -> accept(word.lot(), word.amountCents(), timeMs);
             case "reoffer" -> reoffer(word.lot(), timeMs).withRemark(Reason.ofText(word.text()));
             case "restore" -> restoreLot(word.lot(), timeMs);
             case "move-end" -> moveEnd(word.lot(), word.byMs(), timeMs);
@@ -250,7 +266,11 @@ final class Sale {
     private CommandResult end(LotState lot, boolean sold) {
         nextEndMs = -1;
         soldCents += sold ? lot.standing().priceCents() : 0;
+        closing.remove(lot.lot().key());
         LotState ended = lot.withPhase(sold ? LotPhase.SOLD : LotPhase.PASSED).withoutMaximums();
+        if (!sold && rules.includes(RuleSet.FORMAT_8)) {
+            ended = ended.withMaximum(lot.maximumCents()); // A clerk may still accept it.
+        }
         return CommandResult.done(
                 sold ? "sold" : "passed", lots.put(terms.way() == SaleWay.SILENT ? ended.settled() : ended));
     }
@@ -262,15 +282,24 @@ final class Sale {
                     "undo", number.isEmpty() ? ReasonCode.NOTHING_TO_UNDO.with() : unknown(number));
         }
         boolean isCurrent = lot.lot().key().equals(front);
+        if (isClosing(lot)) {
+            return CommandResult.rejected(
+                    "undo", ReasonCode.LOT_TIME_OVER, lot.lot().number());
+        }
         if (lot.phase() == LotPhase.OPEN && !lot.earlier().isEmpty()) {
-            return CommandResult.done("undo", putCountingBids(lot, lot.withoutLastBid()));
+            return undone(lot.lastEntered(bidders), putCountingBids(lot, lot.withoutLastBid()));
         }
         if (terms.way() == SaleWay.LIVE
                 && isCurrent
                 && (lot.phase() == LotPhase.SOLD || lot.phase() == LotPhase.PASSED)) {
             soldCents -= lot.phase() == LotPhase.SOLD ? lot.standing().priceCents() : 0;
-            return CommandResult.done(
-                    "undo", lots.put(lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX)));
+            Undone hammer = lot.phase() == LotPhase.SOLD
+                    ? Undone.of(
+                            Undone.Kind.SOLD,
+                            bidders.of(lot.standing().leader()),
+                            lot.standing().priceCents())
+                    : Undone.of(Undone.Kind.PASSED, null, 0);
+            return undone(hammer, lots.put(lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX)));
         }
         return CommandResult.rejected(
                 "undo",
@@ -280,18 +309,28 @@ final class Sale {
                                 lot.lot().number(), lot.phase().word()));
     }
 
+    private CommandResult undone(Undone what, LotState lot) {
+        CommandResult result = CommandResult.done("undo", lot);
+        return rules.includes(RuleSet.FORMAT_8) ? result.withUndone(what) : result;
+    }
+
     private CommandResult withdraw(String number) {
         LotState lot = lots.lot(number.isEmpty() ? front : number);
         if (lot == null || lot.phase() == LotPhase.SOLD) {
             return CommandResult.rejected("withdraw", lot == null ? unknown(number) : alreadyOver(lot));
         }
+        if (isClosing(lot) && lot.canBeSold()) {
+            return CommandResult.rejected("withdraw", alreadyOver(lot.withPhase(LotPhase.SOLD)));
+        }
         nextEndMs = -1;
+        closing.remove(lot.lot().key());
+        LotState kept = lot.phase() == LotPhase.PASSED ? lot.withoutMaximums() : lot;
         return CommandResult.done(
-                "withdraw", lots.put(lot.withPhase(LotPhase.WITHDRAWN).settled()));
+                "withdraw", lots.put(kept.withPhase(LotPhase.WITHDRAWN).settled()));
     }
 
-    /** Sells a lot at its highest bid, whatever its reserve. */
-    private CommandResult accept(String number, long timeMs) {
+    /** Sells a lot to its high bidder, whatever its reserve. An expected price of 0 allows any price. */
+    private CommandResult accept(String number, long expectedCents, long timeMs) {
         LotState lot = lots.lot(number.isEmpty() ? front : number);
         if (lot == null) {
             return number.isEmpty() ? noneOpen("accept", "") : CommandResult.rejected("accept", unknown(number));
@@ -303,7 +342,15 @@ final class Sale {
             return CommandResult.rejected(
                     "accept", ReasonCode.NO_BID_TO_ACCEPT, lot.lot().number());
         }
-        return end(lot.withEnd(timeMs), true);
+        if (!rules.includes(RuleSet.FORMAT_8)) {
+            return end(lot.withEnd(timeMs), true);
+        }
+        if (expectedCents != 0 && expectedCents != lot.acceptCents()) {
+            return CommandResult.rejected(
+                    "accept", ReasonCode.ACCEPT_PRICE_CHANGED, lot.lot().number());
+        }
+        Standing lifted = PriceRules.of(lot.lot(), terms).liftedTo(lot.standing(), lot.acceptCents());
+        return end(putCountingBids(lot, lot.withStanding(lifted.withEnd(timeMs))), true);
     }
 
     private CommandResult reoffer(String number, long timeMs) {
@@ -394,11 +441,13 @@ final class Sale {
                     number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
         }
         nextEndMs = -1;
-        if (!number.isEmpty()) {
-            return CommandResult.done("close-lots", lots.put(first.withEnd(timeMs)));
+        for (LotState lot : number.isEmpty() ? lots.in(LotPhase.OPEN).toList() : List.of(first)) {
+            lots.put(lot.withEnd(timeMs));
+            if (rules.includes(RuleSet.FORMAT_8)) {
+                closing.add(lot.lot().key());
+            }
         }
-        lots.change(lot -> lot.phase() == LotPhase.OPEN ? lot.withEnd(timeMs) : lot);
-        return CommandResult.done("close-lots", null);
+        return CommandResult.done("close-lots", number.isEmpty() ? null : lots.lot(number));
     }
 
     private CommandResult pause(long timeMs) {
@@ -430,7 +479,7 @@ final class Sale {
         nextEndMs = -1;
         if (terms.way() != SaleWay.LIVE) {
             long earliestMs = earliestEnd(timeMs);
-            lots.change(lot -> lot.phase() == LotPhase.OPEN
+            lots.change(lot -> lot.phase() == LotPhase.OPEN && !isClosing(lot)
                     ? lot.withEnd(Math.max(lot.standing().endsAtMs() + byMs, earliestMs))
                     : lot);
         }
@@ -509,6 +558,8 @@ final class Sale {
             bidders.put(bidder.withBid());
             CommandId leading = effect.isWonBy(bidder.uid()) ? id : lot.leadingBid();
             now = putCountingBids(lot, lot.withBid(effect, leading, endAfterBid(lot, timeMs)));
+        } else if (rules.includes(RuleSet.FORMAT_8)) {
+            now = lots.put(lot.withChangedMaximum(effect.maximumCents(), word.isClerks()));
         } else {
             now = lots.put(lot.withMaximum(effect.maximumCents()));
         }
@@ -596,7 +647,17 @@ final class Sale {
     }
 
     SaleSnapshot snapshot() {
-        return new SaleSnapshot(begun, pausedAtMs, front, bids, soldCents, desk.clerks(), desk.isClosed(), lots.all());
+        return new SaleSnapshot(
+                begun,
+                pausedAtMs,
+                front,
+                bids,
+                soldCents,
+                desk.clerks(),
+                desk.isClosed(),
+                lots.all(),
+                rules,
+                List.copyOf(closing));
     }
 
     void restore(SaleSnapshot snapshot) {
@@ -605,6 +666,9 @@ final class Sale {
         front = snapshot.front();
         bids = snapshot.bids();
         soldCents = snapshot.soldCents();
+        rules = snapshot.rules();
+        closing.clear();
+        closing.addAll(snapshot.closing());
         desk.restore(snapshot);
         lots.replaceAll(snapshot.lots());
         nextEndMs = -1;

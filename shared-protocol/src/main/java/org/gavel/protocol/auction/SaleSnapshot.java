@@ -18,6 +18,8 @@ import org.gavel.protocol.wire.MalformedException;
  * @param clerks the clerks in addition to the organiser
  * @param deskClosed true if nobody can become a clerk without being admitted
  * @param lots the lots in list order
+ * @param rules the rules that apply to the next entry
+ * @param closing the keys of the lots that a clerk has closed and that the clock has yet to sell or pass
  */
 public record SaleSnapshot(
         boolean begun,
@@ -27,9 +29,14 @@ public record SaleSnapshot(
         long soldCents,
         List<Uid> clerks,
         boolean deskClosed,
-        List<LotState> lots) {
+        List<LotState> lots,
+        RuleSet rules,
+        List<String> closing) {
     static final int CLERKS_MAX = AuctionState.PARTICIPANTS_MAX;
+    /** A number can grow when it is put in lower case. */
+    private static final int KEY_CHARS_MAX = SaleLot.NUMBER_CHARS_MAX * 4;
 
+    /** Returns what is kept of a finished sale, to which no rules apply any more. */
     SaleSnapshot asRecord() {
         return new SaleSnapshot(
                 begun,
@@ -43,7 +50,9 @@ public record SaleSnapshot(
                         .map(lot -> lot.settled()
                                 .withoutMaximums()
                                 .withLot(lot.lot().withoutDetails()))
-                        .toList());
+                        .toList(),
+                RuleSet.FORMAT_7,
+                List.of());
     }
 
     JsonObject toJson() {
@@ -62,6 +71,10 @@ public record SaleSnapshot(
                 Json.array(clerks, Uid::toString),
                 "deskClosed",
                 deskClosed ? true : null,
+                RuleSet.FIELD,
+                rules == RuleSet.FORMAT_7 ? null : rules.number(),
+                "closing",
+                closing.isEmpty() ? null : Json.array(closing, key -> Json.object("lot", key)),
                 "lots",
                 Json.array(lots, LotState::toJson));
     }
@@ -70,11 +83,13 @@ public record SaleSnapshot(
         return new SaleSnapshot(
                 json.flagOr("begun", false),
                 json.numberOr("pausedAtMs", -1L),
-                json.textOr("front", SaleLot.NUMBER_CHARS_MAX * 4, ""),
+                json.textOr("front", KEY_CHARS_MAX, ""),
                 json.numberOr("bids", 0L),
                 json.numberOr("soldCents", 0L),
                 json.uids("clerks", CLERKS_MAX),
                 json.flagOr("deskClosed", false),
-                json.list("lots", SaleWord.LOTS_MAX, LotState::fromJson));
+                json.list("lots", SaleWord.LOTS_MAX, LotState::fromJson),
+                RuleSet.fromJson(json),
+                json.list("closing", SaleWord.LOTS_MAX, one -> one.text("lot", KEY_CHARS_MAX)));
     }
 }

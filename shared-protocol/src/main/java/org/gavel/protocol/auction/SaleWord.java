@@ -13,7 +13,7 @@ import org.gavel.protocol.wire.MalformedException;
  *     end, bid, maximum, buy-now, accept, reoffer, restore, move-end, admit, close-desk, open-desk}
  * @param lot the lot's number, or empty for the current lot
  * @param paddle the paddle that bids or is given a name; 0 for the sender's own
- * @param amountCents the amount of a bid of any kind, otherwise 0
+ * @param amountCents the amount of a bid of any kind, or the price that an {@code accept} expects; otherwise 0
  * @param text the name for a paddle, the reason for an undo or a withdrawal, a bid's note, or the ID of a new clerk;
  *     may be empty
  * @param lots the lots of a {@code lots} command, otherwise empty
@@ -78,10 +78,15 @@ public record SaleWord(
 
     /**
      * Sells an open or passed lot to its high bidder at once, even below the reserve. It works in every kind of sale,
-     * and its outcome has the type {@code sold}.
+     * and its outcome has the type {@code sold}. If that bidder's maximum is below the reserve, it is the price.
      */
     public static SaleWord accept(String lot) {
-        return plain("accept", lot, "");
+        return accept(lot, 0);
+    }
+
+    /** Accepts a lot only if it sells at this price, which the clerk was shown; 0 allows any price. */
+    public static SaleWord accept(String lot, long priceCents) {
+        return new SaleWord("accept", lot, 0, priceCents, "", List.of());
     }
 
     /** Puts a sold or passed lot up again, without its bids. It waits for its turn, or opens in a silent sale. */
@@ -127,7 +132,7 @@ public record SaleWord(
         return plain("passed", lot, "");
     }
 
-    /** Reopens a lot that was just sold or passed. On an open lot, it undoes the highest bid. */
+    /** Reopens a lot that was just sold or passed. On an open lot, it undoes the last bid or maximum. */
     public static SaleWord undo(String lot, String reason) {
         return plain("undo", lot, reason);
     }
@@ -137,7 +142,8 @@ public record SaleWord(
     }
 
     /**
-     * Ends the time of a lot in a timed or silent sale, so that it is sold or passed as it stands.
+     * Ends the time of a lot in a timed or silent sale, so that it is sold or passed as it stands. Neither a pause nor
+     * a failover gives it more time.
      *
      * @param lot the lot's number, or empty for all open lots
      */
@@ -232,6 +238,8 @@ public record SaleWord(
                 lot.isEmpty() ? null : lot,
                 "paddle",
                 paddle == 0 ? null : paddle,
+                "amountCents",
+                amountCents == 0 ? null : amountCents,
                 "text",
                 text.isEmpty() ? null : text,
                 "byMs",

@@ -39,9 +39,36 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
                 yield possible && command.paddle() != 0 ? beforeBid(command, lot, sale, guests) : Optional.empty();
             }
             case "sold" -> open && sale.way().equals(SaleWay.LIVE.word()) ? beforeHammer(lot) : Optional.empty();
+            case "accept" -> lot != null ? beforeAccept(lot, sale) : Optional.empty();
             case "end" -> beforeEnd(command, sale);
             default -> Optional.empty();
         };
+    }
+
+    /**
+     * Returns the question to ask before a typed command.
+     *
+     * @param doubt sentences that say how an ambiguous line was read, or an empty string
+     */
+    public static Optional<ClerkQuestion> before(
+            SaleWord command, String doubt, SaleInfo sale, Map<Integer, String> guests) {
+        Optional<ClerkQuestion> question = before(command, sale, guests);
+        if (doubt.isEmpty()) {
+            return question;
+        }
+        ClerkQuestion rest = question.orElseGet(() -> new ClerkQuestion("Send it?", "Send it", command));
+        return Optional.of(new ClerkQuestion(doubt + " " + rest.text, rest.action, rest.confirmed));
+    }
+
+    /** The answer names the price, so that the lot does not sell at another if the maximum changes meanwhile. */
+    private static Optional<ClerkQuestion> beforeAccept(LotInfo lot, SaleInfo sale) {
+        Long cents = sale.acceptPrices().get(lot.lot());
+        if (cents == null || !lot.isOpen() && !lot.state().equals(LotPhase.PASSED.word())) {
+            return Optional.empty();
+        }
+        String text = "The highest bid on lot " + lot.lot() + " is " + Money.format(lot.priceCents())
+                + ", but the bidder's maximum counts. Sell it to " + lot.who() + " for " + Money.format(cents) + "?";
+        return Optional.of(new ClerkQuestion(text, "Sell the lot", SaleWord.accept(lot.lot(), cents)));
     }
 
     private static Optional<ClerkQuestion> beforeBid(

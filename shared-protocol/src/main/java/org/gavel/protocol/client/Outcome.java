@@ -3,12 +3,14 @@ package org.gavel.protocol.client;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.gavel.protocol.auction.BidDetails;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.auction.Undone;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.MalformedException;
@@ -148,6 +150,15 @@ public final class Outcome {
             return org.gavel.protocol.auction.Outcome.fromJson(bytes).placedBids();
         } catch (MalformedException e) {
             return List.of();
+        }
+    }
+
+    /** Returns what an accepted undo took back. An outcome from before log format 8 does not say. */
+    public Optional<Undone> undone() {
+        try {
+            return Optional.ofNullable(org.gavel.protocol.auction.Outcome.fromJson(bytes).details().undone());
+        } catch (MalformedException e) {
+            return Optional.empty();
         }
     }
 

@@ -1,11 +1,14 @@
 package org.gavel.protocol.client;
 
+import com.google.gson.annotations.JsonAdapter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -29,6 +32,8 @@ import org.gavel.protocol.identity.Uid;
  * @param bidders the bidders in the order in which they joined; for a finished sale, only those who have bid or were
  *     handed a paddle
  * @param deskClosed true if nobody can become a clerk without being admitted
+ * @param acceptPrices for a clerk, the price by lot number where {@code accept} would sell above the highest bid. It
+ *     gives away a maximum, so show it only to a clerk who is about to accept that lot.
  */
 public record SaleInfo(
         String saleId,
@@ -44,7 +49,46 @@ public record SaleInfo(
         String you,
         List<LotInfo> lots,
         List<BidderInfo> bidders,
-        boolean deskClosed) {
+        boolean deskClosed,
+        @JsonAdapter(NotInJson.class) Map<String, Long> acceptPrices) {
+    public SaleInfo {
+        acceptPrices = acceptPrices == null ? Map.of() : acceptPrices;
+    }
+
+    /** Creates a sale in which every lot would be accepted at its highest bid. */
+    public SaleInfo(
+            String saleId,
+            String title,
+            String way,
+            String state,
+            long seq,
+            long timeMs,
+            String front,
+            int premiumPermille,
+            String currency,
+            List<String> clerks,
+            String you,
+            List<LotInfo> lots,
+            List<BidderInfo> bidders,
+            boolean deskClosed) {
+        this(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                lots,
+                bidders,
+                deskClosed,
+                Map.of());
+    }
+
     /** Creates a sale whose desk is open. */
     public SaleInfo(
             String saleId,
@@ -111,7 +155,14 @@ public record SaleInfo(
                 auction.participants().stream()
                         .map(one -> new BidderInfo(one.paddle(), one.uid().toString(), one.name(), one.bids()))
                         .toList(),
-                sale.deskClosed());
+                sale.deskClosed(),
+                clerks.contains(you.toString()) ? acceptPrices(sale) : Map.of());
+    }
+
+    private static Map<String, Long> acceptPrices(SaleSnapshot sale) {
+        return sale.lots().stream()
+                .filter(lot -> lot.acceptCents() > lot.standing().priceCents())
+                .collect(Collectors.toUnmodifiableMap(lot -> lot.lot().number(), LotState::acceptCents));
     }
 
     /**
@@ -136,7 +187,8 @@ public record SaleInfo(
                 you,
                 named,
                 bidders,
-                deskClosed);
+                deskClosed,
+                acceptPrices);
     }
 
     /** Returns the lot with this number, ignoring case and surrounding spaces, or null. */

@@ -27,9 +27,11 @@ class MaximumsInASaleTest {
             0  | A max 10; B max 6; undo                      | A 5  | 10 | 1
             0  | A max 10; B max 30; C bid 99; undo           | B 11 | 30 | 3
             0  | A max 10; B max 30; C bid 99; undo; undo     | A 5  | 10 | 1
-            0  | A max 10; B max 30; B max 40; undo           | A 5  | 10 | 1
+            0  | A max 10; B max 30; B max 40; undo           | B 11 | 30 | 3
+            0  | A max 10; B max 30; B max 40; undo; undo     | A 5  | 10 | 1
+            0  | A max 30; A max 40; A max 20; undo           | A 5  | 20 | 1
             0  | A max 10; A max 20; B max 30; undo           | A 5  | 20 | 1
-            0  | A max 10; B bid 6; A max 15; undo            | A 5  | 15 | 1
+            0  | A max 10; B bid 6; A max 15; undo            | A 7  | 10 | 3
             0  | A max 10; B bid 6; A max 8; undo             | A 5  | 8  | 1
             0  | A max 10; A bid 12; undo                     | A 5  | 10 | 1
             0  | A max 10; A bid 7; A max 8; undo             | A 5  | 8  | 1
@@ -52,7 +54,7 @@ class MaximumsInASaleTest {
 
         room.play("A max 10; B max 8");
         assertThat(room.lot().runnerUp()).isEqualTo(new RunnerUp(uid("B"), 8_00));
-        room.play("C max 30; C max 40; C bid 20");
+        room.play("C max 40; C bid 20");
         assertThat(room.lot().runnerUp()).isEqualTo(new RunnerUp(uid("A"), 10_00));
         room.play("undo; undo");
         assertThat(room.lot().runnerUp()).isEqualTo(new RunnerUp(uid("B"), 8_00));
@@ -103,11 +105,11 @@ class MaximumsInASaleTest {
     }
 
     @Test
-    void shouldAcceptThePriceRatherThanTheMaximumAndReofferWithoutIt() {
+    void shouldAcceptAtTheMaximumAndReofferWithoutIt() {
         BiddingRoom room = open(50_00);
         room.play("A max 40");
 
-        assertThat(room.clerk(SaleWord.accept("1")).standing().priceCents()).isEqualTo(5_00);
+        assertThat(room.clerk(SaleWord.accept("1")).standing().priceCents()).isEqualTo(40_00);
         room.clerk(SaleWord.reoffer("1", ""));
         assertThat(history(room.play("B bid 5"))).isEqualTo("B 5");
     }
@@ -145,5 +147,29 @@ class MaximumsInASaleTest {
         room.tick(END_MS);
 
         assertThat(room.state.resultJson()).contains("withdrawn").doesNotContain("71379");
+    }
+
+    @Test
+    void shouldAcceptAPassedLotAtItsMaximumButOnlyAtThePriceThatWasShown() {
+        BiddingRoom room = open(100_00);
+        room.play("A max 90");
+        assertThat(room.tick(END_MS).type()).isEqualTo("passed");
+
+        assertThat(room.clerk(SaleWord.accept("1", 80_00)).why().code()).isEqualTo("accept-price-changed");
+        assertThat(room.clerk(SaleWord.accept("1", 90_00)).standing().priceCents())
+                .isEqualTo(90_00);
+        assertThat(room.state.standing().priceCents()).as("the sale's total").isEqualTo(90_00);
+    }
+
+    @Test
+    void shouldUndoAMaximumThatAClerkHasLowered() {
+        BiddingRoom room = open(0);
+        room.clerk(SaleWord.maximum("1", 60_00, 21));
+        room.play("B bid 30");
+        room.clerk(SaleWord.maximum("1", 40_00, 21));
+
+        assertThat(room.play("undo").details().undone()).isEqualTo(new Undone(Undone.Kind.MAXIMUM, "", 21, 0));
+        assertThat(room.lot().maximumCents()).isEqualTo(60_00);
+        assertThat(room.play("undo").details().undone().describe(Money::format)).startsWith("the bid of 30.00 by B (");
     }
 }

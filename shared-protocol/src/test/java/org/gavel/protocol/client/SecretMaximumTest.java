@@ -64,6 +64,8 @@ class SecretMaximumTest {
                 }
                 default -> {
                     String type = CLERK_COMMANDS.get(random.nextInt(CLERK_COMMANDS.size()));
+                    // Accepting lot 3 would sell it at the maximum, which is then its price.
+                    lot = type.equals("accept") && lot.equals("3") ? "2" : lot;
                     body = new SaleWord(type, lot, 0, 0, "", List.of()).toBytes();
                 }
             }

@@ -434,6 +434,9 @@ public final class BidFormModel {
         if (!isMaximum()) {
             return standing.minimumCents() >= 0 ? "Min bid is " + format(standing.minimumCents()) : "";
         }
+        if (standing.options().acceptable()) {
+            return "Gavel bids for you. If your maximum is below the reserve, the organiser may sell to you at your full maximum.";
+        }
         return standing.options().maximumCents() == null
                 ? "Gavel bids for you, only as much as it takes. Nobody else is shown your maximum."
                 : "You can raise your maximum, or lower it as far as " + format(leastCents()) + ".";

@@ -33,9 +33,15 @@ public record BidStanding(
      *
      * @param maximumCents the user's own maximum while the user is winning, or null
      * @param buyNowCents the buy-now price while it is offered, or null
+     * @param acceptable whether a clerk may sell at a maximum that stays below the reserve
      */
-    public record Options(boolean takesMaximums, Long maximumCents, Long buyNowCents) {
+    public record Options(boolean takesMaximums, Long maximumCents, Long buyNowCents, boolean acceptable) {
         public static final Options NONE = new Options(false, null, null);
+
+        /** Creates the options of an auction that has no clerk. */
+        public Options(boolean takesMaximums, Long maximumCents, Long buyNowCents) {
+            this(takesMaximums, maximumCents, buyNowCents, false);
+        }
     }
 
     /** Returns a state in which nobody can bid, for this reason. */

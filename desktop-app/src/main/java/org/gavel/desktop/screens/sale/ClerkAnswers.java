@@ -40,7 +40,9 @@ final class ClerkAnswers {
             case "paddle" -> "Paddle " + command.paddle() + " is " + command.text();
             case "sold", "accept" -> lot + " sold for " + sale.money().format(result.priceCents()) + "." + next(sale);
             case "passed" -> lot + " passed." + next(sale);
-            case "undo" -> lot + ": undone. Min bid is " + sale.money().format(Math.max(0, result.minimumCents()));
+            case "undo" ->
+                lot + ": " + LotText.undone(result.outcome(), sale) + ". Min bid is "
+                        + sale.money().format(Math.max(0, result.minimumCents()));
             case "withdraw" -> lot + " withdrawn. #" + result.outcome().lot() + " restore brings it back.";
             case "restore" -> lot + " is back in the sale.";
             case "reoffer" -> lot + " is offered again, without its bids.";

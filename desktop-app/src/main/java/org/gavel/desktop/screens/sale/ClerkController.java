@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.node.text.ClerkInput;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClerkQuestion;
@@ -34,6 +35,8 @@ final class ClerkController {
     private SaleWord last = SaleWord.clerk();
     /** The command that waits for the answer to its question, or null. */
     private SaleWord held;
+    /** Says how the line of that command was read if it was ambiguous, and is otherwise empty. */
+    private String doubt = "";
 
     private String answer = "";
     private boolean failed;
@@ -76,7 +79,9 @@ final class ClerkController {
 
     /** Returns the question that waits for an answer. Its figures follow the sale. */
     Optional<ClerkQuestion> question() {
-        return held == null ? Optional.empty() : ClerkQuestion.before(held, sale.info(), sale.guestNames());
+        return held == null
+                ? Optional.empty()
+                : ClerkQuestion.before(held, doubt, sale.info().withGuestNames(sale.guestNames()), sale.guestNames());
     }
 
     /** Returns the answer to the last command, or an empty string if there is nothing to report. */
@@ -104,7 +109,8 @@ final class ClerkController {
         }
         try {
             if (!text.isEmpty()) {
-                submit(ClerkLine.read(typed, sale, askingPrice.intended(clockMs.getAsLong())));
+                ClerkInput.Reading line = ClerkLine.read(typed, sale, askingPrice.intended(clockMs.getAsLong()));
+                submit(line.command(), line.doubt());
             }
             return true;
         } catch (IllegalArgumentException e) {
@@ -136,7 +142,12 @@ final class ClerkController {
 
     /** Sends a command, or holds it back with a question. It replaces a command that was held back. */
     void submit(SaleWord command) {
+        submit(command, "");
+    }
+
+    private void submit(SaleWord command, String doubtAboutLine) {
         held = command;
+        doubt = doubtAboutLine;
         if (question().isPresent()) {
             answered("", false);
         } else {

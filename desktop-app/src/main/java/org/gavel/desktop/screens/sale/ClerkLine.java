@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.sale;
 
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.node.text.ClerkInput;
-import org.gavel.protocol.auction.SaleWord;
 
 /**
  * The line that a clerk types, which {@link ClerkInput} reads. It starts with a digit, # or /, because a first letter
@@ -35,7 +34,7 @@ final class ClerkLine {
      * @param askingCents the asking price that the clerk saw, or -1 if no lot is open
      * @throws IllegalArgumentException with a message for the clerk if the line is invalid
      */
-    static SaleWord read(String typed, SaleModel sale, long askingCents) {
+    static ClerkInput.Reading read(String typed, SaleModel sale, long askingCents) {
         try {
             return ClerkInput.read(typed, sale.info(), askingCents, sale.money()::parse);
         } catch (IllegalArgumentException e) {

@@ -69,7 +69,11 @@ final class LotBids {
                 closedWhy(row),
                 "",
                 sale.money(),
-                new BidStanding.Options(sale.info().takesMaximums(), lot.maximumCents(), lot.buyNowCents()));
+                new BidStanding.Options(
+                        sale.info().takesMaximums(),
+                        lot.maximumCents(),
+                        lot.buyNowCents(),
+                        Boolean.FALSE.equals(lot.reserveMet())));
     }
 
     private String closedWhy(LotRow row) {

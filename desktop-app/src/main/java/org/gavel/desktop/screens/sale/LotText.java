@@ -51,11 +51,10 @@ final class LotText {
         return switch (event.type()) {
             case "bid" -> bids(outcome, sale);
             case "sold" ->
-                lot + " sold for " + sale.money().format(outcome.priceCents()) + " to "
-                        + PlainText.line(outcome.leaderName());
+                lot + " sold for " + sale.money().format(outcome.priceCents()) + " to " + buyer(outcome, sale);
             case "passed" -> lot + " passed";
             case "withdraw" -> lot + " withdrawn" + reasonSuffix(outcome);
-            case "undo" -> lot + ": undone" + reasonSuffix(outcome);
+            case "undo" -> lot + ": " + undone(outcome, sale) + reasonSuffix(outcome);
             case "next", "begin" -> lot.isEmpty() ? "Sale started" : lot + " is open";
             case "close-lots" -> lot.isEmpty() ? "Bidding closed on all open lots" : lot + ": bidding closed";
             case "pause" -> "Sale paused";
@@ -68,6 +67,21 @@ final class LotText {
             case "clerk", "admit" -> PlainText.line(outcome.name()) + " is a clerk";
             default -> "";
         };
+    }
+
+    /** Says what an undo took back. */
+    static String undone(Outcome undo, SaleModel sale) {
+        return undo.undone()
+                .map(what -> "took back "
+                        + PlainText.line(what.withGuestName(sale.guestNames()).describe(sale.money()::format)))
+                .orElse("undone");
+    }
+
+    /** A guest who was imported, or whose paddle has no name, is not named in the outcome. */
+    private static String buyer(Outcome sold, SaleModel sale) {
+        int paddle = (int) Math.max(0, sold.number("paddle"));
+        String name = sold.leaderName().isEmpty() ? sale.nameOf(paddle) : PlainText.line(sold.leaderName());
+        return name.isEmpty() ? "paddle " + paddle : name;
     }
 
     private static String reasonSuffix(Outcome outcome) {

@@ -123,4 +123,14 @@ class MaximumAndBuyNowTest {
 
         assertThat(form.submit()).contains(new Offer(BidKind.BID, 21_00));
     }
+
+    @Test
+    void shouldSayThatAClerkMaySellAtAMaximumBelowTheReserve() {
+        form.market(
+                new BidStanding(20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true)),
+                0);
+        form.useMaximum(true);
+
+        assertThat(form.message()).contains("may sell to you at your full maximum");
+    }
 }

@@ -97,4 +97,25 @@ class ClerkControllerTest {
         assertThat(sent).containsExactly(SaleWord.undo("1", ""));
         assertThat(clerk.answer()).contains("too late to undo lot 1", "Results");
     }
+
+    @Test
+    void shouldAskWhereAHashMayHaveBeenForgotten() {
+        clerk.type("3 1 250");
+        assertThat(sent).isEmpty();
+        assertThat(clerk.question().orElseThrow().text()).contains("1250.00 by paddle 3 on lot 1", "'#3 1 250'");
+        clerk.type("y");
+        assertThat(sent).containsExactly(SaleWord.bid("1", 125_000, 3));
+    }
+
+    @Test
+    void shouldSayWhatAnUndoTookBack() {
+        sale.guests(Map.of(4, "Mika"));
+        clerk.press(ClerkKey.UNDO);
+        answer.complete(
+                new BidResult(
+                        9,
+                        Outcome.of(
+                                "{\"type\":\"undo\",\"result\":\"accepted\",\"lot\":\"1\",\"undone\":\"maximum\",\"undonePaddle\":4}")));
+        assertThat(clerk.answer()).startsWith("Lot 1: took back the last change to the maximum of Mika (4).");
+    }
 }

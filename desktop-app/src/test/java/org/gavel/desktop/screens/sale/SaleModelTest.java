@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.sale.LotRow.Mine;
 import org.gavel.desktop.testing.SampleSale;
@@ -197,5 +198,17 @@ class SaleModelTest {
         assertThat(notifications())
                 .containsExactly(
                         "Your bid was undone: lot 1, Thing 1: Reason: wrong paddle. The high bidder is noa. Min bid is 21.00");
+    }
+
+    @Test
+    void shouldNameTheBuyerInTheLogIfOnlyTheGuestListDoes() {
+        update(SampleSale.waiting("live", 1, SampleSale.ME));
+        String json =
+                "{\"type\":\"sold\",\"result\":\"accepted\",\"lot\":\"1\",\"paddle\":7,\"priceCents\":4000,\"leaderName\":\"\"}";
+        AuctionEvent sold = new AuctionEvent("sale-1", 9, 0, Outcome.of(json), false, "sold");
+
+        assertThat(LotText.describe(sold, sale)).endsWith(" to paddle 7");
+        sale.guests(Map.of(7, "Mika"));
+        assertThat(LotText.describe(sold, sale)).endsWith(" to Mika");
     }
 }

@@ -99,11 +99,27 @@ public final class BidCommand extends BidderCommand {
                 () -> "it is not yet known whether your bid was accepted; 'join " + id + "' shows the outcome");
         BidReport report = new BidReport(auction, kind, cents, result);
         out(report.toJson(), report.sentence());
+        if (result.accepted() && result.winning() && maximum && !lot.isEmpty()) {
+            warnIfBelowReserve(house, id, lot);
+        }
         if (result.accepted()) {
             return ExitCode.DONE;
         }
         context.lines().err(result.reason() == null ? "the bid was rejected" : result.reason());
         return ExitCode.REFUSED;
+    }
+
+    /** The bid has been answered, so a sale that cannot be read in time is no reason to fail. */
+    private void warnIfBelowReserve(AuctionHouse house, String id, String lot) {
+        boolean below = await(house.sale(id)
+                .thenApply(sale -> Boolean.FALSE.equals(sale.lot(lot).reserveMet()))
+                .completeOnTimeout(false, QUOTE_MS_MAX, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> false));
+        if (below) {
+            context.lines()
+                    .err(
+                            "your maximum is below the reserve, but the organiser may still sell to you at your full maximum");
+        }
     }
 
     private BidKind kind() {

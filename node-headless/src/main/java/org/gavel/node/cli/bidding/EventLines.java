@@ -83,7 +83,7 @@ public final class EventLines {
             case "sold" -> lot + " is sold to " + leader + " for " + Money.format(outcome.priceCents());
             case "passed" -> lot + " is passed, not sold";
             case "withdraw" -> lot + " is withdrawn" + because(outcome);
-            case "undo" -> lot + ": the last action was undone; " + Money.format(outcome.priceCents()) + (leader.isEmpty() ? "" : " by " + leader) + because(outcome);
+            case "undo" -> lot + ": " + outcome.undone().map(what -> what.describe(Money::format)).orElse("the last action") + " was undone; " + Money.format(outcome.priceCents()) + (leader.isEmpty() ? "" : " by " + leader) + because(outcome);
             case "close-lots" -> (lot.isEmpty() ? "bidding on all open lots" : "bidding on " + lot) + " is closed";
             case "call" -> lot + ": " + outcome.reason();
             case "paddle" -> "a paddle was assigned to " + outcome.name();

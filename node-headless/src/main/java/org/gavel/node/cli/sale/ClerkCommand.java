@@ -143,11 +143,12 @@ public final class ClerkCommand extends BidderCommand {
             if (ClerkCorrection.isOne(typed)) {
                 return correct(await(house.ledger()), ClerkCorrection.read(typed, info.saleId()));
             }
-            SaleWord command = ClerkInput.read(typed, info);
+            ClerkInput.Reading reading = ClerkInput.read(typed, info);
+            SaleWord command = reading.command();
             if (command.type().equals("paddle") && info.state().equals("finished")) {
                 return report(ledger.name(info, command.paddle(), command.text()));
             }
-            return maySend(command, info) && sendIfConfirmed(house, info, command);
+            return maySend(command, info) && sendIfConfirmed(house, info, command, reading.doubt());
         } catch (LedgerException | RefusedException e) {
             return refuse(e.getMessage());
         } catch (IllegalArgumentException e) {
@@ -187,15 +188,18 @@ public final class ClerkCommand extends BidderCommand {
                 options.as() + " is not a clerk of " + sale + "; " + remedy + ", or give a clerk's name with --as");
     }
 
-    private boolean sendIfConfirmed(AuctionHouse house, SaleInfo info, SaleWord command) {
+    private boolean sendIfConfirmed(AuctionHouse house, SaleInfo info, SaleWord command, String doubt) {
         if (!mayAsk()) {
+            if (!doubt.isEmpty()) {
+                context.lines().err(Tables.plain(doubt));
+            }
             return say(house, command);
         }
         if (command.bidKind() != null) {
             ledger.lookUp(command.paddle(), info);
         }
         Map<Integer, String> guests = ledger.names();
-        Optional<ClerkQuestion> question = ClerkQuestion.before(command, info.withGuestNames(guests), guests);
+        Optional<ClerkQuestion> question = ClerkQuestion.before(command, doubt, info.withGuestNames(guests), guests);
         if (question.isPresent() && !isConfirmed(question.get().text())) {
             ledger.forget(command.paddle());
             return refuse(DECLINED);
@@ -262,7 +266,7 @@ public final class ClerkCommand extends BidderCommand {
         return true;
     }
 
-    private static String describe(SaleWord command, BidResult result, SaleInfo now) {
+    private String describe(SaleWord command, BidResult result, SaleInfo now) {
         LotInfo lot = command.lot().isEmpty() ? null : now.lot(command.lot());
         return switch (command.type()) {
             case "paddle" -> "Paddle " + command.paddle() + " is " + command.text();
@@ -270,10 +274,18 @@ public final class ClerkCommand extends BidderCommand {
             case "close-desk" -> "the desk is closed, and you are the only clerk; 'admit NAME' adds another";
             case "open-desk" -> "the desk is open; 'desk' makes others clerks again";
             case "close-lots" -> describeClosing(lot, now);
+            case "undo" -> describeUndo(result, ledger.names()) + (lot == null ? currentLot(now) : line(lot));
             case "move-end" -> describeEnd(lot, now);
             case "bid", "maximum" -> describeBid(command, result) + (lot == null ? currentLot(now) : line(lot));
             default -> lot == null ? currentLot(now) : line(lot);
         };
+    }
+
+    private static String describeUndo(BidResult undo, Map<Integer, String> guests) {
+        return undo.outcome()
+                .undone()
+                .map(what -> "took back " + what.withGuestName(guests).describe(Money::format) + "; ")
+                .orElse("");
     }
 
     /** Says what the lot's line does not show. It leaves out a maximum, because others may see the clerk's screen. */

@@ -32,6 +32,11 @@ public final class GuestHistory {
         return new Bid(recorder.invoke(Op.of(kind), SaleLines.auction(saleId, lot), guest, cents));
     }
 
+    /** Records that a clerk is about to block a guest. The guest's maxima in this auction may end from now on. */
+    public void block(String auctionId, Uid guest) {
+        recorder.failed(recorder.invoke(Op.BLOCK, auctionId, guest, 0), "a block takes effect later", false);
+    }
+
     /** Records how each lot of a finished sale ended, without which a lot's last bid could be lost unnoticed. */
     public void results(SaleInfo sale, Uid reader) {
         if (!sale.state().equals("finished")) {
@@ -47,11 +52,6 @@ public final class GuestHistory {
 
         private Bid(Call call) {
             this.call = call;
-        }
-
-        /** Returns the name under which the checker reports this bid's lot or auction. */
-        public String auction() {
-            return call.auction();
         }
 
         /**

@@ -113,10 +113,16 @@ public final class HistoryChecker {
 
     private Search search(AuctionHistory history, boolean numbered) {
         List<Operation> clock = history.sale() == null ? List.of(Operation.end()) : SequentialLot.clock(history.sale(), history.operations());
-        List<Operation> operations = Stream.concat(clock.stream(), history.operations().stream()).toList();
+        List<Operation> operations = Stream.concat(clock.stream(), history.operations().stream().flatMap(o -> effects(o, history))).toList();
         SequentialObject<?> rules = history.sale() == null ? new SequentialAuction(history.terms(), numbered, operations) : new SequentialLot(history.sale(), numbered);
         Linearizer<?> linearizer = new Linearizer<>(rules, operations, budget + operations.size());
         return new Search(linearizer, linearizer.run());
+    }
+
+    /** A block can take effect once for each maximum of its guest, because a maximum that was under way is ended later. */
+    private static Stream<Operation> effects(Operation operation, AuctionHistory history) {
+        return operation.op() != Op.BLOCK ? Stream.of(operation)
+            : history.operations().stream().filter(o -> o.op() == Op.MAXIMUM && o.client().equals(operation.client())).map(maximum -> operation);
     }
 
     /**

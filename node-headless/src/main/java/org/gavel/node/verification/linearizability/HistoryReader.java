@@ -158,7 +158,11 @@ final class HistoryReader {
         switch (event.type()) {
             case OK -> {
                 open.remove(key);
-                add(called, called.sale() == null ? null : called.sale().answeredBy(event.value()), Answer.of(called.op(), event.value()), line);
+                if (called.op() == Op.BLOCK) {
+                    unanswered(called); // The ring answers a block before the auction learns of it.
+                } else {
+                    add(called, called.sale() == null ? null : called.sale().answeredBy(event.value()), Answer.of(called.op(), event.value()), line);
+                }
             }
             case FAIL -> open.remove(key);
             // What it called may take effect at any later time.

@@ -61,6 +61,7 @@ record HistoryValue(JsonFields in, Parties parties) {
             "seller",
             "way",
             "steps",
+            "rules",
             "lots",
             "lot",
             "paddle");

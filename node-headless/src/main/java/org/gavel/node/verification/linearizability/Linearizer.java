@@ -186,9 +186,9 @@ final class Linearizer<P> {
         return possible.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    /** The clock may do the same several times, and it is all one which of these comes first. */
+    /** The clock or a block may do the same several times, and it is all one which of these comes first. */
     private boolean isTwin(Operation operation, List<Integer> possible) {
-        return operation.invokedAt() == 0 && !operation.isAnswered() && possible.stream().anyMatch(other -> operations.get(other).equals(operation));
+        return (operation.invokedAt() == 0 || operation.op() == Op.BLOCK) && !operation.isAnswered() && possible.stream().anyMatch(other -> operations.get(other).equals(operation));
     }
 
     private void noteDepth(int count) {

@@ -2,6 +2,7 @@ package org.gavel.node.verification.linearizability;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.gavel.node.verification.prices.Lead;
 import org.gavel.protocol.identity.Uid;
 
@@ -91,10 +92,20 @@ record LotPosition(
 
     /** Returns this lot after an accepted command, which can be undone only if it has placed bids. */
     LotPosition withLead(Lead lead, Uid sender) {
-        boolean placed = lead.bids() > now().bids();
-        List<HighBid> all = new ArrayList<>(highBids.subList(placed ? 0 : 1, highBids.size()));
-        all.add(0, new HighBid(lead, placed ? sender : highBids.get(0).sender()));
+        return withLead(lead, sender, lead.bids() > now().bids());
+    }
+
+    LotPosition withLead(Lead lead, Uid sender, boolean undoable) {
+        List<HighBid> all = new ArrayList<>(highBids.subList(undoable ? 0 : 1, highBids.size()));
+        all.add(0, new HighBid(lead, undoable ? sender : highBids.get(0).sender()));
         return withHighBids(all.subList(0, Math.min(all.size(), UNDO_DEPTH_MAX + 1)));
+    }
+
+    /** Changes the present state and those to which an undo would return. */
+    LotPosition withEveryLead(UnaryOperator<Lead> change) {
+        return withHighBids(highBids.stream()
+                .map(one -> new HighBid(change.apply(one.lead()), one.sender()))
+                .toList());
     }
 
     LotPosition withoutMaximum() {

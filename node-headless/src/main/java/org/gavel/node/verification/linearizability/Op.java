@@ -17,6 +17,8 @@ public enum Op {
     LEAVE,
     /** Is told how the auction ended: called when a client begins to listen, answered by the close. */
     RESULT,
+    /** The client is a guest whom a clerk blocks. From then on, each of its maxima may end at any time. */
+    BLOCK,
     /** To a sale: these lots, or other words and prices for them. */
     LOTS,
     /** The first lot comes; of a silent sale all. */
@@ -31,7 +33,7 @@ public enum Op {
     UNDO,
     /** It is taken out of the sale. */
     WITHDRAW,
-    /** The lot is sold at its highest bid, whatever its reserve. */
+    /** The lot is sold to its high bidder, whatever its reserve. */
     ACCEPT,
     /** A sold or passed lot is put up again without its bids. */
     REOFFER,

@@ -82,10 +82,15 @@ final class SaleObjects {
                     .filter(SaleObjects::mayCount)
                     .toList());
             onSale.stream()
-                    .filter(o -> o.sale() != null && mayCount(o) && concerns(o, lot))
+                    .filter(o -> o.op() == Op.BLOCK || o.sale() != null && mayCount(o) && concerns(o, lot))
                     .map(o -> only(o, lot))
                     .forEach(all::add);
             all.replaceAll(this::attributeToPaddleHolder);
+            List<Uid> holders = all.stream()
+                    .filter(o -> o.op() == Op.MAXIMUM)
+                    .map(Operation::client)
+                    .toList();
+            all.removeIf(o -> o.op() == Op.BLOCK && !holders.contains(o.client()));
             all.sort(Comparator.comparingInt(Operation::invokedAt));
             histories.add(new AuctionHistory(saleId + "/" + lot, Terms.of(0, 1), List.copyOf(all), notes, rules));
         }

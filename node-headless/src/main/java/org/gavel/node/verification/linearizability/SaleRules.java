@@ -3,6 +3,7 @@ package org.gavel.node.verification.linearizability;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.wire.Json;
@@ -13,8 +14,9 @@ import org.gavel.protocol.wire.Worded;
  * The format of a sale and its bid increments.
  *
  * @param steps the increments by price, for lots without their own; if empty, any higher bid is enough
+ * @param rules the version of the rules, so that a history from an earlier release keeps its verdict
  */
-public record SaleRules(SaleWay way, List<Step> steps) {
+public record SaleRules(SaleWay way, List<Step> steps, RuleSet rules) {
     private static final int STEPS_MAX = 1_000;
     private static final int KEYWORD_CHARS_MAX = 20;
     /** The default increment is a tenth of the price, rounded down to 1, 2 or 5 times a power of ten. */
@@ -44,7 +46,7 @@ public record SaleRules(SaleWay way, List<Step> steps) {
                 }
             }
         }
-        return new SaleRules(terms.way(), steps);
+        return new SaleRules(terms.way(), steps, RuleSet.CURRENT);
     }
 
     long stepAbove(long priceCents) {
@@ -56,7 +58,7 @@ public record SaleRules(SaleWay way, List<Step> steps) {
     }
 
     JsonObject toJson() {
-        return Json.object("way", way.word(), "steps", steps);
+        return Json.object("way", way.word(), "steps", steps, RuleSet.FIELD, rules.number());
     }
 
     /** Parses the rules, or returns null if these are the terms of a single-item auction. */
@@ -74,6 +76,6 @@ public record SaleRules(SaleWay way, List<Step> steps) {
         for (HistoryValue row : in.objects("steps", STEPS_MAX)) {
             steps.add(new Step(row.cents("from"), row.cents("step")));
         }
-        return new SaleRules(way, steps);
+        return new SaleRules(way, steps, RuleSet.of(in.numberOr(RuleSet.FIELD, RuleSet.FORMAT_7.number())));
     }
 }

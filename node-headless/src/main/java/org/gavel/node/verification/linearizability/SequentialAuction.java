@@ -57,6 +57,7 @@ final class SequentialAuction implements SequentialObject<AuctionPoint> {
         AuctionPoint after = switch (operation.op()) {
             case BID, MAXIMUM, BUY_NOW -> bid(at, operation);
             case JOIN -> told == null || told.accepted() ? (at.over() ? null : enter(at, operation.client())) : at.over() ? at : null;
+            case BLOCK -> new AuctionPoint(at.lead().withoutMaximumOf(operation.client()), at.over(), at.lastSeq(), at.present());
             case LEAVE -> leave(at, operation);
             case RESULT -> told == null || isResult(at, told) ? at : null;
             case END -> at.over() ? at : new AuctionPoint(at.lead(), true, at.lastSeq(), at.present());

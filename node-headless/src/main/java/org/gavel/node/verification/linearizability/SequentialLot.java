@@ -6,9 +6,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.node.verification.linearizability.LotPosition.Phase;
+import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.identity.Uid;
 
@@ -79,6 +81,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         LotPosition after =
                 switch (operation.op()) {
                     case BID, MAXIMUM, BUY_NOW -> bid(at, operation);
+                    case BLOCK -> at.withEveryLead(lead -> lead.withoutMaximumOf(operation.client()));
                     case RESULT -> result(at, answer);
                     case END -> at.is(Phase.OPEN) ? at.withPhase(byClock(at)) : at;
                     default -> operation.client().isNobody() ? clock(at, operation) : clerkCommand(at, operation);
@@ -98,11 +101,23 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         if (answer != null && answer.accepted() != accepted) {
             return null;
         }
-        LotPosition after = accepted ? at.withLead(move.lead(), bid.client()) : at;
+        LotPosition after = accepted ? placed(at, move.lead(), bid) : at;
         if (answer != null && !answer.fits(after.now())) {
             return null;
         }
         return accepted && bid.op() == Op.BUY_NOW ? after.withPhase(Phase.SOLD) : after;
+    }
+
+    /** A change of a maximum can be undone, unless the bidder has lowered it. */
+    private LotPosition placed(LotPosition at, Lead lead, Operation bid) {
+        if (lead.bids() > at.now().bids() || !sale.rules().includes(RuleSet.FORMAT_8)) {
+            return at.withLead(lead, bid.client());
+        }
+        boolean byClerk = bid.sale() != null && bid.sale().paddle() > 0;
+        return byClerk || bid.amountCents() > at.now().limitCents()
+                ? at.withLead(lead, bid.client(), true)
+                : at.withEveryLead(one -> one.cappedFor(bid.client(), bid.amountCents()))
+                        .withLead(lead, bid.client());
     }
 
     private ReferencePrices prices(LotPosition at) {
@@ -171,8 +186,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                                 ? at.withPhase(Phase.OPEN)
                                 : null;
             case WITHDRAW -> at.is(Phase.SOLD) ? null : withdraw(at);
-            case ACCEPT ->
-                at.now().bids() > 0 && !at.is(Phase.SOLD) && !at.is(Phase.WITHDRAWN) ? at.withPhase(Phase.SOLD) : null;
+            case ACCEPT -> at.now().bids() > 0 && !at.is(Phase.SOLD) && !at.is(Phase.WITHDRAWN) ? accept(at) : null;
             case REOFFER ->
                 at.is(Phase.SOLD) || at.is(Phase.PASSED) || at.phase().isByClock() ? startOver(at) : null;
             case RESTORE -> at.is(Phase.WITHDRAWN) ? restore(at, command.answer()) : null;
@@ -180,6 +194,11 @@ final class SequentialLot implements SequentialObject<LotPosition> {
             case RESUME -> at.paused() ? at.withPaused(false) : null;
             default -> null;
         };
+    }
+
+    private LotPosition accept(LotPosition at) {
+        Lead sold = sale.rules().includes(RuleSet.FORMAT_8) ? prices(at).accepted(at.now()) : at.now();
+        return at.withLead(sold, sold.bidder()).withPhase(Phase.SOLD);
     }
 
     /** A lot that the clock has ended has lost its maximum. If only its time was up, the clock reopens it first. */

@@ -29,19 +29,24 @@ public record Lead(long priceCents, Uid bidder, long bids, long minimumCents, lo
         return new Lead(priceCents, bidder, bids, minimumCents, cents);
     }
 
+    /** Returns this state as an undo may bring it back after a bidder has lowered their own maximum. */
+    public Lead cappedFor(Uid lowerer, long cents) {
+        return bidder.equals(lowerer) && maximumCents > cents ? withMaximum(cents) : this;
+    }
+
     /** Returns the state after a guest was blocked. */
     public Lead withoutMaximumOf(Uid guest) {
         return bidder.equals(guest) ? withMaximum(0) : this;
     }
 
     /**
-     * Returns the state after a clerk has undone the last command that placed bids.
+     * Returns the state after a clerk has undone the last command.
      *
      * @param earlier the state just before that command
      * @param sender who sent that command
      */
     public Lead undoneTo(Lead earlier, Uid sender) {
-        if (!earlier.bidder.equals(bidder)) {
+        if (!earlier.bidder.equals(bidder) || earlier.bids == bids) {
             return earlier;
         }
         return earlier.withMaximum(sender.equals(bidder) ? Math.min(earlier.maximumCents, limitCents()) : maximumCents);

@@ -45,6 +45,12 @@ public record ReferencePrices(long reserveCents, long buyNowCents, LongUnaryOper
         return lifted == at.priceCents() ? at : lead(lifted, at.bidder(), at.bids() + 1, at.maximumCents());
     }
 
+    /** Returns the state in which a clerk's accept sells: a maximum that cannot meet the reserve is bid in full. */
+    public Lead accepted(Lead at) {
+        boolean belowReserve = at.maximumCents() < reserveCents && at.maximumCents() > at.priceCents();
+        return belowReserve ? lead(at.maximumCents(), at.bidder(), at.bids() + 1, 0) : liftedToReserve(at);
+    }
+
     private boolean accepts(Lead at, BidKind kind, Uid sender, long cents) {
         if (kind == BidKind.BUY_NOW) {
             return buyNowCents > 0 && cents == buyNowCents && !isReserveMet(at);

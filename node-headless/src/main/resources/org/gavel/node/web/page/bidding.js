@@ -43,10 +43,14 @@ export async function chooseAmount(page, opened, kind) {
   const about = maximum
     ? `Your maximum is ${formatMoney(maximum, sale)}. You can raise it, or lower it as far as the current bid.`
     : "Gavel bids for you, only as much as needed, even while your phone is locked. Other bidders do not see your maximum.";
+  const reserve =
+    opened.reserveMet === false
+      ? " If your maximum is below the reserve, the organiser may sell to you at your full maximum."
+      : "";
   for (let typed = ""; ;) {
     const question = {
       title: `${isBid ? "Bid on" : "Maximum for"} ${opened.title}`,
-      text: isBid ? "You bid exactly this amount. A bid is binding." : about,
+      text: isBid ? "You bid exactly this amount. A bid is binding." : about + reserve,
       yes: isBid ? "Bid" : "Set maximum",
       field: { label: `${isBid ? "Your bid" : "Your maximum"} (at least ${formatMoney(least(), sale)})`, check },
     };

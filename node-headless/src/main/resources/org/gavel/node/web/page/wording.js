@@ -133,7 +133,7 @@ export function answerMessage(bid, answer, lot, standing) {
   if (standing === "reserve") {
     const maximum = answer.maximumCents ?? (bid.kind === "maximumCents" ? bid.cents : 0);
     const text = maximum
-      ? `Your maximum of ${formatMoney(maximum, bid.money)} is below the reserve, so it cannot win. Raise it to have a chance.`
+      ? `Your maximum of ${formatMoney(maximum, bid.money)} is below the reserve. The organiser may still sell to you at your full maximum.`
       : `${price} is below the reserve, so the lot will not sell at this price.`;
     return { tone: "warn", title: `You have the highest bid on ${bid.title}`, text, standing };
   }

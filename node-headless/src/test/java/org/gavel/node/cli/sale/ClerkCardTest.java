@@ -62,4 +62,64 @@ class ClerkCardTest {
                 .containsPattern("9.00 by paddle 17: (closing|sold)$");
         assertThat(script(0, "close all")).isEqualTo("the open lots are closing; 'sale eve-1' shows the results");
     }
+
+    @Test
+    void shouldRunAScriptForTheFirstRelease() throws IOException {
+        sell("--way live");
+
+        assertThat(script(
+                        0,
+                        "12 200",
+                        "undo wrong paddle",
+                        "12 300",
+                        "undo 12 only waved",
+                        "pause for lunch",
+                        "resume # after lunch",
+                        "desk please",
+                        "name 2 007",
+                        "2 1 250",
+                        "going going gone",
+                        "sold",
+                        "undo",
+                        "bid 1 13 1 500",
+                        "sold",
+                        "withdraw 2 broke at 5",
+                        "end of sale"))
+                .containsSubsequence(
+                        "took back the bid of 200.00 by paddle 12; lot 1 Sofa: asking 100.00",
+                        "took back the bid of 300.00 by paddle 12",
+                        "1250.00 by 007 (2): sold",
+                        "took back the sale to 007 (2) for 1250.00",
+                        "1500.00 by paddle 13: sold",
+                        "lot 2 Kite: withdrawn",
+                        "eve-1 is finished");
+    }
+
+    @Test
+    void shouldUndoARaisedMaximumAndSaySo() throws IOException {
+        sell("--way silent --each 1h");
+
+        assertThat(script(0, "#2 21 max 60", "#2 22 30", "#2 21 max 800", "#2 undo", "#2 23 70"))
+                .containsSubsequence(
+                        "took back the last change to the maximum of paddle 21; lot 2 Kite, 31.00 by paddle 21",
+                        "70.00 by paddle 23")
+                .doesNotContain("800");
+        assertThat(terminal.run("clerk eve-1 undo 2 --as clara --json"))
+                .contains("\"undone\":\"bid\"", "\"undonePaddle\":23", "\"undoneCents\":7000");
+    }
+
+    @Test
+    void shouldShowTheMaximumAtWhichAcceptSellsOnlyInItsQuestion() throws IOException {
+        terminal = new Terminal(5, folder);
+        Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,reserve\n1,Sofa,10,100\n2,Kite,8,\n");
+        terminal.run("sell @lots.csv --name eve --as clara --way silent --each 1h");
+        assertThat(terminal.run("bid eve-1/1 --max 91.37 --as ben"))
+                .contains("may still sell to you at your full maximum");
+        script(0, "close 1");
+        assertThat(terminal.run("sale eve-1 --json --as clara")).doesNotContain("9137", "acceptPrices");
+
+        terminal.program.interactive = true;
+        assertThat(script(0, "accept 1", "yes"))
+                .contains("for 91.37? (yes/no)", "lot 1 Sofa, 91.37 by ben (501): sold");
+    }
 }

@@ -50,7 +50,7 @@ class ClerkSlipsTest {
     }
 
     @Test
-    void aWordThatCouldMeanSomethingElseIsRefused() {
+    void aPersonIsAskedAboutAWordThatCouldMeanSomethingElse() {
         sellTheLampAndBidOnTheSofa();
         for (String slip : List.of(
                 "end 2",
@@ -59,19 +59,24 @@ class ClerkSlipsTest {
                 "resume 2",
                 "once 3",
                 "desk Ben",
-                "undo wrong paddle",
+                "undo 48",
+                "3 1 050",
                 "undo 2 48",
                 "withdraw 2 3",
                 "withdraw 2 and 3",
                 "49 120 130",
-                "name 49 130",
-                "extend 2 10",
-                "correct 1 48",
-                "void 1 2")) {
+                "name 49 130")) {
+            prompt(true, slip, "no");
+            assertThat(program.err)
+                    .as(slip)
+                    .anyMatch(line -> line.endsWith("(yes/no)"))
+                    .anyMatch(line -> line.startsWith("nothing was sent"));
+        }
+        for (String slip : List.of("extend 2 10", "49 max 120 130", "correct 1 48", "void 1 2")) {
             assertThat(clerk(slip)).as(slip).isEqualTo(2);
         }
         assertThat(clerk("undo because 48 only waved")).isZero();
-        assertThat(program.out).containsExactly("lot 2 Sofa: asking 100.00");
+        assertThat(program.out).containsExactly("took back the bid of 100.00 by paddle 48; lot 2 Sofa: asking 100.00");
     }
 
     private void prompt(boolean atTerminal, String... lines) {

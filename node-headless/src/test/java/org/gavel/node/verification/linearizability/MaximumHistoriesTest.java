@@ -22,6 +22,8 @@ class MaximumHistoriesTest {
         lines.add(("{" + fields + "}").replace('\'', '"'));
     }
 
+    private String rules = ",'rules':8";
+
     private void open(String way, String prices) {
         lines.clear();
         auction = "a-1";
@@ -29,7 +31,7 @@ class MaximumHistoriesTest {
             line("'type':'terms','auction':'a-1','increment':1," + prices);
             return;
         }
-        line("'type':'terms','auction':'a-1','way':'" + way + "','steps':[{'from':0,'step':1}]");
+        line("'type':'terms','auction':'a-1','way':'" + way + "','steps':[{'from':0,'step':1}]" + rules);
         call("clara", "lots", ",'lots':[{'lot':'7'," + prices + "}]");
         answer("clara", "accepted", "");
         call("clara", "begin", "");
@@ -171,6 +173,47 @@ class MaximumHistoriesTest {
         accepted("ana", "maximum", 20, "ana", 12);
         call("clara", "bid", ",'amount':15,'paddle':502");
         answer("clara", "accepted", ",'by':'bo','leader':'ana','price':16");
+        assertValid();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"single", "silent"})
+    void shouldLetOnlyABlockOfItsHolderEndAMaximum(String way) throws Exception {
+        for (String blocked : List.of("ana", "cy")) {
+            open(way, "'startPrice':5");
+            accepted("ana", "maximum", 50, "ana", 5);
+            line("'type':'invoke','process':'desk','client':'" + blocked + "','op':'block','auction':'a-1'");
+            accepted("bo", "bid", 6, "ana", 7);
+            accepted("bo", "bid", 8, "bo", 8);
+            assertThat(verdict().isOk()).as(blocked).isEqualTo(blocked.equals("ana"));
+        }
+    }
+
+    @Test
+    void shouldStillCheckALotOnWhichABlockHasEndedAMaximum() throws Exception {
+        open("silent", "'startPrice':5");
+        line("'type':'invoke','process':'desk','client':'ana','op':'block','auction':'a-1'");
+        accepted("ana", "maximum", 50, "ana", 5);
+        accepted("bo", "bid", 6, "bo", 6);
+        accepted("ana", "maximum", 50, "ana", 7);
+        accepted("bo", "bid", 8, "bo", 8);
+        assertValid();
+        accepted("cy", "bid", 8, "cy", 8);
+        assertThat(violation()).contains("8.00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCheckUndoAndAcceptByTheRulesThatTheHistoryNames(boolean current) throws Exception {
+        rules = current ? rules : "";
+        open("silent", "'startPrice':5,'reserve':100");
+        accepted("ana", "maximum", 60, "ana", 5);
+        accepted("bo", "bid", 30, "ana", 31);
+        accepted("ana", "maximum", 90, "ana", 31);
+        call("clara", "undo", "");
+        answer("clara", "accepted", ",'price':" + (current ? 31 : 5));
+        call("clara", "accept", "");
+        answer("clara", "accepted", ",'price':" + (current ? 60 : 5));
         assertValid();
     }
 }

@@ -1,6 +1,8 @@
 package org.gavel.node.verification.simulation.campaign;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.gavel.protocol.auction.SaleLot;
@@ -19,11 +21,15 @@ import org.gavel.protocol.client.SaleRequest;
 final class ClerkBehaviour {
     private static final long DURATION_MS = 600_000;
     private static final long SHORT_DURATION_MS = 25_000;
+    private static final long RESERVE_CENTS = 15_00;
     private static final int PADDLES = 4;
     private static final int DESCRIPTION_WORDS_MAX = 500;
     private static final Steps TABLE = new Steps(List.of(new Steps.Step(0, 1_00), new Steps.Step(20_00, 5_00)));
 
     private final SplittableRandom random;
+    /** The rest of a sequence of commands, which the clerk sends one after the other. */
+    private final Deque<SaleWord> planned = new ArrayDeque<>();
+
     private int lots;
 
     ClerkBehaviour(SplittableRandom random) {
@@ -52,10 +58,40 @@ final class ClerkBehaviour {
         if (sale.state().equals("prepared")) {
             return sale.lots().isEmpty() ? list() : onceIn(8) ? randomCommand(sale) : SaleWord.begin();
         }
+        if (planned.isEmpty() && sale.takesMaximums() && onceIn(12)) {
+            plan(sale);
+        }
+        if (!planned.isEmpty()) {
+            return planned.poll();
+        }
         if (sale.state().equals("paused")) {
             return onceIn(3) ? randomCommand(sale) : SaleWord.resume();
         }
         return onceIn(4) ? randomCommand(sale) : sale.way().equals(SaleWay.LIVE.word()) ? live(sale) : null;
+    }
+
+    /** Plans commands that matter only in combination, and that single random commands would rarely produce. */
+    private void plan(SaleInfo sale) {
+        String lot = lotIn(sale, "open");
+        int paddle = 1 + random.nextInt(PADDLES);
+        long cents = Math.max(
+                RESERVE_CENTS - 5_00, sale.lot(lot) == null ? 0 : sale.lot(lot).minimumCents());
+        SaleWord maximum = SaleWord.maximum(lot, cents, paddle).withNote("clerk's maximum " + random.nextLong());
+        SaleWord changed = SaleWord.maximum(lot, cents + random.nextLong(-1_00, 4_00), paddle)
+                .withNote("clerk's maximum " + random.nextLong());
+        planned.addAll(
+                switch (random.nextInt(4)) {
+                    case 0 ->
+                        List.of(SaleWord.closeLots(""), SaleWord.pause(), SaleWord.undo(lot, ""), SaleWord.resume());
+                    case 1 -> List.of(maximum, changed, SaleWord.undo(lot, ""));
+                    case 2 -> List.of(maximum, SaleWord.accept(lot, onceIn(2) ? 0 : cents));
+                    default -> List.of(maximum, SaleWord.closeLots(lot), SaleWord.accept(lot));
+                });
+    }
+
+    /** Returns true if the next command follows at once, so that it reaches lots that are still closing. */
+    boolean isInAHurry() {
+        return !planned.isEmpty();
     }
 
     private SaleWord live(SaleInfo sale) {
@@ -92,7 +128,7 @@ final class ClerkBehaviour {
                 description,
                 random.nextLong(30) * 50,
                 onceIn(4) ? 2_50 : 0,
-                onceIn(3) ? 15_00 : 0,
+                onceIn(3) ? RESERVE_CENTS : 0,
                 onceIn(5) ? "bidder-1" : onceIn(9) ? "2" : "",
                 "");
     }

@@ -67,7 +67,6 @@ final class Guests {
             phones.add(phone);
             world.in(random.nextLong(quietFromMs / 2 + 1), phone::checkIn);
         }
-        // The other runs and guests stay unblocked, because the history checker cannot judge an ended maximum.
         if (spec.guests() && random.nextBoolean()) {
             blockLater(phones.get(0), true);
         }

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.gavel.node.verification.linearizability.AuctionVerdict;
 import org.gavel.node.verification.linearizability.GuestHistory;
 import org.gavel.node.verification.linearizability.HistoryChecker;
@@ -25,7 +24,6 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
-import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
@@ -52,6 +50,7 @@ final class RunHistory implements OperationObserver {
     private final GuestHistory guests;
     private final Map<GuestBid, GuestHistory.Bid> guestBids = new HashMap<>();
     private final Set<Uid> everBlocked = new HashSet<>();
+    private final Map<Uid, Set<String>> auctionsOfGuests = new HashMap<>();
     private final Map<Listener, Call> results = new HashMap<>();
     /** Answered; of a sale the lots follow. */
     private final Map<Listener, Call> answered = new HashMap<>();
@@ -82,26 +81,13 @@ final class RunHistory implements OperationObserver {
      * @throws Violation otherwise
      */
     void judge() {
-        judge(lines(), withBlockedMaximums());
-    }
-
-    /** Names the lots and auctions on which a block may have ended a maximum. Only the models of the log check them. */
-    private Set<String> withBlockedMaximums() {
-        return guestBids.entrySet().stream()
-            .filter(one -> one.getKey().bid().kind() == BidKind.MAXIMUM)
-            .filter(one -> everBlocked.contains(one.getKey().bid().guest()))
-            .map(one -> one.getValue().auction())
-            .collect(Collectors.toSet());
+        judge(lines());
     }
 
     static void judge(String lines) {
-        judge(lines, Set.of());
-    }
-
-    private static void judge(String lines, Set<String> exempt) {
         try {
             for (AuctionVerdict verdict : new HistoryChecker(HistoryChecker.BUDGET).check(new BufferedReader(new StringReader(lines)))) {
-                if (!verdict.isOk() && !exempt.contains(verdict.auction())) {
+                if (!verdict.isOk()) {
                     throw new Violation(InvariantNames.LINEARIZABLE, verdict.auction() + ": " + verdict.verdict() + ", " + verdict.sentence()
                         + (verdict.stuck().isEmpty() ? "" : "; the first " + verdict.shortestPrefix() + " lines already fail: " + String.join("; ", verdict.stuck())));
                 }
@@ -147,7 +133,9 @@ final class RunHistory implements OperationObserver {
 
     @Override
     public void onBlock(WebGuest guest) {
-        everBlocked.add(guest.uid());
+        if (everBlocked.add(guest.uid())) {
+            auctionsOfGuests.getOrDefault(guest.uid(), Set.of()).forEach(auctionId -> guests.block(auctionId, guest.uid()));
+        }
     }
 
     @Override
@@ -155,6 +143,9 @@ final class RunHistory implements OperationObserver {
         boolean sale = isSale(auctionId);
         if (!sale) {
             auctions.add(auctionId);
+        }
+        if (auctionsOfGuests.computeIfAbsent(bid.guest(), any -> new LinkedHashSet<>()).add(auctionId) && everBlocked.contains(bid.guest())) {
+            guests.block(auctionId, bid.guest());
         }
         guestBids.computeIfAbsent(new GuestBid(auctionId, bid), any -> guests.begin(auctionId, sale ? bid.lot() : "", bid.guest(), bid.kind(), bid.cents()));
     }

@@ -147,10 +147,12 @@ final class SaleCustomers implements OperationObserver {
                 client.startSale(person.behaviour().request(series.name));
             }
         } else if (sale != null) {
-            SaleWord command = person.behaviour().next(sale);
-            if (command != null) {
-                client.say(series.saleId, offers.vary(command));
-            }
+            do {
+                SaleWord command = person.behaviour().next(sale);
+                if (command != null) {
+                    client.say(series.saleId, offers.vary(command));
+                }
+            } while (person.behaviour().isInAHurry());
         }
     }
 

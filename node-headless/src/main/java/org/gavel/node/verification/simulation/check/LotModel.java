@@ -5,18 +5,19 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
 import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.identity.Uid;
 
-/** One lot in the {@link SaleModel}, with its state after each command that placed bids. */
+/** One lot in the {@link SaleModel}, with its state after each command that can be undone. */
 final class LotModel {
     /** This many of the most recent bids can be undone. */
     private static final int UNDO_DEPTH_MAX = 3;
 
-    /** Is the state after a command that placed bids, or before the first one. */
+    /** Is the state after a command that can be undone, or before the first one. */
     private record Stage(Lead lead, Uid sender, String runnerUp) {}
 
     private final LongUnaryOperator saleIncrement;
@@ -74,7 +75,9 @@ final class LotModel {
                 terms.addProperty(price, before.has(price) ? before.get(price).getAsLong() : 0);
             }
         } else if (is("open")) {
+            boolean closed = closedEarly;
             open(endsAtMs);
+            closedEarly = closed;
         }
     }
 
@@ -100,40 +103,55 @@ final class LotModel {
     }
 
     /** Applies a bid of any kind, or returns false if its amount is not acceptable. */
-    boolean bid(BidKind kind, Uid sender, long amountCents) {
+    boolean bid(BidKind kind, Uid sender, long amountCents, boolean byClerk) {
         Move move = prices().apply(lead(), kind, sender, amountCents);
-        if (move != null) {
-            advance(move.lead(), sender, SaleDigest.runnerUp(move.outbid().toString(), move.outbidCents()));
+        if (move == null) {
+            return false;
         }
-        return move != null;
+        boolean placed = move.lead().bids() > bids();
+        if (placed || byClerk || amountCents > lead().limitCents()) {
+            advance(move.lead(), sender, SaleDigest.runnerUp(move.outbid().toString(), move.outbidCents()));
+            calls = placed ? 0 : calls;
+        } else {
+            changeStages(lead -> lead.cappedFor(sender, amountCents));
+            replaceLead(move.lead());
+        }
+        return true;
     }
 
     /** @param runnerUp the digest of the new runner-up, or an empty string if it stays the same */
     private void advance(Lead lead, Uid sender, String runnerUp) {
-        if (lead.bids() == bids()) {
-            replaceLead(lead);
-            return;
-        }
         stages.push(new Stage(lead, sender, runnerUp.isEmpty() ? stages.peek().runnerUp() : runnerUp));
         undoableBids = Math.min(undoableBids + 1, UNDO_DEPTH_MAX);
-        calls = 0;
     }
 
     /** Brings a withdrawn lot back with its bids. A maximum may meet a reserve that has changed in the meantime. */
     void restore(long untilMs) {
         reopen(untilMs);
-        advance(prices().liftedToReserve(lead()), leader(), "");
+        replaceLead(prices().liftedToReserve(lead()));
+    }
+
+    /** Raises the price as a clerk's accept does, or returns false if the clerk expects another price than that. */
+    boolean accept(long expectedCents) {
+        Lead accepted = prices().accepted(lead());
+        boolean asExpected = expectedCents == 0 || expectedCents == accepted.priceCents();
+        replaceLead(asExpected ? accepted : lead());
+        return asExpected;
     }
 
     /** Removes a bidder's maximum from every stage, so that no undo brings it back. */
     void endMaximums(Uid bidder) {
+        changeStages(lead -> lead.withoutMaximumOf(bidder));
+    }
+
+    private void changeStages(UnaryOperator<Lead> change) {
         List<Stage> before = List.copyOf(stages);
         stages.clear();
-        before.forEach(one -> stages.add(new Stage(one.lead().withoutMaximumOf(bidder), one.sender(), one.runnerUp())));
+        before.forEach(one -> stages.add(new Stage(change.apply(one.lead()), one.sender(), one.runnerUp())));
     }
 
     boolean canUndoBid() {
-        return is("open") && undoableBids > 0;
+        return is("open") && !closedEarly && undoableBids > 0;
     }
 
     void undoBid() {
@@ -145,6 +163,7 @@ final class LotModel {
 
     void reopen(long untilMs) {
         state = "open";
+        closedEarly = false;
         calls = 0;
         endsAtMs = untilMs;
     }
@@ -154,10 +173,10 @@ final class LotModel {
     }
 
     void end(String how) {
-        state = how;
-        if (!is("withdrawn")) {
+        if (how.equals("sold") || is("passed")) {
             replaceLead(lead().withMaximum(0));
         }
+        state = how;
     }
 
     /** Makes the bids so far final, so that they cannot be undone. */
@@ -175,8 +194,9 @@ final class LotModel {
         return state.equals(wanted);
     }
 
-    boolean wasClosedEarly() {
-        return closedEarly;
+    /** Returns true if a clerk has closed the lot, and the clock has yet to sell or pass it. */
+    boolean isClosing() {
+        return is("open") && closedEarly;
     }
 
     boolean isOver() {

@@ -189,7 +189,7 @@ final class SaleModel {
         boolean inTime = lot.is("open") && pausedAtMs < 0 && nowMs < lot.endsAtMs();
         long bidsBefore = lot.bids();
         boolean allowed = inTime && !sells && (isClocked() || kind == BidKind.BID);
-        if (!allowed || !lot.bid(kind, bidder, number(command, "amountCents"))) {
+        if (!allowed || !lot.bid(kind, bidder, number(command, "amountCents"), paddle != 0)) {
             return new Ruling(false, lot);
         }
         if (guest) {
@@ -241,7 +241,7 @@ final class SaleModel {
             case "passed" -> open && !isClocked() ? end(target, false) : REFUSED;
             case "undo" -> undo(target);
             case "withdraw" ->
-                target == null || target.is("sold")
+                target == null || target.is("sold") || target.isClosing() && target.reachesReserve()
                         ? REFUSED
                         : act(target, lot -> {
                             lot.end("withdrawn");
@@ -249,7 +249,12 @@ final class SaleModel {
                         });
             case "close-lots" -> closeLots(text(command, "lot"), nowMs);
             case "accept" ->
-                target != null && (open || target.is("passed")) && target.bids() > 0 ? end(target, true) : REFUSED;
+                target != null
+                                && (open || target.is("passed"))
+                                && target.bids() > 0
+                                && target.accept(number(command, "amountCents"))
+                        ? end(target, true)
+                        : REFUSED;
             case "reoffer" -> reoffer(lot(text(command, "lot")), nowMs);
             case "restore" -> restore(lot(text(command, "lot")), nowMs);
             case "move-end" -> moveEnd(text(command, "lot"), number(command, "byMs"), nowMs);
@@ -432,7 +437,7 @@ final class SaleModel {
     private void extendLots(long pausedMs, long nowMs) {
         if (isClocked()) {
             lots.stream()
-                    .filter(lot -> lot.is("open"))
+                    .filter(lot -> lot.is("open") && !lot.isClosing())
                     .forEach(lot ->
                             lot.endsAtMs(Math.max(lot.endsAtMs() + pausedMs, nowMs + Math.min(LEFT_MS_MIN, eachMs))));
         }
@@ -452,7 +457,7 @@ final class SaleModel {
                 .findFirst()
                 .orElse(null);
         if (due != null) {
-            endedByClock = timeIsUp || due.wasClosedEarly() ? null : due;
+            endedByClock = timeIsUp || due.isClosing() ? null : due;
             return end(due, due.reachesReserve());
         }
         boolean between = begun && isClocked() && lots.stream().noneMatch(lot -> lot.is("open"));

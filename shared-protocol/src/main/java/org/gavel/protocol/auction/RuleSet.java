@@ -1,0 +1,52 @@
+package org.gavel.protocol.auction;
+
+import java.util.Arrays;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/**
+ * A version of the rules of a sale, named after the log format that introduced it. The auctioneer names its version in
+ * the entries {@code open} and {@code go-on}, and it applies from that entry on. A stored log therefore replays to the
+ * results that it had, and a sale that is running during an upgrade continues under the new rules.
+ */
+public enum RuleSet {
+    /** The rules of a log that names none. */
+    FORMAT_7(7),
+    /**
+     * A clerk's close is final, an undo covers changes of a maximum and says what it took back, and an accept sells at
+     * a maximum that is below the reserve.
+     */
+    FORMAT_8(8);
+
+    public static final RuleSet CURRENT = FORMAT_8;
+
+    /** The field that holds the {@link #number} in entries, snapshots and histories. */
+    public static final String FIELD = "rules";
+
+    private final int number;
+
+    RuleSet(int number) {
+        this.number = number;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    public boolean includes(RuleSet other) {
+        return number >= other.number;
+    }
+
+    /** Returns the rules with this number. */
+    public static RuleSet of(long number) throws MalformedException {
+        return Arrays.stream(values())
+                .filter(rules -> rules.number == number)
+                .findFirst()
+                .orElseThrow(() -> new MalformedException(
+                        "this version does not know the rules with the number " + number + "; use a newer one"));
+    }
+
+    static RuleSet fromJson(JsonFields json) throws MalformedException {
+        return of(json.numberOr(FIELD, (long) FORMAT_7.number));
+    }
+}
