@@ -13,16 +13,23 @@ import java.util.stream.IntStream;
  * that the user reviews before it is used.
  */
 final class CodePage {
-    private static final String WESTERN = "äöüßéèêëàâáãçñôîïíìûùúóòõøåæœÄÖÜÉÈÊÀÂÁÇÑÓÔØÅÆŒÍÚÛÎ€£¥°\u00a0№–—„“”‘’«»½";
-    /** The code pages are ordered by likelihood, and the first one wins a tie. */
+    private static final String WESTERN = "äöüßéèêëàâáãçñôîïíìûùúóòõøåæœÄÖÜÉÈÊÀÂÁÇÑÓÔØÅÆŒÍÚÛÎ€£¥°\u00a0№„«»½";
+    /** Word processors and spreadsheets put these into texts of any language. */
+    private static final String PUNCTUATION = "‘’“”–—…•™®©";
+
+    private static final String HEBREW = "אבגדהוזחטיךכלםמןנסעףפץצקרשת";
+    /** These forms of Hebrew letters end a word. Their bytes are common Cyrillic and Greek letters. */
+    private static final String HEBREW_FINALS = "ךםןףץ";
+    /** The first code page wins a tie. They are ordered by likelihood, except that Hebrew has the strictest rules. */
     private static final Map<String, String> LETTERS = new LinkedHashMap<>();
 
     static {
         LETTERS.put("windows-1252", WESTERN);
-        LETTERS.put("windows-1250", "ąćęłńóśźżĄĆĘŁŃÓŚŹŻáčďéěíňřšťúůýžÁČĎÉĚÍŇŘŠŤÚŮÝŽäĺľôŕöőüűŐŰÄÖÜß€–„“”");
-        LETTERS.put("windows-1251", "абвгдежзийклмнопрстуфхцчшщъыьэюяёіїєАБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯЁІЇЄ№–«»€");
-        LETTERS.put("windows-1253", "αβγδεζηθικλμνξοπρσςτυφχψωάέήίόύώϊϋΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩΆΈΉΊΌΎΏ€–«»");
-        LETTERS.put("windows-1254", "ğışçöüâîûĞİŞÇÖÜ€–“”");
+        LETTERS.put("windows-1255", HEBREW + "₪€");
+        LETTERS.put("windows-1250", "ąćęłńóśźżĄĆĘŁŃÓŚŹŻáčďéěíňřšťúůýžÁČĎÉĚÍŇŘŠŤÚŮÝŽäĺľôŕöőüűŐŰÄÖÜß€„");
+        LETTERS.put("windows-1251", "абвгдежзийклмнопрстуфхцчшщъыьэюяёіїєАБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯЁІЇЄ№«»€");
+        LETTERS.put("windows-1253", "αβγδεζηθικλμνξοπρσςτυφχψωάέήίόύώϊϋΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩΆΈΉΊΌΎΏ€«»");
+        LETTERS.put("windows-1254", "ğışçöüâîûĞİŞÇÖÜ€");
         LETTERS.put("x-MacRoman", WESTERN);
         LETTERS.put("IBM850", WESTERN);
     }
@@ -36,6 +43,14 @@ final class CodePage {
     /** A non-ASCII capital after a lower-case letter is a typical sign of the wrong code page. */
     private static final Pattern CAPITAL_WITHIN = Pattern.compile("\\p{Ll}[\\p{Lu}&&[^A-Z]]");
 
+    /** No word of a western language consists of three or more accented letters alone. */
+    private static final Pattern ONLY_ACCENTS = Pattern.compile("(?<!\\p{L})[\\p{L}&&[^a-zA-Z]]{3,}+(?!\\p{L})");
+
+    /** Matches where punctuation stands between letters: in Ann’s, l’eau and O’Neill, and as a dash between words. */
+    private static final Pattern JOINING = Pattern.compile("(?i:’(?:s|t|d|m|n|ll|re|ve)(?!\\p{L})"
+            + "|(?<=(?<!\\p{L})(?:[cdjlmnost]|qu|un|all|dell|nell|sull))’)"
+            + "|[’–—…]\\p{Lu}\\p{Ll}|(?<=\\p{L}{3})[–—…]\\p{L}{3}");
+
     private CodePage() {}
 
     /**
@@ -48,8 +63,7 @@ final class CodePage {
         for (Map.Entry<String, String> page : LETTERS.entrySet()) {
             if (Charset.isSupported(page.getKey())) {
                 Charset charset = Charset.forName(page.getKey());
-                String decoded =
-                        CAPITAL_WITHIN.matcher(new String(text, charset)).replaceAll("");
+                String decoded = withoutImplausible(new String(text, charset), page.getValue());
                 long fitting = IntStream.range(0, decoded.length())
                         .filter(i -> fits(decoded, i, page.getValue()))
                         .count();
@@ -66,19 +80,35 @@ final class CodePage {
         return most * 10 >= nonAscii * 8 ? Optional.ofNullable(likeliest) : Optional.empty();
     }
 
+    private static String withoutImplausible(String text, String expected) {
+        String words = expected.equals(WESTERN) ? ONLY_ACCENTS.matcher(text).replaceAll("") : text;
+        return CAPITAL_WITHIN.matcher(words).replaceAll("");
+    }
+
     /**
      * Returns whether a character is plausible in its context. One code page's letters are another's symbols, but
-     * letters occur next to letters, and symbols do not occur between them.
+     * letters occur next to letters, and symbols rarely occur between them.
      */
     private static boolean fits(String text, int at, String expected) {
         char c = text.charAt(at);
         boolean letterBefore = at > 0 && Character.isLetter(text.charAt(at - 1));
         boolean letterAfter = at + 1 < text.length() && Character.isLetter(text.charAt(at + 1));
-        return c > LAST_ASCII
-                && expected.indexOf(c) >= 0
-                && (Character.isLetter(c)
-                        ? letterBefore || letterAfter || WORDS.indexOf(c) >= 0
-                        : !(letterBefore && letterAfter));
+        if (expected.indexOf(c) < 0 && PUNCTUATION.indexOf(c) < 0) {
+            return false;
+        }
+        if (HEBREW.indexOf(c) >= 0) {
+            return (letterBefore || letterAfter)
+                    && (!letterBefore || text.charAt(at - 1) > LAST_ASCII)
+                    && (!letterAfter || text.charAt(at + 1) > LAST_ASCII && HEBREW_FINALS.indexOf(c) < 0);
+        }
+        if (Character.isLetter(c)) {
+            return letterBefore || letterAfter || WORDS.indexOf(c) >= 0;
+        }
+        return !(letterBefore && letterAfter)
+                || JOINING.matcher(text)
+                        .region(at, text.length())
+                        .useTransparentBounds(true)
+                        .lookingAt();
     }
 
     /** Returns whether the text is UTF-8 apart from a few stray bytes. */

@@ -25,6 +25,9 @@ final class Columns {
     /** Two scores that differ by less than this are too close to choose between. */
     private static final int MARGIN = 15;
 
+    /** A text that is this many times as long as another describes a lot, while the other names it. */
+    private static final double DESCRIPTION_LENGTH_FACTOR = 1.5;
+
     /** A wrong guess about these changes what is sold or who pays. A doubt about the others is only noted. */
     private static final Set<Meaning> ESSENTIAL = Set.of(
             Meaning.LOT,
@@ -62,6 +65,9 @@ final class Columns {
     private final List<Row> rows;
     private final List<Column> all;
     private final Map<Meaning, Column> assigned = new EnumMap<>(Meaning.class);
+    /** Holds the close second choices for the meanings that are not essential. */
+    private final Map<Meaning, Column> runnersUp = new EnumMap<>(Meaning.class);
+
     private final Set<Column> chosenByUser = new HashSet<>();
     private final List<Question> questions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -93,6 +99,9 @@ final class Columns {
             } else {
                 completeGuests();
             }
+            runnersUp.values().removeIf(column -> !isFree(column));
+            runnersUp.forEach((meaning, column) -> notes.add("'" + column.label() + "' could also be the "
+                    + meaning.words() + "; to use it, add " + option(column, meaning)));
         }
     }
 
@@ -156,8 +165,7 @@ final class Columns {
                     "choose one, for example with " + option(first, meaning),
                     List.of(first, second));
         } else if (!second.content().isEmpty()) {
-            notes.add("'" + second.label() + "' could also be the " + meaning.words() + "; to use it, add "
-                    + option(second, meaning));
+            runnersUp.put(meaning, second);
         }
     }
 
@@ -177,12 +185,15 @@ final class Columns {
             askWhetherTitleIsSeller();
             askWhetherLotIsTitle();
         } else if (description != null && !chosenByUser.contains(description)) {
-            assigned.put(Meaning.TITLE, assigned.remove(Meaning.DESCRIPTION));
+            takeTitleFromDescriptions();
         } else if (texts.size() == 1 && header.score() > 0) {
             assigned.put(Meaning.TITLE, texts.get(0));
         } else {
             askFor(Meaning.TITLE, texts);
             return;
+        }
+        if (!has(Meaning.LOT)) {
+            settleIdentifiers();
         }
         if (!has(Meaning.START_PRICE)) {
             free().stream()
@@ -205,6 +216,54 @@ final class Columns {
                     .filter(column -> column.content().isAmounts())
                     .forEach(column -> notes.add("the numbers in '" + column.label()
                             + "' were left out; if they are reserves, add " + option(column, Meaning.RESERVE)));
+        }
+    }
+
+    /**
+     * Makes a description the title, and the longest other one the description. Among headers that say the same, the
+     * title is the longest text that is clearly shorter than the longest of all.
+     */
+    private void takeTitleFromDescriptions() {
+        Column first = assigned.remove(Meaning.DESCRIPTION);
+        List<Column> longestFirst = free().stream()
+                .filter(column -> column == first
+                        || column.score(Meaning.DESCRIPTION) >= SCORE_MIN
+                                && column.content().isText())
+                .sorted(Comparator.comparingDouble(column -> -column.content().meanLength()))
+                .toList();
+        double longest = longestFirst.get(0).content().meanLength();
+        Column title = longestFirst.stream()
+                .filter(column -> first.score(Meaning.DESCRIPTION) - column.score(Meaning.DESCRIPTION) < MARGIN
+                        && column.content().filled() >= first.content().filled()
+                        && column.content().meanLength() * DESCRIPTION_LENGTH_FACTOR <= longest)
+                .findFirst()
+                .orElse(first);
+        assigned.put(Meaning.TITLE, title);
+        longestFirst.stream()
+                .filter(this::isFree)
+                .findFirst()
+                .ifPresent(column -> assigned.put(Meaning.DESCRIPTION, column));
+    }
+
+    /** Words stand for the lots under 'ID', or in a first column. Elsewhere, a 'Code' may be a voucher's secret. */
+    private void settleIdentifiers() {
+        for (Column column : free()) {
+            if (column.match().score(Meaning.LOT) > 0
+                    && column.match().score(Meaning.TITLE) == 0
+                    && column.content().isText()) {
+                boolean complete = rows.stream()
+                        .filter(row ->
+                                row.filled() > 1 && row.cell(column.index()).isEmpty())
+                        .allMatch(row ->
+                                Layout.isTotalLabel(in(row, Meaning.TITLE).text()));
+                boolean meant = column == all.get(0) && column.match().whole() || Header.isSame(column.header(), "id");
+                if (meant && complete && column.content().isIdentifiers()) {
+                    assigned.put(Meaning.LOT, column);
+                    return;
+                }
+                notes.add("'" + column.label() + "' was left out; if it holds lot numbers, add "
+                        + option(column, Meaning.LOT));
+            }
         }
     }
 

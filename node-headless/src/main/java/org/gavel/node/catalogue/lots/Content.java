@@ -1,6 +1,7 @@
 package org.gavel.node.catalogue.lots;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -18,6 +19,10 @@ final class Content {
     /** A form's 'Title' column may hold these. */
     private static final Pattern FORM_OF_ADDRESS =
             Pattern.compile("(?i)(?:mrs?|ms|mx|miss|dr|prof|rev|sir|herr|frau|mme|mlle|sra?|dhr|mevr)\\.?");
+
+    private static final Pattern FLAG = Pattern.compile(
+            "(?iu)true|false|yes|no|[ynjx01✓✔]|ja|nein|nee|nej|wahr|falsch|oui|non|vrai|faux|s[iíì]|verdadero|vero|falso");
+    private static final Pattern IDENTIFIER = Pattern.compile("[\\p{L}\\d_.-]{1," + LotRows.LOT_CHARS_MAX + "}");
 
     private static final int CONTRADICTED = 45;
     private static final int DOUBTFUL = 20;
@@ -53,9 +58,11 @@ final class Content {
                     : IMPOSSIBLE;
         }
         return switch (meaning) {
-            case LOT, PADDLE -> (mostly(Content::isCode) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
+            case LOT, PADDLE -> (mostly(Content::isCode) && !isFlags() ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
             case TITLE, NAME ->
-                (isText() && !mostlyMatch(FORM_OF_ADDRESS) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
+                isFlags()
+                        ? IMPOSSIBLE
+                        : (isText() && !mostlyMatch(FORM_OF_ADDRESS) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
             case START_PRICE, STEP, RESERVE ->
                 mostly(cell -> isNumber(cell) || Prices.isEmpty(cell)) ? 0 : DOUBTFUL / 2;
             case BUY_NOW -> cells.stream().anyMatch(Content::isNumber) || isBlank() ? 0 : IMPOSSIBLE;
@@ -74,7 +81,43 @@ final class Content {
     }
 
     boolean isText() {
-        return mostly(cell -> !isNumber(cell) && !isCode(cell) && cell.kind() != Row.Kind.DATE);
+        return !isFlags()
+                && mostly(cell -> !isNumber(cell)
+                        && !isCode(cell)
+                        && cell.kind() != Row.Kind.DATE
+                        && cell.kind() != Row.Kind.PICTURE);
+    }
+
+    /** Returns whether the cells say yes or no. Unless they repeat, X and Y or 0 and 1 may be lot numbers. */
+    private boolean isFlags() {
+        return cells.stream().allMatch(cell -> FLAG.matcher(cell.text()).matches())
+                && !cells.stream().allMatch(cell -> cell.text().equals("1"))
+                && (!isUnique() || cells.stream().noneMatch(Content::isCode));
+    }
+
+    /** Returns whether the cells are different short words, each of which could stand for a lot. */
+    boolean isIdentifiers() {
+        return isText()
+                && isUnique()
+                && cells.stream()
+                        .allMatch(cell -> IDENTIFIER.matcher(cell.text()).matches());
+    }
+
+    private boolean isUnique() {
+        return cells.stream()
+                        .map(cell -> cell.text().toLowerCase(Locale.ROOT))
+                        .distinct()
+                        .count()
+                == cells.size();
+    }
+
+    /** Returns the number of cells that are not empty. */
+    int filled() {
+        return cells.size();
+    }
+
+    double meanLength() {
+        return cells.stream().mapToInt(cell -> cell.text().length()).average().orElse(0);
     }
 
     /** Returns whether the cells are words without any digit. */

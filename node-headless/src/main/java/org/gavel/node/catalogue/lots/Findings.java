@@ -35,6 +35,7 @@ final class Findings {
                 .forEach(this::skip);
         int usualWidth = Table.usualWidth(columns.rows());
         int width = header.firstRow() == 0 ? usualWidth : header.names().size();
+        SurplusCells surplus = new SurplusCells(columns, width, usualWidth);
         for (Row row : columns.rows()) {
             Optional<Header> repeated = Header.within(row, columns.kind().vocabulary());
             if (columns.table().isText() && hasUnclosedQuote(row, width)) {
@@ -44,11 +45,11 @@ final class Findings {
                         row,
                         "begins a second table with other columns; give both tables the same columns, or split the list");
                 break;
-            } else if (columns.table().isText() && isTooWide(row, width, usualWidth)) {
+            } else if (columns.table().isText() && surplus.mayBeShifted(row)) {
                 broken(
                         row,
                         "has " + row.cells().size() + " cells, but the list has " + width
-                                + " columns; put quotes around a cell that contains the separator, or add the missing header");
+                                + " columns; put quotes around a cell that contains the separator, add the missing header, or remove the extra separators");
             } else if (repeated.isEmpty() && !repeatsHeader(row)) {
                 rows.add(row);
             }
@@ -60,12 +61,6 @@ final class Findings {
                 .map(cell -> Header.oneLine(cell.text()))
                 .toList()
                 .equals(columns.header().names());
-    }
-
-    /** Empty cells beyond the header are harmless only if most rows have them. Otherwise the row may have shifted. */
-    private static boolean isTooWide(Row row, int width, int usualWidth) {
-        return row.filled() > 1 && row.cells().size() > Math.max(width, usualWidth)
-                || row.cells().stream().skip(width).anyMatch(cell -> !cell.isEmpty());
     }
 
     /** A stray quote runs to the end of the text, or to the next quote. Its cell then holds the rest of its row. */
@@ -101,6 +96,10 @@ final class Findings {
      */
     boolean isUsable(Row row, Meaning meaning) {
         Row.Cell cell = columns.in(row, meaning);
+        if (cell.kind() == Row.Kind.PICTURE) {
+            mistake(row, meaning, "holds a picture or the error " + cell.text() + "; type the value");
+            return false;
+        }
         if (cell.kind() == Row.Kind.ERROR || ERROR_VALUE.matcher(cell.text()).matches()) {
             mistake(row, meaning, "shows the error " + cell.text() + "; correct the formula, or type the value");
             return false;

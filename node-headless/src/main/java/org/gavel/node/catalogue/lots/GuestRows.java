@@ -10,7 +10,10 @@ import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.text.Names;
 
-/** Converts the rows below the header to guests. A row without a paddle or a name is skipped and reported in a note. */
+/**
+ * Converts the rows below the header to guests. A total, or a row without a paddle or a name, is skipped and reported
+ * in a note.
+ */
 final class GuestRows {
     private static final Pattern PADDLE = Pattern.compile("#?(\\d{1,9})(?:[.,]0{1,2})?");
 
@@ -40,7 +43,7 @@ final class GuestRows {
     private void add(Row row) {
         String paddle = findings.line(row, Meaning.PADDLE);
         String name = name(row);
-        if (paddle.isEmpty() || name.isEmpty()) {
+        if (paddle.isEmpty() || name.isEmpty() || Layout.isTotalLabel(name) || Layout.isTotalLabel(paddle)) {
             findings.skip(row);
             return;
         }

@@ -16,7 +16,7 @@ final class Layout {
     /** These words accompany a total. Any other word may belong to a title, as in 'Total body workout'. */
     private static final Set<String> BESIDE_TOTALS = Set.of(("grand sub sous general generale of all the so far raised "
                     + "value values amount item items lot lots start starting opening minimum bid bids price prices "
-                    + "live silent auction last this year")
+                    + "live silent auction last this year guests bidders paddles attendees people number count gaste bieter anzahl invites")
             .split(" "));
 
     private static final Pattern DECORATED = Pattern.compile("[-=*_~#\u2013\u2014]{2}.*|.*:");
@@ -120,6 +120,12 @@ final class Layout {
         return labels.stream().anyMatch(words -> words.stream().allMatch(Layout::belongsToTotal))
                 || !number.isEmpty() && labels.contains(Vocabulary.words(number.text()))
                 || onlyText && (columns.has(Meaning.LOT) && number.isEmpty() || isSum(start, above));
+    }
+
+    /** Returns whether a text is the label of a total and nothing else, as 'Total guests' is. */
+    static boolean isTotalLabel(String text) {
+        List<String> words = Vocabulary.words(text);
+        return words.stream().anyMatch(TOTALS::contains) && words.stream().allMatch(Layout::belongsToTotal);
     }
 
     private static boolean belongsToTotal(String word) {

@@ -22,7 +22,7 @@ import org.gavel.protocol.text.PlainText;
 final class LotRows {
     static final int TITLE_CHARS_MAX = 250;
     static final int DESCRIPTION_CHARS_MAX = 4_000;
-    private static final int LOT_CHARS_MAX = 12;
+    static final int LOT_CHARS_MAX = 12;
     private static final Pattern CURRENCY = Pattern.compile("\\p{Sc}");
 
     private final Columns columns;
@@ -116,9 +116,13 @@ final class LotRows {
                 increment != null && increment == 0 ? null : increment,
                 reserve,
                 orNull(findings.line(row, Meaning.SELLER)),
-                orNull(findings.line(row, Meaning.PHOTO)),
+                hasPictureInCell(row) ? null : orNull(findings.line(row, Meaning.PHOTO)),
                 row.number(),
                 buyNow(row, start, reserve));
+    }
+
+    private boolean hasPictureInCell(Row row) {
+        return columns.in(row, Meaning.PHOTO).kind() == Row.Kind.PICTURE;
     }
 
     /** Returns the buy-now price, or null. A price of 0 means that the lot has none. */
@@ -201,6 +205,10 @@ final class LotRows {
             notes.add("a title alone in its row was taken for a heading ("
                     + (headingRows.size() == 1 ? "row " : "rows ") + Findings.listed(headingRows, ", ")
                     + "); if it is a lot, give it a start price or a lot number");
+        }
+        if (findings.rows().stream().anyMatch(this::hasPictureInCell)) {
+            notes.add(
+                    "pictures inside the workbook were left out; save them in a folder, named after their lots, such as 12.jpg");
         }
         prices.note().ifPresent(notes::add);
         long unpriced =

@@ -34,7 +34,7 @@ final class TextTable {
      * @param encoding the file's encoding, or null to detect it
      */
     TextTable(Path file, Charset encoding) throws IOException {
-        text = encoding != null ? Files.readString(file, encoding) : read(file);
+        text = encoding != null ? Files.readString(file, encoding).replaceFirst("^\\uFEFF", "") : read(file);
     }
 
     private String read(Path file) throws IOException {

@@ -66,6 +66,16 @@ class ColumnsTest {
             Item,Start,Not to be sold under~Kite,8,9                                     | 1 Kite 800 900
             Föremål;Utropspris~Drake;80:-                                                | 1 Drake 8000
             Item,Start,Reserve~Kite,$8,~Boat,$90,200                                     | 1 Kite 800~2 Boat 9000 20000
+            id,name,start,live item~1,Kite,8,FALSE~2,Drum,5,TRUE | 1 Kite 800~2 Drum 500
+            id,name,start,live item~7,Kite,8,Y~8,Drum,5,N~9,Hat,2,N | 7 Kite 800~8 Drum 500~9 Hat 200
+            id,name,start,live item~7,Kite,8,0~8,Drum,5,1~9,Hat,2,0 | 7 Kite 800~8 Drum 500~9 Hat 200
+            id,title,start~kite,Kite,8~tin-drum,Drum,5~,Total,13 | kite Kite 800~tin-drum Drum 500
+            title,start,ID~Kite,8,kite~Drum,5,drum | kite Kite 800~drum Drum 500
+            id,title,start~much-too-long-for-a-lot,Kite,8~drum,Drum,5 | 1 Kite 800~2 Drum 500
+            title,start,code~Kite,8,SECRET~Drum,5,HIDDEN | 1 Kite 800~2 Drum 500
+            Lot,Item,Start~1,Kite,8~2,Drum,5,, | 1 Kite 800~2 Drum 500
+            Lot,Item,Start~1,Kite,8~2,Drum,5, | 1 Kite 800~2 Drum 500
+            Item,Text,Start,Reserve~Kite,Red,8,~Drum,Tin,25,40,,~Hat,Felt,2, | 1 Kite 800~2 Drum 2500 4000~3 Hat 200
             Lot,Item,Start~1,Kite,8~Lot,Item,Start~2,Drum,5~3,,0                         | 1 Kite 800~2 Drum 500
             """)
     void shouldReadAListAsItsOwnerMeansIt(String rows, String lots) throws IOException, LotsFileException {
@@ -86,6 +96,9 @@ class ColumnsTest {
             Lot,Item,Bid~1,Kite,8                                   | --column "Bid=start price"
             Item,Start~Kite,$1,500                                  | row 2: has 3 cells
             Item,Start,Reserve~Kite,8,9~Boat,$1,500,~Drum,5,        | row 3: has 4 cells
+            Item,Start,Reserve~Kite,8,9~Boat,1,500,,~Drum,5, | row 3: has 5 cells
+            Item,Start,Reserve~Kite,8,9~Wine, 2019,25,~Drum,5, | row 3: has 4 cells
+            Item,Text,Start,Reserve~Kite,Red,8,9~Lamp, brass,,25,~Drum,,5, | row 3: has 5 cells
             Item,Start,Donor~Kite,$8,Shop~Boat,$1,500               | row 3, Start: '$1' and '500'
             Item,Start,Reserve~Kite,8~Boat,£2,000~Car,£3,250.00     | row 4, Start: '£3' and '250.00'
             Lot,Item,Start~Kite,Red with a long tail,8              | --column "Lot=title"
@@ -183,6 +196,9 @@ class ColumnsTest {
             Table,Guest name,Bidder #~3,Guest One,12
             Last name,First name,Paddle,Email~One,Guest,012,one@example.org
             Nr.;Name;Vorname~12;One;Guest
+            Paddle,Name~12,Guest One~1,Total
+            Paddle,Name~12,Guest One~Total guests:,1
+            Nr.;Name;Vorname~12;One;Guest~1;Gäste gesamt;
             Bidder,Name~12,Guest One~13,~,Guest Two
             """)
     void shouldReadAGuestList(String rows) throws IOException, LotsFileException {
@@ -194,5 +210,23 @@ class ColumnsTest {
     void shouldRefuseOnePaddleForTwoGuests() {
         assertThatThrownBy(() -> LotsFile.readGuests(file("Paddle,Name~1,Guest One~1,Guest Two"), LotsFile.Hints.NONE))
                 .hasMessageContaining("row 3, Paddle: 1 is already Guest One's in row 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            Tiny description,Plain description,Full description,Start~Kite,Red box kite,It flies in the lightest wind,8 | Red box kite | It flies in the lightest wind
+            Long description,Short description~It flies in the lightest wind,Kite | Kite | It flies in the lightest wind
+            Description,Details~Red box kite,New | Red box kite | New
+            Description (en),Description (de)~Red box kite,Ein Drachen | Red box kite | Ein Drachen
+            """)
+    void shouldTakeTitleAndDescriptionFromSeveralDescriptions(String rows, String title, String description)
+            throws IOException, LotsFileException {
+        Lot lot = read(rows, Map.of()).lots().get(0);
+
+        assertThat(lot.title()).isEqualTo(title);
+        assertThat(lot.description()).isEqualTo(description);
     }
 }

@@ -187,4 +187,40 @@ class LotsFileTest {
                 .message()
                 .contains("no sheet 'Lost'", "Notes, Lots");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            windows-1252 | Baker’s dozen
+            windows-1252 | Dîner à l’auberge
+            windows-1252 | O’Neill’s tour—with lunch, Mon–Fri
+            windows-1252 | Jam and more…
+            x-MacRoman   | Baker’s dozen
+            x-MacRoman   | Guía de María
+            x-MacRoman   | Jamón del país
+            windows-1255 | ארוחת ערב
+            windows-1255 | סל מתנות עם יין
+            windows-1251 | Ваза
+            windows-1251 | корзина с медом
+            windows-1253 | Καλάθι με μέλι
+            windows-1250 | Żółta łódź
+            """)
+    void shouldRecogniseTheCodePage(String charset, String title) throws IOException, LotsFileException {
+        assertThat(read("lot;title\n1;" + title, Charset.forName(charset), LotsFile.Hints.NONE)
+                        .lots())
+                .extracting(Lot::title)
+                .containsExactly(title);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void shouldSkipTheByteOrderMarkOfAGivenEncoding(String name) throws IOException, LotsFileException {
+        Charset charset = Charset.forName(name);
+
+        assertThat(read("\uFEFFsep=;\nlot;title\n7;Kite", charset, new LotsFile.Hints(null, charset, (char) 0))
+                        .notes())
+                .containsExactly("1 lot has no start price");
+    }
 }

@@ -22,6 +22,8 @@ public record Row(int number, List<Cell> cells) {
         DATE,
         /** An error value, such as #N/A. */
         ERROR,
+        /** A picture or another object that is placed in the cell. The cell's text is a stand-in error value. */
+        PICTURE,
         /** A formula that was saved without its result. The cell's text is the formula. */
         NO_RESULT
     }

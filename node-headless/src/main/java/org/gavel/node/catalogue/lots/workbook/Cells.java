@@ -62,6 +62,7 @@ final class Cells {
     Cell cell(XmlPart xml) throws XMLStreamException, WorkbookException {
         String type = xml.attribute("t");
         int style = xml.number("s", 0);
+        boolean richValue = !xml.attribute("vm").isEmpty();
         String formula = null;
         String value = null;
         int depth = xml.depth();
@@ -72,6 +73,9 @@ final class Cells {
                 case "is" -> value = xml.richText().strip();
                 default -> xml.text();
             }
+        }
+        if (richValue && "#VALUE!".equals(value)) {
+            return new Cell(value, null, Kind.PICTURE);
         }
         if (formula != null && isMissingResult(type, value)) {
             return new Cell("=" + formula, null, Kind.NO_RESULT);

@@ -12,6 +12,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.gavel.node.catalogue.lots.Lot;
+import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.table.Row.Cell;
 import org.gavel.node.catalogue.lots.table.Sheet;
 import org.junit.jupiter.api.Test;
@@ -143,5 +146,21 @@ class WorkbookTest {
     void shouldTakeTextThatBeginsWithPkForText() throws IOException {
         assertThat(Workbook.isWorkbook(Files.writeString(folder.resolve("list.csv"), "PK,title\n")))
                 .isFalse();
+    }
+
+    @Test
+    void shouldLeaveOutAPhotoThatIsPlacedInACellButNeverAnAmount() throws Exception {
+        LotList list = readWithPictureUnder("Photo");
+
+        assertThat(list.lots()).extracting(Lot::photo).containsExactly((String) null);
+        assertThat(list.notes()).anyMatch(note -> note.contains("pictures inside the workbook"));
+        assertThatThrownBy(() -> readWithPictureUnder("Reserve")).hasMessageContaining("row 2, Reserve");
+    }
+
+    private LotList readWithPictureUnder(String header) throws Exception {
+        WorkbookFile file = new WorkbookFile()
+                .rows(row(1, text("Title") + text(header))
+                        + row(2, text("Kite") + "<c t='e' vm='1'><v>#VALUE!</v></c>"));
+        return LotsFile.read(file.write(folder.resolve("list.xlsx")), LotsFile.Hints.NONE);
     }
 }
