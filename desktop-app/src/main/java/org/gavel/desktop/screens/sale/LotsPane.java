@@ -98,7 +98,7 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
         return LotViews.item(
                 sale,
                 row,
-                pictures.photo(sale.info().saleId(), row.lot()),
+                pictures.photo(sale.info(), row.lot()),
                 desk.view().get().nowMs());
     }
 

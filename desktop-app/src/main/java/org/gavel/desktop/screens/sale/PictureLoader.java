@@ -56,9 +56,7 @@ final class PictureLoader {
     }
 
     private void loaded(PictureFolder folder) {
-        long lots = sale.rows().stream()
-                .filter(row -> folder.file(row.number(), row.lot().photo()).isPresent())
-                .count();
+        int lots = folder.filesOf(sale.info().lots()).size();
         String obstacle = desk.phones().get().links().isEmpty()
                 ? "no node serves phones"
                 : desk.readOnly() ? "this app is read-only" : sale.isClerk() ? "" : "only a clerk can publish them";

@@ -14,6 +14,7 @@ import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.catalogue.pictures.PictureSize;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
 
 /**
  * Finds the pictures of lots. A published picture comes first, so that the projector shows what the phones show, and
@@ -26,6 +27,10 @@ final class Pictures {
     private final BiFunction<String, String, Photo> published;
     private final Map<Photo, CompletableFuture<Image>> cache = new LinkedHashMap<>(CACHED_MAX, 1, true);
     private Optional<PictureFolder> folder = Optional.empty();
+    /** The state of the sale for which {@link #files} was worked out, or null. */
+    private SaleInfo matchedSale;
+
+    private Map<String, Path> files = Map.of();
 
     /** @param published gives the published photo of a sale's lot */
     Pictures(BiFunction<String, String, Photo> published) {
@@ -42,6 +47,7 @@ final class Pictures {
                 .thenApplyAsync(
                         found -> {
                             folder = Optional.of(found);
+                            matchedSale = null;
                             cache.clear();
                             return found;
                         },
@@ -56,18 +62,21 @@ final class Pictures {
         }
     }
 
-    Photo photo(String saleId, LotInfo lot) {
-        Photo shared = published.apply(saleId, lot.lot());
-        return shared != Photo.NONE
-                ? shared
-                : folder.flatMap(files -> files.file(lot.lot(), lot.photo()))
-                        .<Photo>map(Photo.Local::new)
-                        .orElse(Photo.NONE);
+    Photo photo(SaleInfo sale, LotInfo lot) {
+        Photo shared = published.apply(sale.saleId(), lot.lot());
+        if (shared != Photo.NONE || folder.isEmpty()) {
+            return shared;
+        }
+        if (sale != matchedSale) {
+            files = folder.get().filesOf(sale.lots());
+            matchedSale = sale;
+        }
+        return files.containsKey(lot.lot()) ? new Photo.Local(files.get(lot.lot())) : Photo.NONE;
     }
 
     /** Returns the lot's large image, or null if there is none or it has not arrived yet. */
-    Image of(String saleId, LotInfo lot) {
-        Photo photo = photo(saleId, lot);
+    Image of(SaleInfo sale, LotInfo lot) {
+        Photo photo = photo(sale, lot);
         CompletableFuture<Image> loading = cache.computeIfAbsent(photo, any -> photo.load(PictureSize.LARGE));
         Image image = loading.getNow(null);
         if (image == null && loading.isDone()) {

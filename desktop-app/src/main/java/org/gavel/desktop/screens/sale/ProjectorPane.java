@@ -98,7 +98,7 @@ final class ProjectorPane extends VBox {
         code.setSide(Math.floor(share * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
         frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));
         ProjectorView view = ProjectorView.of(sale, nowMs);
-        show(view, view.lot() == null ? null : pictures.of(saleId, view.lot()));
+        show(view, view.lot() == null ? null : pictures.of(sale.info(), view.lot()));
     }
 
     private void show(ProjectorView view, Image image) {

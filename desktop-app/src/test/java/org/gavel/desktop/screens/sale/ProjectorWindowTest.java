@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.testing.SampleSale;
+import org.gavel.protocol.client.SaleInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,8 +72,9 @@ class ProjectorWindowTest {
         Pictures pictures = new Pictures((saleId, lot) -> lot.equals("1") ? published : Photo.NONE);
         pictures.from(folder, Runnable::run).join();
 
-        assertThat(SampleSale.waiting("live", 3, SampleSale.ME).info().lots())
-                .extracting(lot -> pictures.photo("evening-1", lot))
+        SaleInfo sale = SampleSale.waiting("live", 3, SampleSale.ME).info();
+        assertThat(sale.lots())
+                .extracting(lot -> pictures.photo(sale, lot))
                 .containsExactly(published, new Photo.Local(folder.resolve("lot_002.png")), Photo.NONE);
     }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import javax.imageio.stream.ImageInputStream;
-import net.coobird.thumbnailator.util.exif.ExifUtils;
 import net.coobird.thumbnailator.util.exif.Orientation;
 
 /**
@@ -66,20 +65,12 @@ final class JpegHeader {
             components = segment[FRAME_COMPONENTS_AT];
             progressive = marker == PROGRESSIVE_FRAME;
         } else if (marker == EXIF && orientation == null && startsWith(segment, "Exif\0")) {
-            orientation = orientationIn(segment);
+            orientation = Exif.orientation(segment).orElse(null);
         } else if (marker == PROFILE && startsWith(segment, "ICC_PROFILE\0") && profile.size() < PROFILE_BYTES_MAX) {
             profile.write(segment, PROFILE_DATA_AT, segment.length - PROFILE_DATA_AT);
         } else if (marker == ADOBE && startsWith(segment, "Adobe") && segment.length > ADOBE_TRANSFORM_AT) {
             adobe = true;
             ycck = segment[ADOBE_TRANSFORM_AT] == TRANSFORM_YCCK;
-        }
-    }
-
-    private static Orientation orientationIn(byte[] exif) {
-        try {
-            return ExifUtils.getOrientationFromExif(exif);
-        } catch (RuntimeException e) {
-            return null; // Damaged metadata does not spoil the picture.
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReadParam;
@@ -44,7 +45,7 @@ final class PictureDecoder {
         List<String> warnings = new ArrayList<>();
         reader.addIIOReadWarningListener((source, warning) -> warnings.add(warning));
         try (ImageInputStream in = new PathImageInputStream(file)) {
-            Decoded decoded = format == PictureFormat.JPEG ? decodeJpeg(reader, in) : decodeOther(reader, in);
+            Decoded decoded = format == PictureFormat.JPEG ? decodeJpeg(reader, in) : decodeOther(reader, in, format);
             if (warnings.stream().anyMatch(LOST_DATA.asPredicate())) {
                 throw PictureException.damaged(null);
             }
@@ -85,9 +86,13 @@ final class PictureDecoder {
         return new Decoded(image, header.orientation());
     }
 
-    private static Decoded decodeOther(ImageReader reader, ImageInputStream in) throws IOException, PictureException {
+    private static Decoded decodeOther(ImageReader reader, ImageInputStream in, PictureFormat format)
+            throws IOException, PictureException {
+        Optional<Orientation> orientation = format == PictureFormat.PNG ? Exif.orientationOfPng(in) : Optional.empty();
         open(reader, in, PIXELS_MAX);
-        return new Decoded(Rgb.onWhite(reader.read(0, subsampling(reader, OTHER_PIXELS_KEPT))), Orientation.TOP_LEFT);
+        return new Decoded(
+                Rgb.onWhite(reader.read(0, subsampling(reader, OTHER_PIXELS_KEPT))),
+                orientation.orElse(Orientation.TOP_LEFT));
     }
 
     /** Reads the picture's dimensions, and refuses excessive ones. */

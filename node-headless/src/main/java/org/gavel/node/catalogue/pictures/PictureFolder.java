@@ -7,14 +7,17 @@ import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.client.LotInfo;
 
 /**
  * Matches the pictures in a folder to lots. A file is named by the list's photo column or by the lot's number, as in
@@ -23,6 +26,11 @@ import org.gavel.node.text.SystemText;
 public final class PictureFolder {
     private static final Pattern NUMBERED =
             Pattern.compile("(?:lot|los|nr|no|item)?[ ._#-]*0*(\\d+[a-z]?)(?![\\da-z]).*");
+    /** A name that starts with a date or a time, such as 04-11-2026 or 4 Nov 2026, does not start with a lot. */
+    private static final Pattern DATE = Pattern.compile("(?:\\d{4}([-._ ])\\d\\d?\\1\\d\\d?"
+            + "|\\d\\d?([-._ ])\\d\\d?\\2(?:\\d\\d){1,2}"
+            + "|\\d\\d?\\.?[-_ ](?:jan|feb|m[aä]r|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])"
+            + "(?:uary?|ruary?|ch|z|il|[eiy]|ust|t|tember|ober|ember)?\\.?[-_ ]20\\d\\d)(?!\\d)");
 
     /** A picture file with its name in the form that is compared. */
     private record Entry(Path file, String name, PictureFormat format) {
@@ -39,7 +47,6 @@ public final class PictureFolder {
     private final List<Entry> entries;
     private final Map<String, Entry> byName = new HashMap<>();
     private final Map<String, Entry> byStem = new HashMap<>();
-    private final Map<String, Entry> byNumber = new HashMap<>();
 
     private PictureFolder(Path path, List<Entry> entries) {
         this.path = path;
@@ -47,7 +54,6 @@ public final class PictureFolder {
         for (Entry entry : entries) {
             byName.putIfAbsent(entry.name, entry);
             byStem.merge(stem(entry.name), entry, PictureFolder::preferReadable);
-            number(stem(entry.name)).ifPresent(number -> byNumber.merge(number, entry, PictureFolder::preferReadable));
         }
     }
 
@@ -79,13 +85,43 @@ public final class PictureFolder {
         return entries.stream().map(Entry::file).toList();
     }
 
+    /** Returns the picture files of a sale's lots, by lot number. */
+    public Map<String, Path> filesOf(List<LotInfo> lots) {
+        return match(lots.stream()
+                .map(lot -> new PictureTarget.Lot(lot.lot(), lot.photo()))
+                .toList());
+    }
+
     /**
-     * Returns a lot's picture file. It is in a format that Gavel cannot read only if the lot has no other.
-     *
-     * @param photo the lot's cell of the photo column, or null
+     * Returns the picture files by lot number. A file that the list names belongs only to the lots that name it, and a
+     * file that is called exactly like a lot, such as 1.10.jpg, is not lot 1's. A lot's file is in a format that Gavel
+     * cannot read only if the lot has no other.
      */
-    public Optional<Path> file(String lot, String photo) {
-        return candidates(lot, photo).reduce(PictureFolder::preferReadable).map(Entry::file);
+    Map<String, Path> match(List<PictureTarget.Lot> lots) {
+        Set<String> named = new HashSet<>();
+        lots.forEach(lot -> named(lot).forEach(entry -> named.add(stem(entry.name))));
+        Set<String> numbers = new HashSet<>();
+        lots.forEach(lot -> numbers.add(key(lot.number())));
+        Map<String, Entry> byNumber = new HashMap<>();
+        for (Entry entry : entries) {
+            String stem = stem(entry.name);
+            if (!named.contains(stem)) {
+                (numbers.contains(stem) ? Optional.of(plainNumber(stem)) : number(stem))
+                        .ifPresent(number -> byNumber.merge(number, entry, PictureFolder::preferReadable));
+            }
+        }
+        Map<String, Path> files = new HashMap<>();
+        for (PictureTarget.Lot lot : lots) {
+            // The best match comes first, so that 12.jpg takes precedence over "12 from behind.jpg".
+            Entry exact = named.contains(key(lot.number())) ? null : byStem.get(key(lot.number()));
+            Stream.concat(
+                            named(lot),
+                            Stream.of(exact, byNumber.get(plainNumber(lot.number())))
+                                    .flatMap(Stream::ofNullable))
+                    .reduce(PictureFolder::preferReadable)
+                    .ifPresent(entry -> files.put(lot.number(), entry.file));
+        }
+        return files;
     }
 
     /** Returns a file's name without its folder. */
@@ -109,12 +145,11 @@ public final class PictureFolder {
         return stem(key(nameOf(file)));
     }
 
-    /** Lists the best match first, so that 12.jpg takes precedence over "12 from behind.jpg". */
-    private Stream<Entry> candidates(String lot, String photo) {
-        String cell = key(photo == null ? "" : photo).replace('\\', '/');
+    /** Lists the files that a lot's cell of the photo column names. */
+    private Stream<Entry> named(PictureTarget.Lot lot) {
+        String cell = key(lot.photo() == null ? "" : lot.photo()).replace('\\', '/');
         String name = cell.substring(cell.lastIndexOf('/') + 1);
-        return Stream.of(byName.get(name), byStem.get(stem(name)), byStem.get(key(lot)), byNumber.get(plainNumber(lot)))
-                .flatMap(Stream::ofNullable);
+        return Stream.of(byName.get(name), byStem.get(stem(name))).flatMap(Stream::ofNullable);
     }
 
     private static Entry preferReadable(Entry first, Entry second) {
@@ -123,7 +158,7 @@ public final class PictureFolder {
 
     private static Optional<String> number(String stem) {
         Matcher number = NUMBERED.matcher(stem);
-        return number.matches() ? Optional.of(number.group(1)) : Optional.empty();
+        return number.matches() && !DATE.matcher(stem).lookingAt() ? Optional.of(number.group(1)) : Optional.empty();
     }
 
     private static Optional<PictureFormat> formatOf(String name) {

@@ -21,8 +21,9 @@ record PictureMatches(Map<Path, List<String>> lotsByFile, List<String> problems)
         Map<Path, List<String>> lotsByFile = new LinkedHashMap<>();
         Map<String, Path> fileByNumber = new HashMap<>();
         List<String> problems = new ArrayList<>();
+        Map<String, Path> files = folder.match(target.lots());
         for (PictureTarget.Lot lot : target.lots()) {
-            Optional<Path> file = folder.file(lot.number(), lot.photo());
+            Optional<Path> file = Optional.ofNullable(files.get(lot.number()));
             if (file.isPresent()) {
                 lotsByFile
                         .computeIfAbsent(file.get(), first -> new ArrayList<>())

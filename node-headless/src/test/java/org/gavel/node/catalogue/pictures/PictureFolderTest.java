@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.gavel.node.text.SystemText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,11 @@ class PictureFolderTest {
         return PictureFolder.read(path);
     }
 
+    private static Optional<Path> file(PictureFolder folder, String lot, String photo) {
+        return Optional.ofNullable(
+                folder.match(List.of(new PictureTarget.Lot(lot, photo))).get(lot));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "12,,12 from behind.jpg|12.JPG|120.jpg|12a.jpg,12.JPG",
@@ -37,11 +44,14 @@ class PictureFolderTest {
         "9,IMG_1.HEIC,IMG_1.HEIC|IMG_1.jpeg,IMG_1.jpeg",
         "9,,9.heic|9.jpg,9.jpg",
         "9,,9.heic,9.heic",
+        "4,,04-11-2026 hall.png|4.11.26.jpg|4 Nov 2026.jpg|4_11_2026.jpg,",
+        "2026,,2026-11-04 hall.png,",
+        "4,,4-1.jpg,4-1.jpg",
+        "4,,4 Margaux 2015.jpg,4 Margaux 2015.jpg",
         "9,,._9.jpg|9.txt|19.jpg|IMG_9.jpg,"
     })
     void shouldFindALotsFile(String lot, String photo, String names, String expected) throws IOException {
-        assertThat(folder(names.split("\\|"))
-                        .file(lot, photo)
+        assertThat(file(folder(names.split("\\|")), lot, photo)
                         .map(PictureFolder::nameOf)
                         .orElse(null))
                 .isEqualTo(expected);
@@ -49,7 +59,7 @@ class PictureFolderTest {
 
     @Test
     void shouldMatchAccentsHoweverTheyAreStored() throws IOException {
-        assertThat(folder("Gema\u0308lde.jpg").file("3", "Gem\u00E4lde.jpg")).isPresent();
+        assertThat(file(folder("Gema\u0308lde.jpg"), "3", "Gem\u00E4lde.jpg")).isPresent();
     }
 
     @Test
@@ -72,5 +82,28 @@ class PictureFolderTest {
                                 .startsWith("1 back.jpg: not used")
                                 .endsWith("lot 1 has 1.jpg"),
                         line -> assertThat(line).startsWith("IMG_7.jpg: no lot matches this name; rename it"));
+    }
+
+    @Test
+    void shouldGiveAFileOnlyToTheLotThatItIsNamedFor() throws IOException {
+        PictureFolder folder = folder("2 zoo tickets.png", "04-11-2026 hall.png", "1.10.png", "5.png", "5 vase.png");
+        List<PictureTarget.Lot> lots = List.of(
+                new PictureTarget.Lot("1", null),
+                new PictureTarget.Lot("1.10", null),
+                new PictureTarget.Lot("2", null),
+                new PictureTarget.Lot("3", "2 zoo tickets.png"),
+                new PictureTarget.Lot("4", null),
+                new PictureTarget.Lot("5", null),
+                new PictureTarget.Lot("6", "5.png"));
+
+        PictureMatches matches = PictureMatches.of(folder, new PictureTarget("evening-1", lots, false));
+
+        assertThat(matches.lotsByFile())
+                .isEqualTo(Map.of(
+                        path.resolve("1.10.png"), List.of("1.10"),
+                        path.resolve("2 zoo tickets.png"), List.of("3"),
+                        path.resolve("5 vase.png"), List.of("5"),
+                        path.resolve("5.png"), List.of("6")));
+        assertThat(matches.problems()).singleElement().asString().startsWith("04-11-2026 hall.png: no lot matches");
     }
 }

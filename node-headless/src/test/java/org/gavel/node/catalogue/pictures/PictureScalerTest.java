@@ -12,12 +12,14 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +55,10 @@ class PictureScalerTest {
         exif.putInt(8).putShort((short) 1);
         exif.putShort((short) 0x112).putShort((short) 3).putInt(1).putInt(orientation << 16);
         exif.putInt(0).put(PLACE.getBytes(StandardCharsets.US_ASCII));
+        return withSegment(jpeg, exif);
+    }
+
+    private static byte[] withSegment(byte[] jpeg, ByteBuffer exif) {
         return ByteBuffer.allocate(jpeg.length + 4 + exif.capacity())
                 .put(jpeg, 0, 2)
                 .putShort((short) 0xFFE1)
@@ -102,6 +108,51 @@ class PictureScalerTest {
         BufferedImage large = large(withExif(encode(quarters(96, 64), "jpeg"), orientation));
         assertThat(large.getWidth()).isEqualTo(width);
         assertQuarters(large, expected);
+    }
+
+    /** Returns Exif data that asks for a quarter turn to the right. */
+    private static byte[] quarterTurn(String byteOrder, int directoryAt) {
+        ByteBuffer exif =
+                ByteBuffer.allocate(64).order(byteOrder.equals("II") ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN);
+        exif.put(byteOrder.getBytes(StandardCharsets.US_ASCII))
+                .putShort((short) 42)
+                .putInt(directoryAt);
+        exif.position(directoryAt).putShort((short) 1);
+        return exif.putShort((short) 0x112)
+                .putShort((short) 3)
+                .putInt(1)
+                .putShort((short) 6)
+                .array();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"II", "MM"})
+    void shouldTurnAJpegWhoseExifDirectoryComesLater(String byteOrder) throws Exception {
+        ByteBuffer exif = ByteBuffer.allocate(70)
+                .put("Exif\0\0".getBytes(StandardCharsets.US_ASCII))
+                .put(quarterTurn(byteOrder, 26));
+
+        assertQuarters(large(withSegment(encode(quarters(96, 64), "jpeg"), exif)), "BRKG");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldTurnAPng(boolean exifBeforePixels) throws Exception {
+        byte[] png = encode(quarters(96, 64), "png");
+        int at = exifBeforePixels ? 33 : png.length - 12; // The chunk follows IHDR, or precedes IEND.
+        byte[] chunk = ByteBuffer.allocate(68)
+                .put("eXIf".getBytes(StandardCharsets.US_ASCII))
+                .put(quarterTurn("MM", 8))
+                .array();
+        CRC32 checksum = new CRC32();
+        checksum.update(chunk);
+        ByteBuffer turned = ByteBuffer.allocate(png.length + chunk.length + 8).put(png, 0, at);
+        turned.putInt(chunk.length - 4)
+                .put(chunk)
+                .putInt((int) checksum.getValue())
+                .put(png, at, png.length - at);
+
+        assertQuarters(large(turned.array()), "BRKG");
     }
 
     @Test
