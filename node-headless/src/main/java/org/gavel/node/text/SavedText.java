@@ -85,6 +85,16 @@ public final class SavedText {
         }
     }
 
+    /** Returns the encoding in which text must be added to a file. It is UTF-8 for a new file, a pipe or a device. */
+    public static Charset charsetOf(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return StandardCharsets.UTF_8;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return Encoding.of(in.readNBytes(SNIFFED_BYTES)).charset;
+        }
+    }
+
     /** The encoding and the length of the byte order mark, as detected from the first bytes. */
     private record Encoding(Charset charset, int markBytes) {
         static Encoding of(byte[] head) {

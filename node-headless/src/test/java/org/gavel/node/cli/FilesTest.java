@@ -90,6 +90,8 @@ class FilesTest {
         Files.write(history, "\ufeff{}\n".getBytes(StandardCharsets.UTF_16LE));
         assertThatThrownBy(() -> HistoryFile.append(history, "mika"))
                 .isInstanceOfSatisfying(CliException.class, e -> assertThat(e.exitCode()).isEqualTo(2)).hasMessageContaining("it is not UTF-8 text");
+        Files.write(history, "\ufeff{}\n".getBytes(StandardCharsets.UTF_16BE));
+        assertThatThrownBy(() -> HistoryFile.append(history, "mika")).hasMessageContaining("it is not UTF-8 text");
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.gavel.node.client.Passphrases;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.client.identity.PersonalKeyFile;
 import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.seal.Operators.Operator;
 import org.gavel.protocol.text.Names;
@@ -78,6 +79,7 @@ public final class OperatorCommand implements Callable<Integer> {
                 Files.writeString(
                         passphraseFile,
                         System.lineSeparator() + operator + System.lineSeparator(),
+                        SavedText.charsetOf(passphraseFile),
                         StandardOpenOption.APPEND);
             }
             context.lines()

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 
@@ -34,14 +35,14 @@ public final class HistoryFile {
         if (!Files.isRegularFile(file) || Files.size(file) == 0) {
             return;
         }
+        if (!SavedText.charsetOf(file).equals(StandardCharsets.UTF_8)) {
+            throw new IOException("it is not UTF-8 text; save it as UTF-8");
+        }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             ByteBuffer last = ByteBuffer.allocate(1);
             channel.read(last, channel.size() - 1);
             if (last.get(0) == '\n') {
                 return;
-            }
-            if (last.get(0) == 0) {
-                throw new IOException("it is not UTF-8 text; save it as UTF-8");
             }
         }
         Files.writeString(file, "\n", StandardOpenOption.APPEND);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.seal.IdentityKey;
 import org.gavel.protocol.seal.MissingAlgorithmException;
@@ -92,7 +93,7 @@ public final class PersonalKeyFile {
     }
 
     private IdentityKey read() throws IOException {
-        List<String> lines = Files.readAllLines(file());
+        List<String> lines = SavedText.read(file()).lines().toList();
         try {
             return IdentityKey.of(lines.get(0).strip(), lines.get(1).strip());
         } catch (GeneralSecurityException | IndexOutOfBoundsException e) {

@@ -3,6 +3,7 @@ package org.gavel.node.cli.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,8 @@ import org.gavel.node.client.Passphrases;
 import org.gavel.protocol.seal.Operators;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OperatorCommandTest {
     private final Program program = new Program();
@@ -37,5 +40,23 @@ class OperatorCommandTest {
                 new Operators(known, IdentityKeyFile.of(program.environment).key());
         assertThat(atHome.signer(text, atHome.sign(text))).isEqualTo("Anna-B");
         assertThat(atHome.signer(new byte[3], atHome.sign(text))).isNull();
+    }
+
+    /** Windows PowerShell saves redirected output as UTF-16. */
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void shouldKeepTheEncodingOfThePassphraseFile(String encoding, @TempDir Path folder) throws IOException {
+        program.environment =
+                Map.of("GAVEL_CONFIG", "none", "XDG_CONFIG_HOME", folder.toString(), "APPDATA", folder.toString());
+        Path passphrase = Files.writeString(
+                folder.resolve("words"), "\uFEFFamber kite lemon otter wire\r\n", Charset.forName(encoding));
+
+        assertThat(program.run("operator", "--as", "Zoë", "--passphrase-file", passphrase.toString()))
+                .isZero();
+
+        assertThat(Passphrases.read(passphrase)).hasToString("amber kite lemon otter wire");
+        assertThat(Passphrases.operators(passphrase))
+                .extracting(Operators.Operator::name)
+                .containsExactly("Zoë");
     }
 }
