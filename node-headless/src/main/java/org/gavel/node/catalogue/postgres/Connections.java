@@ -25,7 +25,9 @@ final class Connections implements Transactions {
         try {
             connection = take();
             connection.setAutoCommit(false);
-            T result = work.run(new Transaction(connection, database));
+            Transaction transaction = new Transaction(connection, database);
+            transaction.begin();
+            T result = work.run(transaction);
             connection.setAutoCommit(true); // commits
             idle.push(connection);
             connection = null;

@@ -2,7 +2,7 @@ package org.gavel.node.catalogue.postgres;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.List;
 import java.util.Properties;
 import org.postgresql.Driver;
 
@@ -14,6 +14,7 @@ public final class Database {
     private static final int SOCKET_TIMEOUT_S = 5;
 
     private static final int CONNECT_TIMEOUT_S = 3;
+    private static final String UNREACHABLE = "08001";
 
     private final DatabaseUrl url;
     private final String password;
@@ -40,23 +41,26 @@ public final class Database {
         if (password != null) {
             properties.setProperty("password", password);
         }
-        // DriverManager would hide a driver that another class loader has loaded.
-        Connection connection = new Driver().connect(url.text(), properties);
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SET statement_timeout = " + STATEMENT_TIMEOUT_MS
-                    // A frozen manager must not keep its locks.
-                    + "; SET idle_in_transaction_session_timeout = " + STATEMENT_TIMEOUT_MS
-                    // A confirmed result leaves the ring's log, so it must survive a crash of the database.
-                    + "; SELECT set_config('synchronous_commit', 'on', false)"
-                    + " WHERE current_setting('synchronous_commit') = 'off'"
-                    // Compiling a query takes longer than any search.
-                    + "; SET jit = off"
-                    + "; SET default_transaction_isolation = 'read committed'");
-        } catch (SQLException e) {
-            connection.close();
-            throw e;
+        List<String> hosts = url.perHost();
+        if (hosts.size() > 1) {
+            properties.setProperty("targetServerType", "primary");
         }
-        return connection;
+        // The driver would look for the whole list of hosts in .pgpass, as if it were one name.
+        return connectToFirst(password == null ? hosts : List.of(url.text()), properties);
+    }
+
+    private static Connection connectToFirst(List<String> urls, Properties properties) throws SQLException {
+        SQLException failure = null;
+        for (String each : urls) {
+            try {
+                // DriverManager would hide a driver that another class loader has loaded.
+                return new Driver().connect(each, properties);
+            } catch (SQLException e) {
+                // A server's refusal says more than another's silence.
+                failure = failure == null || UNREACHABLE.equals(failure.getSQLState()) ? e : failure;
+            }
+        }
+        throw failure;
     }
 
     /** Describes a failure in one line, with a remedy where there is a usual one. */
@@ -73,7 +77,10 @@ public final class Database {
             case "42P01" -> message + "; create the tables with 'gavel-node catalogue init'";
             case "42703" -> message + "; gavel_items needs the columns " + String.join(", ", Schema.ITEM_COLUMNS);
             case "57014" -> "the database did not answer within " + STATEMENT_TIMEOUT_MS / 1_000 + " s";
-            default -> message;
+            default ->
+                message.contains("SSL root certificate")
+                        ? message + "; add &sslrootcert=FILE to the URL, with the certificate that signed the server's"
+                        : message;
         };
     }
 

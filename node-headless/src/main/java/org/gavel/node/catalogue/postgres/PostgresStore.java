@@ -46,6 +46,15 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
         return transactions.transact(Schema::create);
     }
 
+    /** Fails, with the remedy, if the database could not record a sale. */
+    public void requireWritable() throws StoreException {
+        transactions.transact(sql -> {
+            Requirements.checkDatabase(sql);
+            Requirements.checkPrivileges(sql);
+            return Status.DONE;
+        });
+    }
+
     /** Scans the items for invalid rows. */
     public SkippedRows skippedRows() throws StoreException {
         return transactions.transact(scanner::scan);

@@ -59,6 +59,7 @@ public final class Schema {
 
     /** Creates the tables that are missing, and leaves the others as they are. */
     static List<Step> create(Transaction sql) throws SQLException {
+        Requirements.checkDatabase(sql);
         sql.lockAll();
         List<Step> steps = new ArrayList<>();
         steps.add(create(sql, "gavel_items", ITEMS));

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.catalogue.store.StoreException;
@@ -31,6 +32,21 @@ final class Transaction implements Transactions {
     Transaction(Connection connection, Database database) {
         this.connection = connection;
         this.database = database;
+    }
+
+    /** Applies the settings. They end with the transaction, because a pooler lends the session to other programs. */
+    void begin() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED"
+                    + "; SET LOCAL statement_timeout = " + Database.STATEMENT_TIMEOUT_MS
+                    // A frozen manager must not keep its locks.
+                    + "; SET LOCAL idle_in_transaction_session_timeout = " + Database.STATEMENT_TIMEOUT_MS
+                    // A confirmed result leaves the ring's log, so it must survive a crash of the database.
+                    + "; SELECT set_config('synchronous_commit', 'on', true)"
+                    + " WHERE current_setting('synchronous_commit') = 'off'"
+                    // Compiling a query takes longer than any search.
+                    + "; SET LOCAL jit = off");
+        }
     }
 
     /** Makes the work a part of this transaction. */
@@ -73,6 +89,7 @@ final class Transaction implements Transactions {
 
     void rollBack() throws SQLException {
         connection.rollback();
+        begin();
     }
 
     private void visit(String sql, int fetchRows, Visitor visitor, Object... parameters) throws SQLException {

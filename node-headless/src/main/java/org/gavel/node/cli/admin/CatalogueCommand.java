@@ -101,6 +101,7 @@ public final class CatalogueCommand extends BoundedCommand {
     }
 
     private void check(PostgresStore store) throws StoreException {
+        store.requireWritable();
         SkippedRows skipped = store.skippedRows();
         for (SkippedRows.Skipped row : skipped.reported()) {
             print(

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -27,6 +29,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the catalogue's contract leaves out: other programs' rows and views, rival clusters, and outages. */
 @Tag("full")
@@ -265,5 +270,53 @@ class PostgresStoreTest {
         assertThat(answer).isEqualTo("DONE READ_ONLY");
         assertThat(store.once("r1", inside -> "again")).isEqualTo(answer);
         assertThat(search("")).isEmpty();
+    }
+
+    /** A pooler gives the session to another program as soon as a transaction ends. */
+    @Test
+    void shouldLeaveNoSettingInTheSession() throws Exception {
+        Connections connections = new Connections(postgres.database());
+        String changed = "SELECT name FROM pg_settings WHERE source = 'session' AND setting <> reset_val"
+                + " AND name <> 'application_name'";
+
+        List<String> left = connections.transact(sql -> {
+            sql.rollBack();
+            assertThat(sql.<String>query("SHOW statement_timeout", row -> row.getString(1)))
+                    .containsExactly("3s");
+            sql.update("COMMIT");
+            return sql.query(changed, row -> row.getString(1));
+        });
+        connections.closeIdle();
+
+        assertThat(left).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"real", "double precision", "numeric"})
+    void shouldOfferEveryPriceThroughTheViewOfTheManual(String type) throws Exception {
+        String view = Files.readAllLines(Path.of("../docs/operations.md")).stream()
+                .filter(line -> line.startsWith("CREATE VIEW gavel_items"))
+                .findFirst()
+                .orElseThrow();
+        postgres.execute(
+                "DROP TABLE gavel_items; CREATE TABLE products AS SELECT n AS sku, 'Thing' AS name, (n / 100.0)::"
+                        + type + " AS price FROM generate_series(1, 2000000, 997) n; " + view);
+
+        assertThat(store.skippedRows().count()).isZero();
+        assertThat(postgres.rows("SELECT id FROM gavel_items WHERE id <> start_price_cents"))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldFindThePasswordOfEachHostInPgpass(@TempDir Path folder) throws Exception {
+        Path file =
+                Files.writeString(folder.resolve("pgpass"), "127.0.0.1:*:postgres:gavel:" + TemporaryPostgres.PASSWORD);
+        String url = postgres.url().replaceFirst("//127.0.0.1(:\\d+)", "//localhost$1,127.0.0.1$1");
+        System.setProperty("org.postgresql.pgpassfile", file.toString());
+        try (PostgresStore several = new PostgresStore(new Database(new DatabaseUrl(url), null))) {
+            assertThat(several.add(LAMP, "")).isEqualTo(Status.DONE);
+        } finally {
+            System.clearProperty("org.postgresql.pgpassfile");
+        }
     }
 }

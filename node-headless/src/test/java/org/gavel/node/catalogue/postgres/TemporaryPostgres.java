@@ -144,6 +144,13 @@ public final class TemporaryPostgres implements AutoCloseable {
         run("pg_ctl", "start", "--pgdata=data", "--log=server.log", "--wait", "-o", options);
     }
 
+    /** Restarts the server as a standby, which only reads. */
+    public void restartAsStandby() throws IOException {
+        Files.setOwner(Files.createFile(folder.resolve("data/standby.signal")), Files.getOwner(folder));
+        run("pg_ctl", "stop", "--pgdata=data", "--mode=fast", "--wait");
+        restart();
+    }
+
     private void run(String program, String... arguments) throws IOException {
         List<String> command = new ArrayList<>();
         if (root) {

@@ -77,6 +77,36 @@ class CatalogueCommandTest {
         }
     }
 
+    @Test
+    @Tag("full")
+    void shouldRefuseADatabaseThatCouldNotRecordASale() throws Exception {
+        try (TemporaryPostgres postgres = TemporaryPostgres.start()) {
+            program.environment = Map.of("GAVEL_CONFIG", "none", "PGPASSWORD", TemporaryPostgres.PASSWORD);
+            run("init", postgres.url());
+            postgres.execute("CREATE USER reader PASSWORD '" + TemporaryPostgres.PASSWORD
+                    + "'; GRANT SELECT ON ALL TABLES IN SCHEMA public TO reader");
+            String reader = postgres.url().replace("user=gavel", "user=reader");
+            String advice = refusal("check", reader);
+            postgres.execute(advice.substring(advice.indexOf("GRANT")));
+            run("check", reader);
+
+            postgres.execute("ALTER USER reader SET default_transaction_read_only = on");
+            assertThat(refusal("check", reader)).contains("read-only");
+
+            postgres.execute("CREATE DATABASE old ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
+            String old = postgres.url().replace("/postgres?", "/old?");
+            assertThat(List.of(refusal("init", old), refusal("check", old))).allMatch(line -> line.contains("LATIN1"));
+
+            postgres.restartAsStandby();
+            assertThat(refusal("check", postgres.url())).contains("standby");
+        }
+    }
+
+    private String refusal(String action, String url) {
+        assertThat(program.run("catalogue", action, url)).isEqualTo(2);
+        return program.err.get(program.err.size() - 1);
+    }
+
     private List<String> run(String... arguments) {
         String[] line = new String[arguments.length + 1];
         line[0] = "catalogue";
