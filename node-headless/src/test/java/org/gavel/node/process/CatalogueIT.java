@@ -111,6 +111,7 @@ class CatalogueIT {
                     .containsExactlyInAnyOrderElementsOf(
                             sales.stream().map(Sale::row).toList());
             assertThat(await(south.cluster().client("observer").list()).items()).isEmpty();
+            assertThat(sellers.unansweredStarts()).as("unanswered starts").isEmpty();
         }
     }
 
@@ -121,7 +122,12 @@ class CatalogueIT {
                 .toList();
         int started = 0;
         for (CompletableFuture<StartResult> start : starts) {
-            started += await(start.handle((result, failure) -> failure == null ? 1 : 0));
+            Throwable failure = await(start.handle((result, thrown) -> thrown));
+            if (failure == null) {
+                started++;
+            } else {
+                assertThatThrownBy(start::join).hasCauseInstanceOf(RefusedException.class);
+            }
         }
         assertThat(started).as("auctions of " + item).isOne();
     }

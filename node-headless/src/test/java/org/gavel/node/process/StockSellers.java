@@ -36,6 +36,7 @@ final class StockSellers implements AutoCloseable {
     }
 
     private final List<Sale> sales = new CopyOnWriteArrayList<>();
+    private final List<String> unansweredStarts = new CopyOnWriteArrayList<>();
     private final List<ProcessCluster> clusters = new ArrayList<>();
     private final List<Future<?>> workers = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -63,6 +64,11 @@ final class StockSellers implements AutoCloseable {
         return List.copyOf(sales);
     }
 
+    /** Returns the item and the client's message for each start that was neither confirmed nor refused. */
+    List<String> unansweredStarts() {
+        return List.copyOf(unansweredStarts);
+    }
+
     private boolean isSold(String item) {
         return sales.stream().anyMatch(sale -> sale.item().equals(item));
     }
@@ -83,7 +89,8 @@ final class StockSellers implements AutoCloseable {
     }
 
     private String describeStall() {
-        return "a sale follows sale " + sales.size() + "; the last refusal was: " + lastRefusal + "; the nodes: "
+        return "a sale follows sale " + sales.size() + "; the last refusal was: " + lastRefusal
+                + "; unanswered starts: " + unansweredStarts + "; the nodes: "
                 + clusters.stream().map(ProcessCluster::describe).toList();
     }
 
@@ -120,8 +127,11 @@ final class StockSellers implements AutoCloseable {
             try {
                 auction = Waiting.on(seller.start(StartRequest.of(item, DURATION_MS)))
                         .auctionId();
-            } catch (RefusedException | NoAnswerException e) {
+            } catch (NoAnswerException e) {
                 // An auction that starts nevertheless gets no bid, so its item becomes available again.
+                unansweredStarts.add(item + ": " + e.getMessage());
+                return;
+            } catch (RefusedException e) {
                 lastRefusal = e.getMessage();
                 Polling.pause();
                 return;
