@@ -25,5 +25,6 @@ export default [
       ],
     },
   },
+  { files: ["**/web/page/old-browser.js"], languageOptions: { ecmaVersion: 5, sourceType: "script" } },
   { files: [".ci/web/**/*.js"], languageOptions: { globals: globals.node } },
 ];
