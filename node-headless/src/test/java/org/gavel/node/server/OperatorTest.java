@@ -10,7 +10,15 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.IdentityKey;
@@ -135,5 +143,74 @@ class OperatorTest {
         List.copyOf(world.nodes()).forEach(node -> world.restart(node, true, true));
         assertThat(world.runUntil(world::isSettled, 60_000)).isTrue();
         assertThat(loggedCommands()).isEqualTo(all);
+    }
+
+    private String prepareSale(SimulatedClient organiser) {
+        SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "", Steps.USUAL);
+        String saleId = answer(organiser.client().startSale(new SaleRequest("fair", "Fair", terms, 3_600_000)))
+                .auctionId();
+        answer(organiser.client().say(saleId, SaleWord.lots(List.of(new SaleLot("1", "Jam", "", 2_00, 0, 0, "", "")))));
+        return saleId;
+    }
+
+    /** The app acts as the computer's user, without a name, until it has had a reason to ask for one. */
+    @Test
+    void shouldLetAClerkWhoHasGivenNoNameStartTheSale() {
+        start();
+        SimulatedClient anna = client("anna", ANNA);
+        String saleId = prepareSale(anna);
+
+        SimulatedClient app = world.newClient("", anna.uid());
+
+        assertThat(answer(app.client().say(saleId, SaleWord.begin())).accepted())
+                .isTrue();
+    }
+
+    /** Only the sale's nodes return from a power cut, with the sale's log and without the ring's. */
+    @Test
+    void shouldCheckClerksWhileTheAuctioneerIsOutsideTheRing() {
+        start();
+        world.startNodes(3);
+        assertThat(world.runUntil(world::isSettled, 30_000)).isTrue();
+        SimulatedClient anna = client("anna", ANNA);
+        String saleId = prepareSale(anna);
+        SimulatedClient bert = client("bert", BERT);
+        answer(bert.client().say(saleId, SaleWord.bid("1", 2_00, 0)));
+        SimulatedClient carl = client("carl", IdentityKey.make());
+        answer(carl.join(saleId));
+        assertThat(answer(anna.client().say(saleId, SaleWord.admit(carl.uid().toString())))
+                        .accepted())
+                .isTrue();
+        world.run(2_000);
+        List<SimulatedNode> ofSale = world.nodes().stream()
+                .filter(node -> saleId.equals(node.inside().auctionId()))
+                .toList();
+        List<SimulatedNode> others =
+                world.nodes().stream().filter(node -> !ofSale.contains(node)).toList();
+        List.copyOf(world.nodes()).forEach(SimulatedNode::powerOff);
+        configureNewHosts(List.of(new Operator("anna", ANNA.open())), null);
+        ofSale.forEach(node -> node.host().loseLog(Links.RING_GROUP));
+        ofSale.forEach(node -> world.restart(node, true, true));
+        assertThat(world.runUntil(
+                        () -> world.nodes().stream()
+                                .anyMatch(
+                                        node -> node.isAlive() && node.inside().isActive()),
+                        30_000))
+                .isTrue();
+
+        assertThat(world.nodes()).filteredOn(SimulatedNode::isAlive).noneMatch(node -> node.inside()
+                .isMember());
+
+        assertThatThrownBy(() -> answer(bert.client().say(saleId, SaleWord.begin())))
+                .hasMessageContaining("operator (anna)");
+        assertThat(answer(anna.client().say(saleId, SaleWord.begin())).accepted())
+                .isTrue();
+        CompletableFuture<BidResult> pause = carl.client().say(saleId, SaleWord.pause());
+        world.run(2_000);
+        assertThat(pause)
+                .as("only the ring knows whether this is the admitted clerk")
+                .isNotDone();
+        others.forEach(node -> world.restart(node, true, true));
+        assertThat(answer(pause).accepted()).isTrue();
     }
 }

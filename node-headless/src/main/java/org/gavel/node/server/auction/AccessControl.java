@@ -25,6 +25,9 @@ final class AccessControl {
     /** Supplies the ring's state, or null while this node is outside the ring. */
     private final Supplier<RingState> ringState;
 
+    /** The ring's state at the latest check inside the ring, or null. */
+    private RingState lastKnown;
+
     AccessControl(NodeContext context, AuctionMachine machine, Supplier<RingState> ringState) {
         this.context = context;
         this.machine = machine;
@@ -33,12 +36,14 @@ final class AccessControl {
 
     /** Returns the reason for refusing the command, or nothing if it is allowed. */
     Optional<String> check(NodeRef client, Message.Submit submit) {
-        RingState ring = context.host().isSealed() ? ringState.get() : null;
-        if (ring == null) {
+        if (!context.host().isSealed()) {
             return Optional.empty();
         }
+        RingState current = ringState.get();
+        RingState ring = current == null ? lastKnown : current;
+        lastKnown = ring;
         String key = context.links().keyOf(client.peer());
-        if (ring.people().isOwnedByOther(submit.client(), key)) {
+        if (ring != null && ring.people().isOwnedByOther(submit.client(), key)) {
             return Optional.of("this bidder ID belongs to someone on another machine");
         }
         if (RelayedBid.isRelayed(submit.bytes(), 0)) {
@@ -55,13 +60,25 @@ final class AccessControl {
             if (!mayOperate && command.word() != null && command.word().isClerks()) {
                 return Optional.of(context.host().operators().refusal());
             }
-            if (ring.people().isOwnedByOther(command.name(), key)) {
+            if (ring != null && ring.people().isOwnedByOther(command.name(), key)) {
                 return Optional.of("the name '" + command.name() + "' belongs to someone on another machine");
             }
             return Optional.empty();
         } catch (MalformedException e) {
             return Optional.empty(); // The state machine rejects the command and explains what is wrong with it.
         }
+    }
+
+    /**
+     * Returns true if a command must wait until this node is back in the ring. Somebody who is not an operator is a
+     * clerk only by a bidder ID, and only the ring knows whose that is. Bids never wait, because the lots' time runs
+     * on.
+     */
+    boolean mustWait(NodeRef client, Message.Submit submit) {
+        return context.host().isSealed()
+                && ringState.get() == null
+                && machine.state().isClerk(submit.client())
+                && !context.host().operators().mayOperate(context.links().keyOf(client.peer()));
     }
 
     /** Returns the command to append, which depends on what the ring knows about the guest whom it concerns. */

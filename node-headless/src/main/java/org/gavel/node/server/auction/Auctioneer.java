@@ -301,6 +301,10 @@ public final class Auctioneer {
             detach(client, DetachReason.REFUSED, refusal.get());
             return;
         }
+        if (access.mustWait(client, submit)) {
+            rememberTurnedAway(client, submit);
+            return;
+        }
         SubmitResult result = log.submit(access.screened(submit), clock.nowMs());
         trace.onSubmitted(client, submit, result);
         switch (result.kind()) {

@@ -119,7 +119,7 @@ public final class HistoryChecker {
         return new Search(linearizer, linearizer.run());
     }
 
-    /** A block can take effect once for each maximum of its guest, because a maximum that was under way is ended later. */
+    /** A block can take effect once for each maximum of its guest, because a maximum that was in flight is ended later. */
     private static Stream<Operation> effects(Operation operation, AuctionHistory history) {
         return operation.op() != Op.BLOCK ? Stream.of(operation)
             : history.operations().stream().filter(o -> o.op() == Op.MAXIMUM && o.client().equals(operation.client())).map(maximum -> operation);
