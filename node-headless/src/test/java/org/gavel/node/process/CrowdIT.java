@@ -29,6 +29,7 @@ import org.gavel.node.verification.linearizability.HistoryRecorder;
 import org.gavel.node.verification.linearizability.RecordedHouse;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
@@ -227,14 +228,26 @@ class CrowdIT {
     }
 
     private SaleInfo endSale() throws Exception {
-        assertThat(await(clerk.say(saleId, SaleWord.closeLots(""))).accepted()).isTrue();
-        // Each lot closes in an entry of its own, and a failover gives the rest 30 s more, so only progress is awaited.
-        SaleInfo sale = await(clerk.sale(saleId));
-        while (!sale.state().equals("finished")) {
-            long seq = sale.seq();
-            crowd.until("another lot closes", () -> await(clerk.sale(saleId)).seq() != seq);
-            sale = await(clerk.sale(saleId));
-        }
+        SaleInfo before = await(clerk.sale(saleId));
+        LotInfo last = before.lots().stream()
+                .filter(LotInfo::isOpen)
+                .reduce((one, next) -> next)
+                .orElseThrow();
+        // The commands do not wait for each other, so that they reach the sale while most lots are still closing.
+        CompletableFuture<BidResult> close = clerk.say(saleId, SaleWord.closeLots(""));
+        CompletableFuture<BidResult> pause = clerk.say(saleId, SaleWord.pause());
+        CompletableFuture<BidResult> resume = clerk.say(saleId, SaleWord.resume());
+        CompletableFuture<BidResult> late = clerk.say(saleId, SaleWord.bid(last.lot(), last.minimumCents(), 1));
+        assertThat(List.of(await(close), await(pause), await(resume))).allMatch(BidResult::accepted);
+        assertThat(await(late).reasonCode()).isIn("lot-time-over", "lot-over");
+        crowd.until("the sale ends", () -> {
+            SaleInfo sale = await(clerk.sale(saleId));
+            assertThat(sale.lots()).as("lots with time left").noneMatch(lot -> sale.leftMs(lot) > 0);
+            return sale.state().equals("finished");
+        });
+        assertThat(await(clerk.sale(saleId)).lots())
+                .extracting(LotInfo::bids)
+                .isEqualTo(before.lots().stream().map(LotInfo::bids).toList());
         crowd.untilAll("every phone shows the end", guest -> guest.screen().isFinished());
         return await(clerk.sale(saleId));
     }
