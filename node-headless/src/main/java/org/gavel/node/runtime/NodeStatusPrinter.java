@@ -21,7 +21,7 @@ import org.gavel.protocol.text.PlainText;
 final class NodeStatusPrinter {
     private static final int MANAGER = 2;
 
-    private final List<String> reported = new ArrayList<>(List.of("", "", ""));
+    private final List<String> reported = new ArrayList<>(List.of("", "", "", ""));
     private final ElectionAccounts elections = ElectionAccounts.ofOneNode();
     private final NodeNameIndex names = new NodeNameIndex();
     private final List<String> databaseLines = new ArrayList<>();
@@ -42,7 +42,7 @@ final class NodeStatusPrinter {
             return Optional.empty();
         }
         List<String> changed = new ArrayList<>();
-        List<String> all = List.of(ring(now), role(now), manager(now));
+        List<String> all = List.of(ring(now), role(now), manager(now), PlainText.line(now.notice()));
         for (int i = 0; i < all.size(); i++) {
             if (!all.get(i).isEmpty() && !all.get(i).equals(reported.get(i))) {
                 changed.add(all.get(i));

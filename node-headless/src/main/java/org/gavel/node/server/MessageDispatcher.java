@@ -53,6 +53,7 @@ final class MessageDispatcher {
         on(Message.Hello.class, (from, hello) -> border.onHello(from.peer(), hello));
         on(Message.Hello.class, (from, hello) -> api.leftovers().onHello(hello, participant.view()));
         on(Message.HelloReply.class, (from, reply) -> border.onHelloReply(reply));
+        on(Message.HelloReply.class, (from, reply) -> api.health().onHelloReply(reply));
         on(Message.Announce.class, (from, announce) -> border.onAnnounce(from.peer(), announce));
         on(Message.Refused.class, (from, refused) -> participant.membership().onRefused(from.node(), refused));
         onManager(

@@ -45,6 +45,9 @@ final class RingBorder {
     void onHello(PeerId from, Message.Hello hello) {
         seat.membership().onHello(from, hello);
         checkForRestart(hello.node());
+        if (seat.isManager()) {
+            seat.manager().otherRings().onHello(hello);
+        }
         RingGroup ring = seat.ring();
         if (ring != null && ring.view() != null && !hello.view().isNone() && hello.view().foundation() == ring.view().id().foundation()) {
             turnAway(hello.node());
@@ -87,7 +90,7 @@ final class RingBorder {
                 return; // nothing is lost with this ring, and there is another one
             }
             // A member may have been started again, and be with the other ring: it does not know that this one waits for its older start. All who hear this answer.
-            context.links().broadcast(Links.NODE_GROUP, new Message.Hello(context.self(), ring.view().id()));
+            context.links().broadcast(Links.NODE_GROUP, seat.membership().hello(ring.view().id()));
         } else if (foreign && from.equals(announce.inm().peer())) {
             // Where only seeds hear each other, the INMs of two rings may not: a member that hears the other's itself tells its own. What was passed on is not
             // passed on again: two members that take each other for the INM would do so for ever.
@@ -95,7 +98,7 @@ final class RingBorder {
         }
         if (announce.view().isNewerThan(ring.view().id())) {
             // Perhaps we are only late, perhaps it goes on without us: the INM knows.
-            context.links().sendUnreliable(announce.inm(), Links.NODE_GROUP, new Message.Hello(context.self(), ring.view().id()));
+            context.links().sendUnreliable(announce.inm(), Links.NODE_GROUP, seat.membership().hello(ring.view().id()));
         }
     }
 
@@ -180,7 +183,7 @@ final class RingBorder {
 
     private boolean giveUpIf(boolean tooFewLeft) {
         RingGroup ring = seat.ring();
-        boolean beyondRepair = tooFewLeft && ring.hasThisNode() && !ring.state().sold() && !isBehind(ring);
+        boolean beyondRepair = tooFewLeft && ring.hasThisNode() && !ring.mayHoldUsersData() && !isBehind(ring);
         if (beyondRepair) {
             seat.membership().reset("the ring has too few replicas left for a quorum and has run no auction");
         }

@@ -45,7 +45,7 @@ final class RingParticipant implements CurrentRing {
     private final Membership membership;
     private final RingBorder border;
     private final RingWatch watch;
-    private final PersistentState persistentState;
+    private final StoredRing storedRing;
     /** The current session, or null while this node has no ring. */
     private RingSession session;
 
@@ -66,12 +66,12 @@ final class RingParticipant implements CurrentRing {
         membership = new Membership(context, new MembershipListener(), control);
         border = new RingBorder(context, this);
         watch = new RingWatch(context, this, auctions, detector);
-        persistentState = new PersistentState(context.host().store());
+        storedRing = new StoredRing(context.host().store());
     }
 
     /** Resumes the ring that the data folder records, or starts to search for one. */
     void start() {
-        persistentState.ring().ifPresent(this::resume);
+        storedRing.stored().ifPresent(this::resume);
         if (session == null) {
             membership.start();
         }
@@ -233,8 +233,14 @@ final class RingParticipant implements CurrentRing {
         border.onStartGone(older);
     }
 
+    /** The stored replica has been read. It may consist of a snapshot, after which nothing is applied. */
+    void onRingResumed() {
+        storedRing.onChanged(session.ring());
+    }
+
     /** The ring's state machine has applied an entry or a snapshot. */
     void onRingChanged() {
+        storedRing.onChanged(session.ring());
         auctions.onRingChanged();
         onRolesChanged();
     }
@@ -256,14 +262,14 @@ final class RingParticipant implements CurrentRing {
     private void openSession(PersistentState.Ring replica, Configuration initial) {
         closeSession();
         auctions.onFoundation(replica.foundation());
-        persistentState.enterRing(replica.foundation(), replica.logId());
+        storedRing.enter(replica);
         session = new RingSession(context, this, replica, initial, items, verdictWatcher, listener::onStatusChanged);
     }
 
     private void closeSession() {
         if (session != null) {
             session.close();
-            persistentState.leaveRing();
+            storedRing.leave(session.ring());
             session = null;
         }
     }
@@ -309,7 +315,17 @@ final class RingParticipant implements CurrentRing {
 
         @Override
         public long boundTo() {
-            return auctions.boundTo();
+            return auctions.boundTo() == 0 ? storedRing.boundTo() : auctions.boundTo();
+        }
+
+        @Override
+        public boolean keepsAuction() {
+            return auctions.current() != null;
+        }
+
+        @Override
+        public boolean hasLeftLog() {
+            return storedRing.hasLeftLog();
         }
 
         @Override

@@ -66,6 +66,7 @@ final class RingSession implements RingGroup.Listener {
     void resume() {
         resuming = true;
         ring.resume();
+        participant.onRingResumed();
         resuming = false;
     }
 

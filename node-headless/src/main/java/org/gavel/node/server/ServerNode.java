@@ -48,6 +48,7 @@ import org.gavel.protocol.wire.Message;
 public final class ServerNode {
     private final NodeContext context;
     private final LinkLayer links;
+    private final StartGate gate;
     private final FailureDetector detector;
     private final Auctions auctions;
     private final RingParticipant participant;
@@ -74,6 +75,7 @@ public final class ServerNode {
         HeartbeatSettings timeouts = settings.timeouts();
         LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
         links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
+        gate = new StartGate(links);
         detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);
         context = new NodeContext(settings, self, host, links, new Watchlist(detector, links, host), database);
         auctions = new Auctions(context, new AuctionsListener());
@@ -83,7 +85,7 @@ public final class ServerNode {
     }
 
     public DatagramReceiver receiver() {
-        return links;
+        return gate;
     }
 
     public NodeRef self() {
@@ -109,6 +111,7 @@ public final class ServerNode {
         detector.start();
         auctions.resume();
         participant.start();
+        gate.open();
     }
 
     /** Announces a graceful shutdown, so that the others need not wait for a timeout. The process exits afterwards. */

@@ -28,7 +28,7 @@ class NodeStatusPrinterTest {
             Duty duty,
             String auction) {
         for (int look = 0; look < 2; look++) {
-            news.line(new NodeSummary(members, missing, foundersMissing, manager, duty, auction))
+            news.line(new NodeSummary(members, missing, foundersMissing, manager, duty, auction, ""))
                     .ifPresent(lines::add);
         }
     }
@@ -104,7 +104,7 @@ class NodeStatusPrinterTest {
     @Test
     void shouldNotReportTransientStates() {
         for (int look = 0; look < 10; look++) {
-            news.line(new NodeSummary(FOUR, List.of(), 0, FOUR.get(look % 4), Duty.IDLE, ""))
+            news.line(new NodeSummary(FOUR, List.of(), 0, FOUR.get(look % 4), Duty.IDLE, "", ""))
                     .ifPresent(lines::add);
         }
 

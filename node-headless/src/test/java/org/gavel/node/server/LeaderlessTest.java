@@ -26,13 +26,14 @@ class LeaderlessTest {
 
     /** Only idle ones stand, and the last of them founded another ring while it was cut off: it answers every probe, and no token. */
     @Test
-    void shouldElectABusyMemberWhenTheIdleOnesAreWithAnotherRing() {
+    void shouldElectABusyMemberWhenTheIdleOnesHaveLeftTheRing() {
         wholeAuction(6);
         Running inm = cluster.inm();
         Running idle = cluster.idle().get(0);
         cluster.net.partition(List.of(idle.host), others(idle));
         idle.host.execute(() -> idle.node.membership().reset("a test says so"));
-        cluster.await("it leads a ring of its own", idle.node::isManager, 5_000);
+        cluster.run(1_500);
+        assertThat(idle.node.ring()).as("it has the ring's data, and so bootstraps no other").isNull();
         assertThat(inm.node.ring().isDead(idle.uid())).as("nobody has missed it yet").isFalse();
         inm.host.crash();
         cluster.net.heal();

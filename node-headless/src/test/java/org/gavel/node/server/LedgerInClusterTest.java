@@ -163,8 +163,10 @@ class LedgerInClusterTest {
         nodes.forEach(node -> node.host.powerOff());
         cluster.restartWithDisk(nodes.get(0));
         cluster.run(20_000);
-        assertThat(read(cluster.bidder("alone"))).isEqualTo(paid);
-        assertThat(read(dora)).isEqualTo(paid);
+        Ledger warned = paid.withGaps(List.of(
+                "The cluster is read-only, with 1 of 7 nodes running, so what was entered last may be missing."));
+        assertThat(read(cluster.bidder("alone"))).isEqualTo(warned);
+        assertThat(read(dora)).isEqualTo(warned);
     }
 
     @Test
@@ -172,6 +174,7 @@ class LedgerInClusterTest {
         sellOneLot();
         read(dora);
         cluster.await("three complete replicas", () -> cluster.isWhole(EVENING), 10_000);
+        cluster.run(100); // The followers learn what is committed.
         List<Running> lost = List.of(
                 cluster.active(EVENING),
                 cluster.followers(EVENING).get(0),
@@ -180,7 +183,12 @@ class LedgerInClusterTest {
         cluster.run(20_000);
         assertThat(read(dora).bills()).hasSize(1);
         assertThat(read(dora).warnings()).singleElement().asString().contains("latest purchases may be missing");
-        assertThat(read(cluster.bidder("late")).warnings())
+        assertThat(read(cluster.bidder("late"))).as("one replica is left").isEqualTo(read(dora));
+
+        Running last = cluster.followers(EVENING).get(0);
+        last.host.pause(40_000);
+        cluster.run(20_000);
+        assertThat(read(cluster.bidder("later")).warnings())
                 .singleElement()
                 .asString()
                 .contains("are missing");

@@ -43,7 +43,7 @@ final class SimulatedCluster {
         final List<String> otherVersions = new ArrayList<>();
         boolean servesPhones = true;
 
-        Running(SimulatedHost host, NodeSettings settings, List<Item> items) {
+        Running(SimulatedHost host, NodeSettings settings, List<Item> items, long startLagMs) {
             this.host = host;
             node = new ServerNode(settings, host, items, new NodeControl() {
                 @Override
@@ -78,7 +78,7 @@ final class SimulatedCluster {
             });
             host.traceTo(node::onTrace);
             host.start(node.receiver());
-            host.execute(node::start);
+            host.execute(startLagMs == 0 ? node::start : () -> host.schedule(startLagMs, node::start));
         }
 
         Uid uid() {
@@ -133,6 +133,7 @@ final class SimulatedCluster {
     private long heartbeatMs = NodeSettings.HEARTBEAT_MS;
     private boolean crashHints = true;
     private boolean lasting;
+    private long startLagMs;
     private List<Item> items = ItemCatalogue.samples().items();
     final List<Running> nodes = new ArrayList<>();
 
@@ -156,6 +157,12 @@ final class SimulatedCluster {
     /** The nodes keep what they know on a disk, and everybody knows that they do. */
     SimulatedCluster lasting() {
         lasting = true;
+        return this;
+    }
+
+    /** Makes the nodes that start afterwards receive datagrams for this long before they read their data folders. */
+    SimulatedCluster startLagMs(long ms) {
+        startLagMs = ms;
         return this;
     }
 
@@ -188,7 +195,7 @@ final class SimulatedCluster {
     Running startNode(long uid) {
         String name = NAMES[nodes.size() % NAMES.length] + (nodes.size() < NAMES.length ? "" : "-" + nodes.size() / NAMES.length);
         SimulatedHost host = machine == null ? net.newHost(name) : net.newHost(name, machine);
-        Running running = new Running(host, settings(host, uid, name), items);
+        Running running = new Running(host, settings(host, uid, name), items, startLagMs);
         nodes.add(running);
         return running;
     }
@@ -201,7 +208,7 @@ final class SimulatedCluster {
     /** A new node on that machine takes the port that the ended one had, as the first that is free. */
     Running startOnThePortOf(Running ended, long uid) {
         SimulatedHost host = net.restart(ended.host, true, false);
-        Running running = new Running(host, settings(host, uid, "heir"), items);
+        Running running = new Running(host, settings(host, uid, "heir"), items, startLagMs);
         nodes.set(nodes.indexOf(ended), running);
         return running;
     }
@@ -221,7 +228,7 @@ final class SimulatedCluster {
 
     private Running restart(Running ended, boolean withDisk) {
         SimulatedHost host = net.restart(ended.host, false, withDisk && lasting);
-        Running running = new Running(host, settings(host, ended.uid().value(), ended.node.self().name()), items);
+        Running running = new Running(host, settings(host, ended.uid().value(), ended.node.self().name()), items, startLagMs);
         nodes.set(nodes.indexOf(ended), running);
         return running;
     }

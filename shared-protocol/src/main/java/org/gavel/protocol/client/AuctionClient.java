@@ -54,6 +54,7 @@ public final class AuctionClient {
     private final LedgerReader ledgerReader;
     private final LedgerWriter ledgerWriter;
     private final ErasureCalls erasures;
+    private final ReplicaCalls replicas;
     private final WebDirectoryReader webDirectory;
     private final WebCalls web;
     private final Map<String, AuctionSession> sessions = new LinkedHashMap<>();
@@ -71,7 +72,8 @@ public final class AuctionClient {
         items = new ItemCalls(calls);
         name = new NameClaim(host, calls, settings.name());
         webDirectory = new WebDirectoryReader(calls, host.joinCode());
-        ledgerReader = new LedgerReader(host, calls, webDirectory, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
+        replicas = new ReplicaCalls(host, links, settings.bidder(), this::status);
+        ledgerReader = new LedgerReader(host, calls, webDirectory, replicas, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
                 this::forgetEndedSessions);
         erasures = new ErasureCalls(host, links, settings, calls);
         ledgerWriter = new LedgerWriter(calls, ledgerReader, settings.name());
@@ -295,6 +297,7 @@ public final class AuctionClient {
         calls.close();
         faults.close();
         erasures.close();
+        replicas.close();
         eachSession(AuctionSession::close);
     }
 
@@ -360,6 +363,7 @@ public final class AuctionClient {
                 case REPLY -> {
                     calls.onReply(from, (Message.Reply) message);
                     erasures.onReply(from, (Message.Reply) message);
+                    replicas.onReply(from, (Message.Reply) message);
                 }
                 case FAULT_REPLY -> faults.onReply((Message.FaultReply) message);
                 case REFUSED -> calls.onRefused((Message.Refused) message);

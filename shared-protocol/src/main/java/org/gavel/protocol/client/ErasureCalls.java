@@ -8,10 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.gavel.protocol.host.Host;
-import org.gavel.protocol.identity.Address;
-import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
-import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Json;
@@ -64,13 +61,7 @@ final class ErasureCalls {
             return;
         }
         for (NodeInfo node : poll.members(false)) {
-            NodeRef target = new NodeRef(
-                    Uid.parseHex(node.uid()),
-                    node.incarnation(),
-                    Address.parse(node.address()),
-                    node.name(),
-                    ProcessIdentity.UNKNOWN);
-            links.send(target, Links.NODE_GROUP, new Message.Request(poll.id(), settings.bidder(), "erased", "{}"));
+            links.send(node.ref(), Links.NODE_GROUP, new Message.Request(poll.id(), settings.bidder(), "erased", "{}"));
         }
         host.schedule(POLL_MS, () -> ask(poll, deadlineMs));
     }

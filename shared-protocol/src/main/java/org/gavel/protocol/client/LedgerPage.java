@@ -13,6 +13,7 @@ import java.util.List;
  * @param withoutLots the IDs of the sales that are over and whose lots the ring does not have
  * @param forgotten the number of auctions that the ring has dropped from its directory
  * @param hasWebGuests whether the web directory has guests, whom the ledger lists too
+ * @param doubt a sentence on why the answering node may lack entries or sales, or null
  */
 public record LedgerPage(
         int after,
@@ -22,7 +23,21 @@ public record LedgerPage(
         List<AuctionInfo> auctions,
         List<String> withoutLots,
         long forgotten,
-        boolean hasWebGuests) {
+        boolean hasWebGuests,
+        String doubt) {
+    /** Creates a page from a manager with a quorum. */
+    public LedgerPage(
+            int after,
+            List<JsonObject> entries,
+            Position next,
+            boolean more,
+            List<AuctionInfo> auctions,
+            List<String> withoutLots,
+            long forgotten,
+            boolean hasWebGuests) {
+        this(after, entries, next, more, auctions, withoutLots, forgotten, hasWebGuests, null);
+    }
+
     /** Creates a page of a ring without web guests. */
     public LedgerPage(
             int after,

@@ -46,15 +46,19 @@ final class LedgerReader {
      */
     private record Part(SaleResult result, String gap) {}
 
+    /** The last state of a sale that was read, and its result. */
+    private record Known(SaleInfo sale, SaleResult result) {}
+
     private final Host host;
     private final ServerCalls calls;
     private final WebDirectoryReader directory;
+    private final ReplicaCalls replicas;
     private final Function<String, CompletableFuture<SaleInfo>> sales;
     private final Predicate<String> isReconnecting;
     /** Makes the client forget the finished sales, whose names are out of date. */
     private final Runnable onErased;
     /** The last known state of each sale, by the number of its group, because another ring may reuse a sale's ID. */
-    private final Map<Long, SaleResult> known = new HashMap<>();
+    private final Map<Long, Known> known = new HashMap<>();
 
     private Copy copy = new Copy(List.of(), LedgerPage.Position.START);
     private Ledger last = Ledger.EMPTY;
@@ -63,6 +67,7 @@ final class LedgerReader {
             Host host,
             ServerCalls calls,
             WebDirectoryReader directory,
+            ReplicaCalls replicas,
             Function<String, CompletableFuture<SaleInfo>> sales,
             Predicate<String> isReconnecting,
             Runnable onErased) {
@@ -70,6 +75,7 @@ final class LedgerReader {
         this.host = host;
         this.calls = calls;
         this.directory = directory;
+        this.replicas = replicas;
         this.sales = sales;
         this.isReconnecting = isReconnecting;
     }
@@ -136,10 +142,7 @@ final class LedgerReader {
                 .thenCombine(
                         web.thenApply(LedgerReader::checkedIn),
                         (nothing, guests) -> ledger(
-                                parts.stream().map(CompletableFuture::join).toList(),
-                                page.forgotten(),
-                                entries,
-                                guests));
+                                parts.stream().map(CompletableFuture::join).toList(), page, entries, guests));
     }
 
     private static List<CheckedIn> checkedIn(WebDirectory web) {
@@ -148,7 +151,7 @@ final class LedgerReader {
                 .toList();
     }
 
-    private Ledger ledger(List<Part> parts, long forgotten, List<LedgerEntry> entries, List<CheckedIn> guests) {
+    private Ledger ledger(List<Part> parts, LedgerPage page, List<LedgerEntry> entries, List<CheckedIn> guests) {
         List<SaleResult> results =
                 parts.stream().map(Part::result).filter(Objects::nonNull).toList();
         boolean isUnchanged =
@@ -160,6 +163,10 @@ final class LedgerReader {
                 .map(Part::gap)
                 .filter(Objects::nonNull)
                 .toList());
+        if (page.doubt() != null) {
+            gaps.add(page.doubt());
+        }
+        long forgotten = page.forgotten();
         if (forgotten > 0) {
             gaps.add("The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
                     + ", so those purchases are missing from the bills. Use results that were saved earlier.");
@@ -169,9 +176,9 @@ final class LedgerReader {
     }
 
     private CompletableFuture<Part> part(AuctionInfo auction, boolean withoutLots) {
-        SaleResult cached = known.get(auction.group());
-        if (cached != null && cached.finished()) {
-            return done(cached, null);
+        Known cached = known.get(auction.group());
+        if (cached != null && cached.result().finished()) {
+            return done(cached.result(), null);
         }
         if (withoutLots) {
             return done(
@@ -184,37 +191,60 @@ final class LedgerReader {
             return done(null, null);
         }
         if (!auction.isSale()) {
-            return done(SaleResults.of(auction), null);
+            return done(
+                    SaleResults.of(auction),
+                    auction.standsStill()
+                            ? auction.auctionId() + " cannot be reached, so its result may be missing from the bills. "
+                                    + "Check that its nodes are running."
+                            : null);
         }
         // A sale that is known to be waiting for its nodes would delay every reading by the whole timeout.
-        return auction.standsStill() && auction.active() == null
-                ? CompletableFuture.completedFuture(unreachable(auction))
-                : fetch(auction);
+        return auction.standsStill()
+                ? readReplicas(auction)
+                : fetch(auction)
+                        .thenCompose(current ->
+                                current ? done(known.get(auction.group()).result(), null) : readReplicas(auction));
     }
 
-    private CompletableFuture<Part> fetch(AuctionInfo auction) {
-        CompletableFuture<Part> part = new CompletableFuture<>();
-        Host.Cancellable timeout = host.schedule(SALE_TIMEOUT_MS, () -> part.complete(unreachable(auction)));
+    /** Asks the auctioneer, and returns true if the known state is now the current one. */
+    private CompletableFuture<Boolean> fetch(AuctionInfo auction) {
+        CompletableFuture<Boolean> current = new CompletableFuture<>();
+        Host.Cancellable timeout = host.schedule(SALE_TIMEOUT_MS, () -> current.complete(false));
         sales.apply(auction.auctionId()).whenComplete((sale, failure) -> {
             timeout.cancel();
-            if (failure == null) {
-                known.put(auction.group(), SaleResults.of(sale));
-            }
-            SaleResult result = known.get(auction.group());
             boolean mayLag = SaleResults.isOver(auction) || isReconnecting.test(auction.auctionId());
-            boolean current = failure == null && (result.finished() || !mayLag);
-            part.complete(current ? new Part(result, null) : unreachable(auction));
+            current.complete(failure == null && (remember(auction, sale).finished() || !mayLag));
         });
-        return part;
+        return current;
     }
 
-    private Part unreachable(AuctionInfo auction) {
-        SaleResult cached = known.get(auction.group());
-        return new Part(
-                cached,
-                auction.auctionId() + " cannot be reached, so its "
-                        + (cached == null ? "purchases are" : "latest purchases may be")
-                        + " missing from the bills. Check that its nodes are running.");
+    /** Keeps the later of two states. The record of a finished sale is the latest, although its number is lower. */
+    private SaleResult remember(AuctionInfo auction, SaleInfo sale) {
+        return known.merge(
+                        auction.group(),
+                        new Known(sale, SaleResults.of(sale)),
+                        (old, fresh) -> fresh.result().finished()
+                                        || !old.result().finished()
+                                                && sale.seq() >= old.sale().seq()
+                                ? fresh
+                                : old)
+                .result();
+    }
+
+    private CompletableFuture<Part> readReplicas(AuctionInfo auction) {
+        Known before = known.get(auction.group());
+        return replicas.read(auction, before == null ? 0 : before.sale().seq()).thenApply(found -> {
+            found.ifPresent(sale -> remember(auction, sale));
+            Known latest = known.get(auction.group());
+            if (latest != null && latest.result().finished()) {
+                return new Part(latest.result(), null);
+            }
+            return new Part(
+                    latest == null ? null : SaleResults.interrupted(latest.sale()),
+                    auction.auctionId() + " cannot be reached, so its "
+                            + (latest == null ? "purchases are" : "latest purchases may be")
+                            + " missing from the bills. Check that its nodes are running.");
+        });
     }
 
     private static CompletableFuture<Part> done(SaleResult result, String gap) {

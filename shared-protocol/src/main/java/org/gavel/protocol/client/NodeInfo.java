@@ -1,5 +1,10 @@
 package org.gavel.protocol.client;
 
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.ProcessIdentity;
+import org.gavel.protocol.identity.Uid;
+
 /**
  * A node as {@code status} shows it.
  *
@@ -14,6 +19,10 @@ public record NodeInfo(String uid, String name, String address, String role, Str
     /** One that is here. */
     public NodeInfo(String uid, String name, String address, String role, String auctionId, long incarnation, long lastHeardMs) {
         this(uid, name, address, role, auctionId, incarnation, lastHeardMs, null);
+    }
+
+    NodeRef ref() {
+        return new NodeRef(Uid.parseHex(uid), incarnation, Address.parse(address), name, ProcessIdentity.UNKNOWN);
     }
 
     public boolean isMissing() {

@@ -1,6 +1,7 @@
 package org.gavel.protocol.client;
 
 import java.util.List;
+import java.util.function.Function;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
@@ -14,6 +15,22 @@ public final class SaleResults {
     private SaleResults() {}
 
     public static SaleResult of(SaleInfo sale) {
+        return of(sale, lot -> lot(sale.saleId(), lot));
+    }
+
+    /** Converts a sale that may never end. The high bid of each open lot is kept, as its runner-up. */
+    static SaleResult interrupted(SaleInfo sale) {
+        String id = sale.saleId();
+        return of(sale, lot -> {
+            if (!lot.isOpen() || lot.bids() == 0) {
+                return lot(id, lot);
+            }
+            Bid high = new Bid(bidder(id, lot.leader(), lot.paddle(), lot.leaderName()), lot.priceCents());
+            return new Lot(lot.lot(), lot.title(), orEmpty(lot.seller()), State.OPEN, "", null, high, 0);
+        });
+    }
+
+    private static SaleResult of(SaleInfo sale, Function<LotInfo, Lot> lots) {
         String id = sale.saleId();
         return new SaleResult(
                 id,
@@ -25,7 +42,7 @@ public final class SaleResults {
                 sale.bidders().stream()
                         .map(one -> bidder(id, one.uid(), one.paddle(), one.name()))
                         .toList(),
-                sale.lots().stream().map(lot -> lot(id, lot)).toList());
+                sale.lots().stream().map(lots).toList());
     }
 
     /** Converts an auction of one item. */

@@ -41,8 +41,19 @@ public interface Store {
     /** Forgets all about a group. */
     void drop(long group, Runnable onStored);
 
-    /** Drops every group except these, and removes all bytes that were superseded, such as entries before a snapshot and former facts. */
-    void purge(Set<Long> keptGroups, Runnable onStored);
+    /**
+     * Like {@link #drop}, but a durable store keeps the log where a person can still read it. Logs that were set aside earlier and that this one contains are deleted.
+     *
+     * @param lineage see {@link SetAsideLog}
+     */
+    void setAside(long group, long lineage, Runnable onStored);
+
+    /**
+     * Drops every group except these, and removes all bytes that were superseded, such as entries before a snapshot and former facts.
+     *
+     * @param withSetAside whether to delete the logs that were set aside, too
+     */
+    void purge(Set<Long> keptGroups, boolean withSetAside, Runnable onStored);
 
     /** What a group's last start left, or empty. The last entry may be torn: its process ended within the write, and has acknowledged nothing of it. */
     Optional<Recovered> recover(long group);

@@ -65,6 +65,7 @@ final class Billing {
                             .ifPresent(mentioned::add);
                 } else {
                     soldAfterwards(sale, lot).ifPresent(it -> mentioned.add(it.buyer()));
+                    Optional.ofNullable(lot.runnerUp()).ifPresent(bid -> present.add(bid.bidder()));
                 }
             }
             present.addAll(sale.bidders());
@@ -126,8 +127,8 @@ final class Billing {
                 false,
                 null,
                 null,
-                null,
-                0);
+                lot.runnerUp() == null ? null : guests.of(lot.runnerUp().bidder()),
+                lot.runnerUp() == null ? 0 : lot.runnerUp().priceCents());
     }
 
     private boolean hasCollected(Guest buyer, Hammer hammer) {

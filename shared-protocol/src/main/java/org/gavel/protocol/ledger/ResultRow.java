@@ -11,7 +11,7 @@ import org.gavel.protocol.wire.Worded;
  * @param buyer who pays for the lot, or null unless it is sold
  * @param hammer the original result, or null if the lot was not knocked down
  * @param hammerBuyer the original buyer, or null
- * @param runnerUp who made the second-highest bid, or null
+ * @param runnerUp who made the highest bid that has not won, or null
  */
 public record ResultRow(
         String saleId,
@@ -42,6 +42,11 @@ public record ResultRow(
 
     public boolean isSold() {
         return status == Status.SOLD;
+    }
+
+    /** Returns true if the lot is open in a sale that cannot be reached. Its high bidder is then the runner-up. */
+    public boolean isInterrupted() {
+        return status == Status.PENDING && runnerUp != null;
     }
 
     /** Returns true if the lot has ended without a buyer, for whatever reason. */

@@ -34,7 +34,7 @@ public record SaleResult(
      * @param seller the donor or seller, or an empty string
      * @param reason why an unsold lot was not sold, or an empty string
      * @param winner the winning bid, or null unless the lot is sold
-     * @param runnerUp the highest bid of another bidder, or null
+     * @param runnerUp the highest bid that has not won, or null; an open lot has one only if its sale cannot be reached
      * @param hammers a number that differs each time that the lot is sold again
      */
     public record Lot(

@@ -28,8 +28,12 @@ public sealed interface Message {
 
     // ---------------------------------------------------------------- discovery (unreliable, broadcast or direct)
 
-    /** Broadcast by a starting node until it is admitted. {@code view} is the foundation it was last in, or NONE. */
-    record Hello(NodeRef node, ViewId view) implements Message { }
+    /** Broadcast by a starting node until it is admitted. {@code view} is the foundation it was last in, or NONE. {@code boundTo} is the ring whose users' data it stores, or 0. */
+    record Hello(NodeRef node, ViewId view, long boundTo) implements Message {
+        public Hello(NodeRef node, ViewId view) {
+            this(node, view, 0);
+        }
+    }
 
     /** Every member answers a Hello; {@code inm} null where the member knows none. */
     record HelloReply(NodeRef member, ViewId view, @OrNull NodeRef inm) implements Message { }

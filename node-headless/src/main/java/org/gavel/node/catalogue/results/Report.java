@@ -10,13 +10,14 @@ import org.gavel.protocol.ledger.ResultRow;
 /**
  * The part of the ledger that a table or a spreadsheet of results shows.
  *
- * @param rows the lots that have a result
+ * @param rows the lots that have a result, and the open lots with bids of a sale that cannot be reached
  * @param pending the number of lots that are still waiting or open
  * @param withPayments false for one sale, because payments and extra charges belong to the whole event
+ * @param gaps sentences on why the report may be incomplete
  */
-public record Report(List<ResultRow> rows, int pending, List<Bill> bills, boolean withPayments) {
+public record Report(List<ResultRow> rows, int pending, List<Bill> bills, boolean withPayments, List<String> gaps) {
     public static Report ofEvent(Ledger ledger) {
-        return of(ledger.rows(), ledger.bills(), true);
+        return of(ledger.rows(), ledger.bills(), true, ledger.gaps());
     }
 
     /** Returns the lots of one sale, and each buyer's share of them. */
@@ -30,13 +31,13 @@ public record Report(List<ResultRow> rows, int pending, List<Bill> bills, boolea
                 .map(bought -> new Bill(bought.get(0).buyer(), bought.get(0).currency(), bought, List.of(), List.of()))
                 .sorted(Comparator.comparing(bill -> bill.guest().label(), String.CASE_INSENSITIVE_ORDER))
                 .toList();
-        return of(rows, shares, false);
+        return of(rows, shares, false, ledger.gaps());
     }
 
-    private static Report of(List<ResultRow> all, List<Bill> bills, boolean withPayments) {
+    private static Report of(List<ResultRow> all, List<Bill> bills, boolean withPayments, List<String> gaps) {
         List<ResultRow> ended = all.stream()
-                .filter(row -> row.status() != ResultRow.Status.PENDING)
+                .filter(row -> row.status() != ResultRow.Status.PENDING || row.isInterrupted())
                 .toList();
-        return new Report(ended, all.size() - ended.size(), bills, withPayments);
+        return new Report(ended, all.size() - ended.size(), bills, withPayments, gaps);
     }
 }

@@ -1,5 +1,6 @@
 package org.gavel.node.catalogue.results;
 
+import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.ResultRow;
 
@@ -14,9 +15,23 @@ public final class ResultWords {
         return switch (row.status()) {
             case SOLD -> row.isCorrected() ? "corrected" : "sold";
             case VOIDED -> "voided";
-            case PENDING -> "pending";
+            case PENDING -> row.isInterrupted() ? "still open: highest known bid" : "pending";
             case UNSOLD, NEVER_OFFERED -> row.reason().isEmpty() ? "not sold" : "not sold: " + row.reason();
         };
+    }
+
+    /** Returns the buyer, or the high bidder of a lot that was interrupted, or null. */
+    public static String bidder(ResultRow row) {
+        return row.isSold()
+                ? row.buyer().label()
+                : row.isInterrupted() ? row.runnerUp().label() : null;
+    }
+
+    /** Returns the price that goes with {@link #bidder}, or null. */
+    public static Amount price(ResultRow row) {
+        return bidder(row) == null
+                ? null
+                : new Amount(row.isSold() ? row.priceCents() : row.runnerUpCents(), row.currency());
     }
 
     /** Says whether the bill is paid, and what is left to pay or to refund after a payment. */

@@ -85,7 +85,7 @@ public final class ResultsFile {
         return !Amount.number(amount.cents(), amount.currency()).contains(".");
     }
 
-    /** Returns the lots and then the extra charges, so that the column "to pay" adds up to the bills. */
+    /** Returns the lots, the extra charges and any warnings. The column "to pay" adds up to the bills. */
     private static List<List<Object>> items(Report report) {
         List<List<Object>> items = new ArrayList<>();
         report.rows().forEach(row -> items.add(item(row)));
@@ -106,6 +106,9 @@ public final class ResultsFile {
                         null));
             }
         }
+        for (String gap : report.gaps()) {
+            items.add(cells(null, gap, null, null, null, null, null, null, null, "possibly incomplete", null, null));
+        }
         return items;
     }
 
@@ -115,8 +118,8 @@ public final class ResultsFile {
         return cells(
                 row.lot(),
                 row.title(),
-                sold ? row.buyer().label() : null,
-                sold ? new Amount(row.priceCents(), row.currency()) : null,
+                ResultWords.bidder(row),
+                ResultWords.price(row),
                 sold ? new Amount(row.premiumCents(), row.currency()) : null,
                 sold ? new Amount(row.totalCents(), row.currency()) : null,
                 row.seller(),

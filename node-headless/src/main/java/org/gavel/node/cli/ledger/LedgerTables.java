@@ -2,6 +2,8 @@ package org.gavel.node.cli.ledger;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.results.ResultWords;
@@ -39,9 +41,10 @@ final class LedgerTables {
                 List.of(
                         new Column<>("ITEM", row -> severalSales ? address(ledger, row) : row.lot()),
                         new Column<>("TITLE", ResultRow::title),
-                        new Column<>(
-                                "PRICE", row -> row.isSold() ? Amount.format(row.priceCents(), row.currency()) : ""),
-                        new Column<>("BIDDER", row -> row.isSold() ? row.buyer().label() : ""),
+                        new Column<>("PRICE", row -> Optional.ofNullable(ResultWords.price(row))
+                                .map(price -> Amount.format(price.cents(), price.currency()))
+                                .orElse("")),
+                        new Column<>("BIDDER", row -> Objects.requireNonNullElse(ResultWords.bidder(row), "")),
                         new Column<>("STATUS", ResultWords::status),
                         new Column<>(
                                 "AT THE HAMMER",

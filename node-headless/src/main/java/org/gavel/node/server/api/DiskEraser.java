@@ -4,6 +4,7 @@ import java.util.Set;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.protocol.link.Links;
@@ -52,7 +53,13 @@ public final class DiskEraser {
         ring.group().compact();
         watchers.forgetAllButElections();
         Set<Long> kept = auction == null ? Set.of(Links.RING_GROUP) : Set.of(Links.RING_GROUP, auction.number());
-        context.host().store().purge(kept, () -> completed = task.erasure());
+        PersistentState stored = new PersistentState(context.host().store());
+        // A log that was set aside after this erasure belongs to a later event, and waits for the next one.
+        boolean isNew = !stored.erasure().equals(task.erasure());
+        context.host().store().purge(kept, isNew, () -> {
+            stored.storeErasure(task.erasure());
+            completed = task.erasure();
+        });
     }
 
     private static boolean isBusy(RingGroup ring, AuctionGroup auction) {

@@ -16,10 +16,12 @@ final class LedgerPages {
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
     private final CurrentRing current;
+    private final RingHealth health;
     private final ClusterReporter reporter;
 
-    LedgerPages(CurrentRing current, ClusterReporter reporter) {
+    LedgerPages(CurrentRing current, RingHealth health, ClusterReporter reporter) {
         this.current = current;
+        this.health = health;
         this.reporter = reporter;
     }
 
@@ -46,7 +48,8 @@ final class LedgerPages {
                         .map(DirectoryEntry::auctionId)
                         .toList(),
                 state.auctionsForgotten(),
-                state.web().hasGuests()));
+                state.web().hasGuests(),
+                health.ledgerDoubt()));
     }
 
     /**

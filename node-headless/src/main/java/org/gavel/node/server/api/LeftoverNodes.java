@@ -36,13 +36,15 @@ public final class LeftoverNodes {
             return null;
         }
         NodeRef node = last.node();
-        return node + " at " + node.address() + " belongs to the other one, which has no quorum";
+        return node + " at " + node.address() + " belongs to the other one, which has no quorum"
+                + (last.boundTo() == 0 ? "" : " and holds an event of its own");
     }
 
     /** A node that has given up its ring names that ring until it has joined this one. */
     private static boolean isForeign(Message.Hello hello, RingView own) {
-        return !hello.view().isNone()
-                && hello.view().foundation() != own.id().foundation()
+        long foundation = hello.boundTo() == 0 ? hello.view().foundation() : hello.boundTo();
+        return foundation != 0
+                && foundation != own.id().foundation()
                 && own.member(hello.node().uid()).isEmpty();
     }
 }

@@ -54,25 +54,18 @@ public final class LookupHandler {
     private final Auctions auctions;
     private final RingHealth health;
     private final ReplicaReports replicas;
-    private final LeftoverNodes leftovers;
     /** The clients whose lookups this node did not answer, by request ID. */
     private final Map<Long, NodeRef> unanswered = BoundedCollections.map(MAX_UNANSWERED);
 
     private long nextForwardMs = Long.MIN_VALUE;
 
     LookupHandler(
-            NodeContext context,
-            CurrentRing current,
-            Auctions auctions,
-            RingHealth health,
-            ReplicaReports replicas,
-            LeftoverNodes leftovers) {
+            NodeContext context, CurrentRing current, Auctions auctions, RingHealth health, ReplicaReports replicas) {
         this.context = context;
         this.current = current;
         this.auctions = auctions;
         this.health = health;
         this.replicas = replicas;
-        this.leftovers = leftovers;
     }
 
     public void onLookup(NodeRef sender, Message.Lookup lookup) {
@@ -145,7 +138,7 @@ public final class LookupHandler {
                                 auction.state() == null ? null : auction.state().word(),
                                 auction.group(),
                                 atCurrentAddress(auction.auctioneer()),
-                                auction.notice() == null ? ringNotice(view) : auction.notice()));
+                                auction.notice() == null ? ringNotice() : auction.notice()));
     }
 
     /** Clients prefer a ring whose lookup reply names a manager, so a manager without a quorum is not named. */
@@ -154,9 +147,8 @@ public final class LookupHandler {
     }
 
     /** A manager with a quorum sends a notice only about another cluster of this name; clients show it as a warning. */
-    private String ringNotice(RingView view) {
-        String notice = health.notice();
-        return notice != null || view == null ? notice : leftovers.notice(view);
+    private String ringNotice() {
+        return health.isManagerWithQuorum() ? health.otherRingNotice() : health.notice();
     }
 
     /** Updates the address, because a client that has not heard from the server cannot know that it has moved. */

@@ -31,15 +31,15 @@ public record NodeApi(
             LinkLayer links,
             NodeControl control) {
         Watchers watchers = new Watchers(context.host(), links, control::onMonitored);
-        RingHealth health = new RingHealth(context, current);
-        ReplicaReports replicas = new ReplicaReports(context, current, auctions, health);
         LeftoverNodes leftovers = new LeftoverNodes(context);
+        RingHealth health = new RingHealth(context, current, leftovers);
+        ReplicaReports replicas = new ReplicaReports(context, current, auctions, health);
         LostMachines lostMachines = new LostMachines(context, current);
         ClusterReporter reporter = new ClusterReporter(context, current, health, replicas, lostMachines);
         DiskEraser eraser = new DiskEraser(context, current, auctions, watchers);
         return new NodeApi(
-                new LookupHandler(context, current, auctions, health, replicas, leftovers),
-                new RequestHandler(context, current, health, reporter, eraser),
+                new LookupHandler(context, current, auctions, health, replicas),
+                new RequestHandler(context, current, auctions, health, reporter, eraser),
                 new FaultHandler(context, control),
                 new OperatorAudit(context, current),
                 new StatusPublisher(context, current, auctions, health, watchers, detector, links),

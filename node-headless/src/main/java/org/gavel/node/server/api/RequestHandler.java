@@ -1,9 +1,12 @@
 package org.gavel.node.server.api;
 
 import java.util.Optional;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.StartArguments;
+import org.gavel.protocol.client.ReplicaState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
@@ -17,6 +20,7 @@ import org.gavel.protocol.wire.Message;
 public final class RequestHandler {
     private final NodeContext context;
     private final CurrentRing current;
+    private final Auctions auctions;
     private final RingHealth health;
     private final ClusterReporter reporter;
     private final LedgerPages ledgerPages;
@@ -26,13 +30,19 @@ public final class RequestHandler {
     private final DiskEraser eraser;
 
     RequestHandler(
-            NodeContext context, CurrentRing current, RingHealth health, ClusterReporter reporter, DiskEraser eraser) {
+            NodeContext context,
+            CurrentRing current,
+            Auctions auctions,
+            RingHealth health,
+            ClusterReporter reporter,
+            DiskEraser eraser) {
         this.eraser = eraser;
         this.context = context;
         this.current = current;
+        this.auctions = auctions;
         this.health = health;
         this.reporter = reporter;
-        ledgerPages = new LedgerPages(current, reporter);
+        ledgerPages = new LedgerPages(current, health, reporter);
         webPages = new WebPages(current);
         lists = new ListRequests(context, current, reporter);
         items = new ItemRequests(context, current);
@@ -102,8 +112,23 @@ public final class RequestHandler {
                 webPages.answer(request, answersForRing())
                         .ifPresent(page -> reply(client, request, ReplyCode.OK, page));
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
+            case REPLICA -> reply(client, request, ReplyCode.OK, replicaState(request));
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
+    }
+
+    private String replicaState(Message.Request request) {
+        ReplicaState.Question question = ReplicaState.Question.parse(request.argument());
+        AuctionGroup auction = auctions.current();
+        boolean knowsMore = auction != null
+                && auction.number() == question.group()
+                && auction.group().committedIndex() > question.knownIndex();
+        return (knowsMore
+                        ? new ReplicaState(
+                                auction.group().committedIndex(),
+                                auction.machine().state().snapshot().toJson())
+                        : ReplicaState.NONE)
+                .encode();
     }
 
     private void start(NodeRef client, Message.Request request) {

@@ -34,6 +34,8 @@ enum RequestKind {
     WEB("web"),
     /** Asks a node which erasure it has completed on its own disk. Every node answers it. */
     ERASED("erased"),
+    /** Asks a node for the committed state of its replica of an auction. Every node answers it. */
+    REPLICA("replica"),
     /** Stands for every kind that this version does not know. */
     UNKNOWN("");
 
@@ -56,11 +58,11 @@ enum RequestKind {
 
     /** Returns true if nodes other than the manager and the read-only responder answer the request too. */
     boolean isForEveryNode() {
-        return this == WEB || this == ERASED;
+        return this == WEB || this == ERASED || this == REPLICA;
     }
 
     /** Returns true if the request changes nothing, so that a node can answer it without a quorum. */
     boolean isQuery() {
-        return this == LIST || this == STATUS || this == AUCTIONS || this == LEDGER || this == WEB || this == ERASED;
+        return this == LIST || this == STATUS || this == AUCTIONS || this == LEDGER || isForEveryNode();
     }
 }

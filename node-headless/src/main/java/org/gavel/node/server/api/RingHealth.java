@@ -6,18 +6,26 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.MissingNodes;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.Message;
 
 /** Knows which members are reachable, which node answers clients, and what the ring needs to regain its quorum. */
 public final class RingHealth {
+    /** This covers three rounds of {@code Hello}. */
+    private static final long OUTDATED_MS = 3_500;
+
     private final NodeContext context;
     private final CurrentRing current;
+    private final LeftoverNodes leftovers;
     private final long startedMs;
+    /** Until then a node with a later view of this ring is known to run, and answers clients in this one's place. */
+    private long outdatedUntilMs = Long.MIN_VALUE;
     /** True once this process has known a manager. From then on, failure notices decide who is reachable. */
     private boolean managerSeen;
 
-    RingHealth(NodeContext context, CurrentRing current) {
+    RingHealth(NodeContext context, CurrentRing current, LeftoverNodes leftovers) {
         this.context = context;
         this.current = current;
+        this.leftovers = leftovers;
         startedMs = context.host().nowMs();
     }
 
@@ -42,10 +50,17 @@ public final class RingHealth {
                         .orElse(null);
     }
 
+    /** Notes a node with a later view. A restarted member keeps sending {@code Hello} until it has a manager. */
+    public void onHelloReply(Message.HelloReply reply) {
+        if (current.view() != null && reply.view().isNewerThan(current.view().id())) {
+            outdatedUntilMs = context.host().nowMs() + OUTDATED_MS;
+        }
+    }
+
     /** Returns true if this node is the one that answers clients. */
     public boolean answersForRing() {
         return context.isSelf(responder())
-                && (current.isManager() || current.leader() == null && hasListenedLongEnough());
+                && (current.isManager() || current.leader() == null && hasListenedLongEnough() && !isOutdated());
     }
 
     /**
@@ -66,6 +81,10 @@ public final class RingHealth {
     /** Returns the members of the view that are not reachable. */
     public List<NodeRef> missing(RingView view) {
         return view.nodes().stream().filter(node -> !isReachable(node)).toList();
+    }
+
+    private boolean isOutdated() {
+        return context.host().nowMs() < outdatedUntilMs;
     }
 
     private boolean hasListenedLongEnough() {
@@ -114,6 +133,30 @@ public final class RingHealth {
         List<NodeRef> durable =
                 missing.stream().filter(node -> node.process().isLasting()).toList();
         return needed > 0 && durable.size() >= needed ? MissingNodes.some(needed, durable) : null;
+    }
+
+    /** Describes another ring of this cluster's name that the manager has heard of, or returns null. */
+    String otherRingNotice() {
+        if (!isManagerWithQuorum() || current.view() == null) {
+            return null;
+        }
+        String split = current.manager().otherRings().splitNotice();
+        return split == null ? leftovers.notice(current.view()) : split;
+    }
+
+    /** Says why this node's replica of the ledger may be incomplete, or returns null if it is the real one. */
+    String ledgerDoubt() {
+        RingView view = current.view();
+        if (!current.ring().state().founded()) {
+            return "This cluster is new and has only " + view.size() + " of the "
+                    + context.settings().founders()
+                    + " nodes that it needs. If an event was held, switch its other machines on.";
+        }
+        return isManagerWithQuorum()
+                ? null
+                : "The cluster is read-only, with "
+                        + (view.size() - missing(view).size()) + " of " + view.size()
+                        + " nodes running, so what was entered last may be missing.";
     }
 
     boolean isManagerWithQuorum() {

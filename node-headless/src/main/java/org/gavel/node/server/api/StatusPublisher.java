@@ -3,6 +3,7 @@ package org.gavel.node.server.api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
@@ -125,7 +126,14 @@ public final class StatusPublisher {
     public NodeSummary summary() {
         RingView view = current.membership().phase() == Membership.Phase.MEMBER ? current.view() : null;
         if (view == null) {
-            return new NodeSummary(List.of(), List.of(), 0, "", Duty.IDLE, "");
+            return new NodeSummary(
+                    List.of(),
+                    List.of(),
+                    0,
+                    "",
+                    Duty.IDLE,
+                    "",
+                    current.membership().waitingNotice());
         }
         AuctionGroup auction = auctions.current();
         NodeRef manager = current.ring().leader();
@@ -140,7 +148,10 @@ public final class StatusPublisher {
                 Math.max(0, foundersMissing),
                 manager == null ? "" : manager.name(),
                 ownRole(auction),
-                auction == null ? "" : auction.auctionId());
+                auction == null ? "" : auction.auctionId(),
+                Optional.ofNullable(health.otherRingNotice())
+                        .map(other -> "two clusters have this name: " + other)
+                        .orElse(""));
     }
 
     private Duty ownRole(AuctionGroup auction) {

@@ -240,9 +240,19 @@ public final class Auctions {
         confirmed.remove(group.number());
         group.close();
         remembered.leaveAuction(group.logId());
-        context.host().store().drop(group.number(), () -> { }); // no group has its number again, so nothing else would ever take its place
+        if (group.group().lastIndex() == 0 || isResultKept(group)) {
+            context.host().store().drop(group.number(), () -> { }); // no group has its number again, so nothing else would ever take its place
+        } else {
+            context.host().store().setAside(group.number(), group.number(), () -> { });
+        }
         context.trace("auction", "left", group.number(), context.self().uid(), "is idle again: " + group.auctionId() + " " + why);
         listener.onChanged();
+    }
+
+    /** Returns true if this node's replica of the ring's log has all that remains of the auction. */
+    private boolean isResultKept(AuctionGroup group) {
+        RingState state = listener.ringState();
+        return state != null && state.auctionOfGroup(group.number()).filter(a -> a.stage() == AuctionStage.FINISHED && !a.lacksLots()).isPresent();
     }
 
     /**

@@ -12,9 +12,16 @@ import org.gavel.protocol.ring.Duty;
  * @param manager the manager's name, or empty if there is none
  * @param duty this node's role
  * @param auctionId the auction that this node serves, or empty
+ * @param notice why the node stays out of every ring, or which other ring uses this cluster's name; or empty
  */
 public record NodeSummary(
-        List<String> members, List<String> missing, int foundersMissing, String manager, Duty duty, String auctionId) {
+        List<String> members,
+        List<String> missing,
+        int foundersMissing,
+        String manager,
+        Duty duty,
+        String auctionId,
+        String notice) {
     private static final int MAX_NAMES = 5;
 
     public NodeSummary {

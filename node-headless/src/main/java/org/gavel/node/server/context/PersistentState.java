@@ -25,6 +25,8 @@ public final class PersistentState {
     private static final String AUCTION = "auction";
     private static final String DROPPED = "left";
     private static final String TIME = "time";
+    private static final String BOUND = "bound";
+    private static final String ERASURE = "erasure";
     /**
      * This many dropped replicas are remembered. A partitioned manager may repeat an old assignment, but none this old.
      */
@@ -87,6 +89,25 @@ public final class PersistentState {
                 .filter(text -> store.recover(Links.RING_GROUP).isPresent())
                 .map(text -> text.split(SEPARATOR))
                 .map(parts -> new Ring(number(parts[0]), number(parts[1])));
+    }
+
+    /** Records that this node has stored users' data of the ring with this cluster instance ID. */
+    public void bindTo(long foundation) {
+        store.storeFact(BOUND, hex(foundation), () -> {});
+    }
+
+    /** Returns the ring that {@link #bindTo} recorded, or 0. */
+    public long boundTo() {
+        return store.fact(BOUND).map(PersistentState::number).orElse(0L);
+    }
+
+    public void storeErasure(String erasure) {
+        store.storeFact(ERASURE, erasure, () -> {});
+    }
+
+    /** Returns the ID of the last erasure of names that was completed on this disk, or an empty string. */
+    public String erasure() {
+        return store.fact(ERASURE).orElse("");
     }
 
     public void enterAuction(long foundation, long number, long logId, Message.Assign terms) {

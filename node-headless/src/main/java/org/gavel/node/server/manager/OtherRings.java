@@ -85,13 +85,23 @@ public final class OtherRings {
                                         view.id().foundation(), other.view().foundation())
                                 < 0;
         if (other.sold() || smaller) {
-            dissolving = ring.group()
-                            .propose(
-                                    new RingCommand.Dissolve("the ring merges into the ring of " + other.inm())
-                                            .toBytes(),
-                                    0)
-                    >= 0;
+            dissolve("the ring merges into the ring of " + other.inm());
         }
+    }
+
+    /**
+     * Dissolves an empty ring if the sender stores users' data of another one. That ring may have no quorum, but it is
+     * the only one that clients should find.
+     */
+    public void onHello(Message.Hello hello) {
+        boolean foreignData = hello.boundTo() != 0 && hello.boundTo() != ring.foundation();
+        if (foreignData && !dissolving && ring.view() != null && !ring.state().sold()) {
+            dissolve("the ring is empty, and " + hello.node() + " stores an earlier event of this cluster");
+        }
+    }
+
+    private void dissolve(String reason) {
+        dissolving = ring.group().propose(new RingCommand.Dissolve(reason).toBytes(), 0) >= 0;
     }
 
     /**

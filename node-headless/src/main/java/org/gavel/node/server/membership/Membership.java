@@ -65,8 +65,14 @@ public final class Membership {
         /** All of that view, or empty. */
         List<NodeRef> members();
 
-        /** The foundation of the ring whose auction this node keeps a copy of, or 0. It may neither found a ring nor join another one then: bids would go with the copy. */
+        /** Returns the ring whose users' data this node stores, or 0. Such a node neither bootstraps a ring nor joins another one. */
         long boundTo();
+
+        /** Returns true if this node has a replica of an auction, which its group may still need. */
+        boolean keepsAuction();
+
+        /** Returns true if this node has left its ring, and would resume from that ring's log if it were restarted. */
+        boolean hasLeftLog();
 
         /** This node's copy is of a ring that has sold, and may be counted by a view that it has not heard of. */
         boolean mayCount();
@@ -89,10 +95,14 @@ public final class Membership {
     private NodeRef inm;
     /** While searching: members of a ring answer, though none names an INM. */
     private boolean ringHeard;
+    /** While searching: a node that stores users' data of a ring that cannot admit this one; or null. */
+    private NodeRef awaited;
     private ViewId lastView = ViewId.NONE;
     /** Of the ring that this node was a member of last; at most as many as a view has. */
     private List<NodeRef> former = List.of();
     private int formerAsked;
+    /** While searching: this node is bound to a ring, and no member of it has answered for a while. */
+    private boolean ownRingSilent;
     private boolean replaced;
     private boolean otherVersionHeard;
 
@@ -119,6 +129,21 @@ public final class Membership {
         return replaced;
     }
 
+    /** Says why this node stays out of every ring and what a person can do about it, or returns an empty string. */
+    public String waitingNotice() {
+        if (phase == Phase.SEARCHING && listener.boundTo() != 0 && ownRingSilent) {
+            return "this node's data folder belongs to an event whose other machines do not answer; switch them on. If they are gone for good, "
+                + (listener.hasLeftLog() ? "restart this node to read what it has" : "keep a copy of the folder and use another --cluster name");
+        }
+        return phase == Phase.SEARCHING && awaited != null ? awaited.name() + " at " + awaited.address() + " holds an earlier event of this cluster and has no quorum; "
+            + "'status' shows the machines to switch on or to 'forget'. For a new event, use another --cluster name" : "";
+    }
+
+    /** Returns the Hello with which this node makes itself known. */
+    public Message.Hello hello(ViewId view) {
+        return new Message.Hello(context.self(), view, listener.boundTo());
+    }
+
     public void start() {
         becomeSearching("started");
     }
@@ -128,6 +153,8 @@ public final class Membership {
     private void becomeSearching(String why) {
         phase = Phase.SEARCHING;
         ringHeard = false;
+        ownRingSilent = false;
+        awaited = null;
         inm = null;
         founding.reset();
         timers.cancelAll();
@@ -138,6 +165,7 @@ public final class Membership {
 
     private void becomeFounding() {
         phase = Phase.FOUNDING;
+        awaited = null;
         context.trace("discovery", "founding", Links.NODE_GROUP, Uid.NOBODY,
             "no ring responded; bootstraps a new one with " + founding.others() + (founding.others() == 1 ? " other node" : " other nodes"));
         founding.start();
@@ -207,9 +235,14 @@ public final class Membership {
         if (phase == Phase.MEMBER) {
             context.links().sendUnreliable(node, Links.NODE_GROUP,
                 new Message.HelloReply(context.self(), listener.view(), listener.inm()));
-        } else if (founding.add(node, phase == Phase.FOUNDING)) {
+        } else if (hello.boundTo() != 0) {
+            if (listener.boundTo() == 0) {
+                awaited = node;
+                waitForInm();
+            }
+        } else if (listener.boundTo() != 0 || founding.add(node, phase == Phase.FOUNDING)) {
             // Where broadcast is blocked it reached us as a seed: the sender must hear of us, too, or each of us founds a ring of its own.
-            context.links().sendUnreliable(node, Links.NODE_GROUP, new Message.Hello(context.self(), lastView));
+            context.links().sendUnreliable(node, Links.NODE_GROUP, hello(lastView));
         }
     }
 
@@ -222,9 +255,19 @@ public final class Membership {
 
     public void onHelloReply(Message.HelloReply reply) {
         long bound = listener.boundTo();
-        if (phase == Phase.MEMBER || reply.view().isNone() || bound != 0 && bound != reply.view().foundation()) {
+        if (reply.view().isNone()) {
             return;
         }
+        if (bound != 0 && bound != reply.view().foundation()) {
+            if (reply.inm() != null && !reply.inm().sameStart(reply.member())) { // That manager may not receive this node's broadcasts.
+                context.links().sendUnreliable(reply.inm(), Links.NODE_GROUP, hello(lastView));
+            }
+            return;
+        }
+        if (phase == Phase.MEMBER) {
+            return;
+        }
+        ownRingSilent = false;
         if (context.isSelf(reply.inm())) {
             sayWhoIsHere(reply.member(), reply.view().foundation());
             return;
@@ -278,7 +321,7 @@ public final class Membership {
 
     public void onRefused(NodeRef refuser, Message.Refused refused) {
         boolean isTwin = phase != Phase.MEMBER && refused.code().equals("uid-taken");
-        if (isTwin && listener.boundTo() != 0) {
+        if (isTwin && listener.keepsAuction()) {
             replaced = true; // the older start, which slept: its copy may be needed, so it ends only once it has been let go
             listener.onReplaced(refuser);
         } else if (isTwin) {
@@ -338,7 +381,7 @@ public final class Membership {
             hellos.stop();
             return;
         }
-        Message.Hello hello = new Message.Hello(context.self(), lastView);
+        Message.Hello hello = hello(lastView);
         context.links().broadcast(Links.NODE_GROUP, hello);
         for (int i = 0; i < Math.min(FORMER_ASKED, former.size()); i++) {
             context.links().sendUnreliable(former.get(formerAsked++ % former.size()), Links.NODE_GROUP, hello);
@@ -347,7 +390,8 @@ public final class Membership {
 
     private void foundOrTryAgain() {
         if (phase == Phase.SEARCHING && listener.boundTo() != 0) {
-            context.trace("discovery", "bound", Links.NODE_GROUP, Uid.NOBODY, "holds a replica of an auction and waits for that auction's ring");
+            context.trace("discovery", "bound", Links.NODE_GROUP, Uid.NOBODY, "stores users' data and waits for the ring that it belongs to");
+            ownRingSilent = true;
             timers.set(Timer.FOUND, SILENCE_MS);
         } else if (phase == Phase.SEARCHING) {
             becomeFounding();

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.GroupListener;
@@ -144,6 +145,11 @@ public final class RingGroup {
 
     public String pausedSentence() {
         return pausedSentence;
+    }
+
+    /** Returns true if a user has entered something, counting the entries that may be committed without this node knowing. */
+    public boolean mayHoldUsersData() {
+        return state.sold() || LongStream.rangeClosed(group.committedIndex() + 1, group.lastIndex()).mapToObj(group::entry).anyMatch(RingState::isUsersData);
     }
 
     public boolean isMember(PeerId peer) {

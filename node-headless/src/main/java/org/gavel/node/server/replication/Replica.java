@@ -72,7 +72,9 @@ final class Replica implements EntrySource {
             recover(recovered.get());
             return;
         }
-        if (recovered.isPresent()) {
+        if (recovered.isPresent() && recovered.get().snapshot() != null) {
+            host.store().setAside(group, recovered.get().logId(), () -> { });
+        } else if (recovered.isPresent()) {
             host.store().drop(group, () -> { });
         }
         if (base != null) {

@@ -307,6 +307,17 @@ public final class RingState implements StateMachine {
         return auctionsStarted > 0 || ledger.size() > 0 || items.isChanged() || web.hasLastingData();
     }
 
+    /** Returns true if applying the entry may make {@link #sold} true. */
+    public static boolean isUsersData(LogEntry entry) {
+        try {
+            RingCommand command = entry.kind() == LogEntry.Kind.COMMAND ? RingCommand.parse(entry.body()) : null;
+            return command instanceof RingCommand.Claim || command instanceof RingCommand.Enter || command instanceof RingCommand.Stock
+                || command instanceof RingCommand.Web web && !(web.change() instanceof WebChange.Announce || web.change() instanceof WebChange.Withdraw);
+        } catch (MalformedException e) {
+            return false; // The entry will be rejected.
+        }
+    }
+
     /** Returns the ID of the latest erasure of names, or an empty string if there was none. */
     public String erasure() {
         return erasure;

@@ -21,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.protocol.host.MemoryStore;
+import org.gavel.protocol.host.SetAsideLog;
 import org.gavel.protocol.host.Store;
 
 /**
@@ -45,15 +46,20 @@ public final class FileStore implements Store, AutoCloseable {
     public static final long FACTS = 0;
 
     public static final String FACTS_FILE = "node.log";
-    private static final Pattern NAME = Pattern.compile("(?:group-([0-9a-f]{1,16})|node)\\.log");
-    /** Matches the files that were set aside as damaged, and those of an interrupted rewrite. */
-    private static final Pattern LEFTOVER = Pattern.compile(NAME.pattern() + "\\.(?:damaged-[0-9]+|new)");
+    static final Pattern NAME = Pattern.compile("(?:group-([0-9a-f]{1,16})|node)\\.log");
+
+    /** Work on the files that follows a rewrite, on the writer thread. */
+    private interface FollowUp {
+        FollowUp NONE = () -> {};
+
+        void run() throws IOException;
+    }
 
     /** A queued write, which may wait {@code delayMs} for others. If {@code changes} is null, the file is deleted. */
     private record Write(
-            long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs, boolean purges) {
+            long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs, FollowUp followUp) {
         Write(long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs) {
-            this(group, whole, changes, onStored, delayMs, false);
+            this(group, whole, changes, onStored, delayMs, FollowUp.NONE);
         }
 
         Write(long group, boolean whole, List<Change> changes, Runnable onStored) {
@@ -189,7 +195,7 @@ public final class FileStore implements Store, AutoCloseable {
     /** Returns the number of the group that a store file belongs to, or 0 for the node's own file. */
     public static long groupOf(Path file) {
         Matcher name = NAME.matcher(file.getFileName().toString());
-        return name.matches() && name.group(1) != null ? Long.parseUnsignedLong(name.group(1), 16) : FACTS;
+        return name.lookingAt() && name.group(1) != null ? Long.parseUnsignedLong(name.group(1), 16) : FACTS;
     }
 
     private Path fileOf(long group) {
@@ -264,18 +270,16 @@ public final class FileStore implements Store, AutoCloseable {
                 return;
             }
         }
-        setAside(file, group, problem, onDamage);
+        setAsideDamaged(file, group, problem, onDamage);
     }
 
-    private void setAside(Path file, long group, String problem, Consumer<String> onDamage) throws IOException {
+    private void setAsideDamaged(Path file, long group, String problem, Consumer<String> onDamage) throws IOException {
         if (group == FACTS) {
             facts.clear();
         } else {
             memory.drop(group, () -> {});
         }
-        Path aside = file.resolveSibling(file.getFileName() + ".damaged-"
-                + Files.getLastModifiedTime(file).toMillis());
-        FileNames.rename(file, aside, disk);
+        Path aside = LeftoverFiles.setAsideDamaged(file, disk);
         onDamage.accept(problem + ": this node recovers its data from the other nodes; the file is kept as "
                 + aside.getFileName());
     }
@@ -373,9 +377,21 @@ public final class FileStore implements Store, AutoCloseable {
         writes.add(new Write(group, true, null, onStored));
     }
 
-    /** Rewrites every file that is kept, and deletes the others, including those that were set aside as damaged. */
     @Override
-    public void purge(Set<Long> keptGroups, Runnable onStored) {
+    public void setAside(long group, long lineage, Runnable onStored) {
+        memory.recover(group).ifPresent(log -> {
+            SetAsideLog id = SetAsideLog.of(group, lineage, log);
+            writes.add(new Write(group, true, whole(log), null, 0, () -> {
+                journals.remove(group).close();
+                LeftoverFiles.setAsideReplaced(fileOf(group), id, log.committedIndex(), disk);
+            }));
+        });
+        drop(group, onStored);
+    }
+
+    /** Rewrites every file that is kept, and deletes the others. */
+    @Override
+    public void purge(Set<Long> keptGroups, boolean withSetAside, Runnable onStored) {
         for (long group : mirror.groups()) {
             if (keptGroups.contains(group)) {
                 writes.add(new Write(group, true, whole(group), null));
@@ -384,7 +400,8 @@ public final class FileStore implements Store, AutoCloseable {
             }
         }
         addedBytes.clear();
-        writes.add(new Write(FACTS, true, whole(FACTS), onStored, 0, true));
+        writes.add(new Write(
+                FACTS, true, whole(FACTS), onStored, 0, () -> LeftoverFiles.delete(directory, withSetAside, disk)));
     }
 
     @Override
@@ -476,9 +493,7 @@ public final class FileStore implements Store, AutoCloseable {
             if (write.whole) {
                 added.remove(write.group); // The rewrite or deletion supersedes earlier appends.
                 replace(write);
-                if (write.purges) {
-                    deleteLeftovers();
-                }
+                write.followUp.run();
             } else {
                 added.computeIfAbsent(write.group, group -> new ArrayList<>()).addAll(write.changes);
             }
@@ -520,17 +535,6 @@ public final class FileStore implements Store, AutoCloseable {
         if (removed != null) {
             removed.delete();
         }
-    }
-
-    private void deleteLeftovers() throws IOException {
-        try (Stream<Path> all = Files.list(directory)) {
-            for (Path file : all.toList()) {
-                if (LEFTOVER.matcher(file.getFileName().toString()).matches()) {
-                    FileNames.delete(file);
-                }
-            }
-        }
-        FileNames.forceDirectory(directory, disk);
     }
 
     private Journal journal(long group) throws IOException {

@@ -2,6 +2,7 @@ package org.gavel.protocol.host.simulation;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
@@ -9,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.host.SetAsideLog;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.ProcessIdentity;
@@ -141,6 +143,11 @@ public final class SimulatedHost implements Host, Executor {
     /** Groups of which its disk has a log, in order. */
     public Set<Long> storedGroups() {
         return disk.groups();
+    }
+
+    /** Returns the logs on this host's disk that were set aside. */
+    public Map<SetAsideLog, Store.Recovered> setAsideLogs() {
+        return disk.setAside();
     }
 
     /** A client need not hear broadcasts. */

@@ -3,8 +3,10 @@ package org.gavel.protocol.host.simulation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.gavel.protocol.host.MemoryStore;
+import org.gavel.protocol.host.SetAsideLog;
 import org.gavel.protocol.host.Store;
 
 /**
@@ -25,6 +28,8 @@ final class SimulatedStore implements Store {
         private final MemoryStore.Disk whole = new MemoryStore.Disk();
         /** By group: what a write that its process did not live to see left behind the last whole entry. */
         private final Map<Long, byte[]> torn = new HashMap<>();
+
+        private final Map<SetAsideLog, Recovered> setAside = new LinkedHashMap<>();
 
         /** The file of that group was found damaged, and set aside. */
         void loseLog(long group) {
@@ -40,12 +45,17 @@ final class SimulatedStore implements Store {
         Set<Long> groups() {
             return whole.groups();
         }
+
+        Map<SetAsideLog, Recovered> setAside() {
+            return Collections.unmodifiableMap(setAside);
+        }
     }
 
     /** Promises, snapshots and facts are replaced whole or not at all; only entries can be torn. */
     private static final LongConsumer NOTHING_LEFT = lot -> { };
 
     private final Disk disk;
+    private final Consumer<Runnable> later;
     private final MemoryStore memory;
     /** What a crash makes of each write under way, oldest first. */
     private final Deque<LongConsumer> underWay = new ArrayDeque<>();
@@ -56,10 +66,11 @@ final class SimulatedStore implements Store {
      */
     SimulatedStore(Disk disk, Consumer<Runnable> later) {
         this.disk = disk;
-        this.memory = new MemoryStore(disk.whole, write -> later.accept(() -> {
+        this.later = write -> later.accept(() -> {
             underWay.poll();
             write.run();
-        }));
+        });
+        this.memory = new MemoryStore(disk.whole, this.later);
     }
 
     @Override
@@ -115,10 +126,27 @@ final class SimulatedStore implements Store {
     }
 
     @Override
-    public void purge(Set<Long> keptGroups, Runnable onStored) {
+    public void setAside(long group, long lineage, Runnable onStored) {
         underWay.add(NOTHING_LEFT);
-        memory.purge(keptGroups, () -> {
+        later.accept(() -> {
+            memory.recover(group).ifPresent(log -> {
+                SetAsideLog id = SetAsideLog.of(group, lineage, log);
+                disk.setAside.keySet().removeIf(older -> older.isContainedIn(id, log.committedIndex()));
+                disk.setAside.put(id, log);
+            });
+            disk.loseLog(group);
+            onStored.run();
+        });
+    }
+
+    @Override
+    public void purge(Set<Long> keptGroups, boolean withSetAside, Runnable onStored) {
+        underWay.add(NOTHING_LEFT);
+        memory.purge(keptGroups, withSetAside, () -> {
             disk.torn.clear();
+            if (withSetAside) {
+                disk.setAside.clear();
+            }
             onStored.run();
         });
     }

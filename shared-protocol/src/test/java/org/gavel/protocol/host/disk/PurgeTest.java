@@ -40,14 +40,43 @@ class PurgeTest {
         return text.getBytes(ISO_8859_1);
     }
 
+    private static void setAside(FileStore store, long lineage, long committedIndex, String... entries) {
+        store.storeEntries(1, 1, Stream.of(entries).map(PurgeTest::bytes).toList(), () -> {});
+        store.storeCommitted(1, committedIndex);
+        store.setAside(1, lineage, () -> {});
+    }
+
+    @Test
+    void shouldKeepEveryReplacedLogThatNoLaterOneContains() throws Exception {
+        try (FileStore store = open()) {
+            setAside(store, 0xA, 1, "Berger");
+            setAside(store, 0xB, 1, "Okafor");
+            setAside(store, 0xA, 2, "Berger", "Novak", "Moreau");
+            setAside(store, 0xA, 2, "Berger", "Novak");
+            store.storeEntries(1, 1, List.of(bytes("new log")), () -> {});
+            store.purge(Set.of(1L), false, () -> {});
+        }
+
+        assertThat(LeftoverFiles.setAside(folder))
+                .extracting(file -> file.getFileName().toString())
+                .containsExactly("group-1.log.replaced-a-2", "group-1.log.replaced-a-3", "group-1.log.replaced-b-1");
+        assertThat(everything()).contains("Berger", "Okafor", "Novak", "Moreau");
+        try (FileStore store = open()) {
+            assertThat(store.recover(1).orElseThrow().entries()).containsExactly(bytes("new log"));
+        }
+        assertThat(problems).isEmpty();
+    }
+
     @Test
     void shouldKeepOnlyTheCurrentStateOfTheGivenGroups() throws Exception {
-        String[] names = {"Berger", "Okafor", "Novak", "Lindqvist", "Moreau"};
+        String[] names = {"Berger", "Okafor", "Novak", "Lindqvist", "Moreau", "Tanaka"};
         try (FileStore store = open()) {
             store.storePromise(1, 3, 7, () -> {});
             store.storeEntries(1, 1, List.of(bytes("Berger"), bytes("later entry")), () -> {});
             store.storeSnapshot(1, 1, bytes("Guest A"), () -> {});
             store.storeEntries(2, 1, List.of(bytes("Okafor")), () -> {});
+            store.storeEntries(3, 1, List.of(bytes("Tanaka")), () -> {});
+            store.setAside(3, 9, () -> {});
             store.storeFact("auction", "Novak", () -> {});
             store.storeFact("auction", null, () -> {});
             store.storeFact("ring", "kept", () -> {});
@@ -59,7 +88,7 @@ class PurgeTest {
 
         try (FileStore store = open()) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            store.purge(Set.of(1L), () -> done.complete(null));
+            store.purge(Set.of(1L), true, () -> done.complete(null));
             done.get(30, TimeUnit.SECONDS);
             assertThat(everything()).doesNotContain(names).contains("not a file of the store");
         }

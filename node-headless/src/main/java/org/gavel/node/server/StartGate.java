@@ -1,0 +1,38 @@
+package org.gavel.node.server;
+
+import org.gavel.protocol.host.DatagramReceiver;
+import org.gavel.protocol.identity.Address;
+
+/**
+ * Drops the datagrams that arrive before a node has resumed from its data folder. Until then the node looks like a new
+ * one, and would replace its logs to join whichever ring it hears first.
+ */
+final class StartGate implements DatagramReceiver {
+    private final DatagramReceiver links;
+    private boolean open;
+
+    StartGate(DatagramReceiver links) {
+        this.links = links;
+    }
+
+    void open() {
+        open = true;
+    }
+
+    @Override
+    public void onDatagram(Address from, byte[] bytes, int length) {
+        if (open) {
+            links.onDatagram(from, bytes, length);
+        }
+    }
+
+    @Override
+    public void onCrashHint(Address peer) {
+        links.onCrashHint(peer);
+    }
+
+    @Override
+    public void onMoved() {
+        links.onMoved();
+    }
+}
