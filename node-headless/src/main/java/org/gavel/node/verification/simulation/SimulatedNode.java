@@ -22,14 +22,14 @@ public final class SimulatedNode implements NodeControl {
     private final long startedAtMs;
     private String refusal = "";
 
-    SimulatedNode(SimulatedHost host, NodeSettings settings, WorldSettings world, long nowMs, StoreExecutor database) {
+    SimulatedNode(SimulatedHost host, NodeSettings settings, WorldSettings world, long nowMs, StoreExecutor database, long startLagMs) {
         this.host = host;
         startedAtMs = nowMs;
         node = new ServerNode(settings, host, world.items(), this, database);
         inspection = new NodeInspection(node);
         remembers(true);
         host.start(node.receiver());
-        host.execute(node::start);
+        host.execute(startLagMs == 0 ? node::start : () -> host.schedule(startLagMs, node::start));
     }
 
     public String name() {

@@ -45,6 +45,7 @@ public final class World {
     private long operations;
     private long notes;
     private long clientTimeoutMs;
+    private long startLagMs;
 
     public World(long seed) {
         this(seed, WorldSettings.DEFAULTS);
@@ -117,7 +118,7 @@ public final class World {
         SimulatedNode node = new SimulatedNode(host, new NodeSettings(settings.cluster(), uid, PersistentState.incarnation(host.store(), host.wallClockMs()), name,
             settings.lasting() ? process : process.at(0), settings.heartbeatMs(),
             NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true), settings, nowMs(),
-            database.apply(host));
+            database.apply(host), startLagMs);
         byHost.put(host, node);
         onStart.forEach(listener -> listener.accept(node));
         if (place < 0) {
@@ -126,6 +127,11 @@ public final class World {
             nodes.set(place, node);
         }
         return node;
+    }
+
+    /** Makes the nodes that start from now on receive datagrams for this long before they read their disks, as a slow process does. */
+    public void startLagMs(long ms) {
+        startLagMs = ms;
     }
 
     /** A client on a machine of its own. */

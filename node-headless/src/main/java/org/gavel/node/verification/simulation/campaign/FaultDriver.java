@@ -26,17 +26,19 @@ final class FaultDriver {
     private final Coverage coverage;
     private final Killer killer;
     private final PowerCuts powerCuts;
+    private final Disasters disasters;
     private final MachineLosses machineLosses;
     private final NetworkDials dials;
     private final Customers customers;
     private final long quietFromMs;
 
-    FaultDriver(World world, RunSpec spec, Plan plan, Customers customers, Killer killer, PowerCuts powerCuts, Coverage coverage) {
+    FaultDriver(World world, RunSpec spec, Plan plan, Customers customers, Killer killer, PowerCuts powerCuts, Disasters disasters, Coverage coverage) {
         this.world = world;
         this.coverage = coverage;
         this.customers = customers;
         this.killer = killer;
         this.powerCuts = powerCuts;
+        this.disasters = disasters;
         this.machineLosses = new MachineLosses(world, spec, plan, killer.tolerance(), coverage);
         this.quietFromMs = spec.quietFromMs();
         this.dials = new NetworkDials(world, quietFromMs);
@@ -65,6 +67,7 @@ final class FaultDriver {
             case CLIENT_PAUSE, CLIENT_CRASH -> onClient(fault.kind(), dice);
             case POWER_CUT_OF_ALL, POWER_CUT_OF_SOME, POWER_CUT_ROLLING, POWER_CUT_IN_A_DECISION -> powerCuts.inject(fault.kind(), dice);
             case MACHINE_LOSS -> machineLosses.inject(dice);
+            case DISASTER -> disasters.inject(dice);
             default -> killer.inject(fault.kind(), dice);
         };
         if (done) {

@@ -40,7 +40,9 @@ enum FaultKind {
     POWER_CUT_ROLLING(3, "machines lose power one after the other"),
     POWER_CUT_IN_A_DECISION(5, "power cut within a decision"),
     /** It is never drawn by weight. Only the plans of runs with a set number of nodes per machine contain it. */
-    MACHINE_LOSS(0, "a whole machine goes silent");
+    MACHINE_LOSS(0, "a whole machine goes silent"),
+    /** It is never drawn by weight. Only the plans of runs with disasters contain it. */
+    DISASTER(0, "most machines are wiped or lost");
 
     private final int weight;
     private final String words;
@@ -52,6 +54,11 @@ enum FaultKind {
 
     String words() {
         return words;
+    }
+
+    /** Returns true if every long campaign meets this fault. */
+    boolean isDrawn() {
+        return weight > 0;
     }
 
     /** It starts a process that was not there before, and that may stay. */

@@ -107,7 +107,7 @@ final class Killer {
 
     /** True if its copies, and what it knows of its ring, may be lost. */
     boolean isTolerated(SimulatedNode victim) {
-        return tolerance.allowsEndOf(victim) && tolerance.allowsForgettingOf(victim, plan.machinesMax(), plan.founders());
+        return tolerance.isLifted() || tolerance.allowsEndOf(victim) && tolerance.allowsForgettingOf(victim, plan.machinesMax(), plan.founders());
     }
 
     private boolean crashNewcomer(SplittableRandom dice) {
@@ -144,7 +144,7 @@ final class Killer {
 
     /** A machine more, unless all that the cluster was told of have come. */
     private boolean mayJoin() {
-        if (joined >= plan.joining()) {
+        if (joined >= plan.joining() && !tolerance.isLifted()) {
             coverage.count("spared: a machine more than founders allow");
             return false;
         }

@@ -11,7 +11,7 @@ import org.gavel.protocol.monitor.TraceEvent;
 /** Counts which recovery paths nodes and clients really took, as their traces tell, and what the network did. */
 final class Paths {
     /** What a long campaign must have met, every one, and every kind of fault; a path that nobody took was not tested. */
-    static final List<String> REQUIRED = Stream.concat(Arrays.stream(FaultKind.values()).filter(kind -> kind != FaultKind.MACHINE_LOSS).map(Paths::of), Stream.of(
+    static final List<String> REQUIRED = Stream.concat(Arrays.stream(FaultKind.values()).filter(FaultKind::isDrawn).map(Paths::of), Stream.of(
         "crash of INM", "crash of active", "crash of follower", "crash of idle node", "crash of newcomer", "crash of a client",
         "restart with its disk", "restart without its disk",
         "restart without one of its logs", "restart without its facts", "met power cut within a decision", "auctions that went on after a power cut of all",

@@ -18,6 +18,8 @@ import java.util.SplittableRandom;
 record Plan(int nodes, Machines machines, boolean founding, int joining, int founders, List<PlannedFault> faults, int nodesPerMachine) {
     private static final long STREAM = 0x51AB_1E5E_ED00_0001L;
     private static final long FIRST_AT_MS = 8_000;
+    /** By then users have entered something that could be lost. */
+    private static final long DISASTERS_FROM_MS = 15_000;
     private static final long GAP_MIN_MS = 2_500;
     private static final long GAP_MAX_MS = 16_000;
 
@@ -28,7 +30,7 @@ record Plan(int nodes, Machines machines, boolean founding, int joining, int fou
         SplittableRandom dice = new SplittableRandom(spec.seed() ^ STREAM);
         Machines machines = Machines.values()[dice.nextInt(3)];
         // With a set number of nodes per machine, even seeds lose nothing but machines, and odd ones do so among other faults.
-        boolean onlyMachines = spec.nodesPerMachine() > 0 && spec.seed() % 2 == 0;
+        boolean onlyMachines = spec.nodesPerMachine() > 0 && spec.seed() % 2 == 0 && !spec.disasters();
         boolean founding = dice.nextInt(3) == 0 && !onlyMachines;
         long gapMs = GAP_MIN_MS + dice.nextLong(GAP_MAX_MS - GAP_MIN_MS);
         List<PlannedFault> faults = new ArrayList<>();
@@ -39,6 +41,9 @@ record Plan(int nodes, Machines machines, boolean founding, int joining, int fou
             FaultKind kind = FaultKind.drawn(dice);
             if (onlyMachines || spec.nodesPerMachine() > 0 && dice.nextInt(3) == 0) {
                 kind = FaultKind.MACHINE_LOSS;
+            }
+            if (spec.disasters() && atMs >= DISASTERS_FROM_MS && dice.nextInt(3) == 0) {
+                kind = FaultKind.DISASTER;
             }
             long seed = dice.nextLong();
             if (atMs >= spec.quietFromMs()) {

@@ -16,6 +16,7 @@ import org.gavel.node.verification.simulation.check.LedgerCheck;
 import org.gavel.node.verification.simulation.check.ResultsCheck;
 import org.gavel.node.verification.simulation.check.ResumeCheck;
 import org.gavel.node.verification.simulation.check.SpreadCheck;
+import org.gavel.node.verification.simulation.check.StoredDataCheck;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.host.simulation.Faults;
@@ -37,6 +38,7 @@ public final class Run {
     private final Coverage coverage = new Coverage();
     private final World world;
     private final Plan plan;
+    private final StoredDataCheck stored;
     private final Invariants invariants;
     private final Healing healing;
     private final RunHistory history;
@@ -45,12 +47,14 @@ public final class Run {
     private final LedgerCheck ledger;
     /** Null with the built-in catalogue. */
     private final DatabaseCheck database;
+    private boolean oneHistory = true;
 
     private Run(RunSpec spec, int recentEvents, Consumer<World> beforehand) {
         this.spec = spec;
         plan = Plan.of(spec);
-        world = new World(spec.seed(), WorldSettings.DEFAULTS.withItems(items()).withFounders(plan.founders()).withLasting(plan.isLasting(spec.seed()))
+        world = new World(spec.seed(), WorldSettings.DEFAULTS.withItems(items()).withFounders(plan.founders()).withLasting(spec.disasters() || plan.isLasting(spec.seed()))
             .withExtendWindowMs(spec.seed() % 3 == 0 ? 3_000 : 0).withRecentEvents(recentEvents));
+        stored = new StoredDataCheck(world, this::onSecondRing);
         invariants = new Invariants(world);
         world.traces(event -> Paths.count(coverage, event));
         history = new RunHistory(world);
@@ -59,6 +63,9 @@ public final class Run {
         Customers customers = new Customers(world, spec, coverage);
         invariants.onAuctionOver(customers::over);
         Tolerance tolerance = new Tolerance(world);
+        if (spec.disasters()) {
+            tolerance.lift();
+        }
         healing = new Healing(world, invariants, tolerance, customers);
         goesOn = new ResumeCheck(world);
         results = new ResultsCheck(world);
@@ -66,7 +73,22 @@ public final class Run {
         new CheckoutDesks(world, spec, ledger, coverage);
         Restarts comebacks = new Restarts(world, spec, tolerance, coverage);
         Killer killer = new Killer(world, plan, tolerance, comebacks, invariants, coverage);
-        new FaultDriver(world, spec, plan, customers, killer, new PowerCuts(world, spec, comebacks, killer, goesOn, coverage), coverage);
+        new FaultDriver(world, spec, plan, customers, killer, new PowerCuts(world, spec, comebacks, killer, goesOn, coverage),
+            new Disasters(world, spec, this::onSecondHistory, coverage), coverage);
+    }
+
+    /** Without disasters this must not happen, and the invariants will object. */
+    private void onSecondRing() {
+        if (spec.disasters()) {
+            coverage.count("met a second ring with data");
+            onSecondHistory();
+        }
+    }
+
+    private void onSecondHistory() {
+        oneHistory = false;
+        invariants.suspend();
+        ledger.suspend();
     }
 
     private DatabaseCheck connectDatabase() {
@@ -109,7 +131,9 @@ public final class Run {
         String sentence = null;
         try {
             playOut();
-            history.judge();
+            if (oneHistory) {
+                history.judge();
+            }
         } catch (Violation e) {
             invariant = e.invariant();
             sentence = e.getMessage();
@@ -148,7 +172,12 @@ public final class Run {
         world.at(firstFaultMs, () -> invariants.disturbed(true));
         world.run(spec.quietFromMs());
         world.faults(Faults.NONE);
-        heal();
+        if (spec.disasters()) {
+            world.run(RunSpec.HEALING_MS);
+            new Aftermath(world, stored, ledger, results, coverage).judge(oneHistory);
+        } else {
+            heal();
+        }
     }
 
     private Uid uid(int node) {

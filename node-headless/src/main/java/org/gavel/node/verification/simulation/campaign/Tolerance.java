@@ -24,8 +24,20 @@ final class Tolerance {
     /** Ended, and on their way back with their disks. */
     private final Set<SimulatedNode> awaited = new HashSet<>();
 
+    /** True if nothing is withheld, as in a run with disasters. */
+    private boolean lifted;
+
     Tolerance(World world) {
         this.world = world;
+    }
+
+    /** Allows every fault from now on. */
+    void lift() {
+        lifted = true;
+    }
+
+    boolean isLifted() {
+        return lifted;
     }
 
     /** This node is about to end, and will bring its copies back. */
@@ -57,7 +69,7 @@ final class Tolerance {
 
     /** A newcomer that has its ring's log: the INM may count its copy in the next moment, whatever has become of it; a ring of one would wait for it for ever. */
     boolean isOnItsWayIn(SimulatedNode node) {
-        return !node.inside().isMember() && node.inside().ringGroup() != null;
+        return !lifted && !node.inside().isMember() && node.inside().ringGroup() != null;
     }
 
     /**

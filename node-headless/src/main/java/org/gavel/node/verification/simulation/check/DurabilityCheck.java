@@ -3,7 +3,6 @@ package org.gavel.node.verification.simulation.check;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -60,24 +59,33 @@ final class DurabilityCheck implements OperationObserver {
         for (SimulatedNode incarnation : incarnations) {
             if (committed != null
                     && !holders.contains(incarnation.uid())
-                    && holds(incarnation.host().store().recover(group), committed.entry())) {
+                    && incarnation
+                            .host()
+                            .store()
+                            .recover(group)
+                            .filter(log -> holds(
+                                    log,
+                                    committed.entry().index(),
+                                    committed.entry().checksum()))
+                            .isPresent()) {
                 holders.add(incarnation.uid());
             }
         }
         return holders;
     }
 
-    private static boolean holds(Optional<Store.Recovered> stored, LogEntry entry) {
-        if (stored.isEmpty() || entry.index() < stored.get().firstIndex()) {
-            return stored.isPresent() && entry.index() <= stored.get().snapshotIndex();
+    /** Returns true if the stored log has this entry, or a snapshot that includes its index. */
+    static boolean holds(Store.Recovered stored, long index, long checksum) {
+        if (index < stored.firstIndex()) {
+            return index <= stored.snapshotIndex();
         }
-        int at = (int) (entry.index() - stored.get().firstIndex());
-        if (at >= stored.get().entries().size()) {
+        int at = (int) (index - stored.firstIndex());
+        if (at >= stored.entries().size()) {
             return false;
         }
-        byte[] bytes = stored.get().entries().get(at);
+        byte[] bytes = stored.entries().get(at);
         try {
-            return LogEntry.read(bytes, 0, bytes.length).checksum() == entry.checksum();
+            return LogEntry.read(bytes, 0, bytes.length).checksum() == checksum;
         } catch (MalformedException e) {
             return false; // The write was torn.
         }

@@ -64,6 +64,10 @@ public final class InvariantNames {
     public static final String KEY_ONCE = "one-answer-per-key";
     /** 13. A token always checks in the same guest, whose paddle nobody else has. */
     public static final String ONE_GUEST = "one-guest-per-token";
+    /** 14. A node deletes no committed entry that a user caused, and joins no ring that lacks those it has. */
+    public static final String NOTHING_DESTROYED = "nothing-destroyed";
+    /** 14. Whoever reads a ledger that lacks something is warned, as long as a node remains that can know. */
+    public static final String NO_FALSE_SUCCESS = "no-false-success";
     /** Nothing unexpected is thrown on a host's thread. */
     public static final String NO_EXCEPTION = "no-exception";
     /** One seed, run twice, is the same run. */

@@ -54,6 +54,7 @@ public final class Invariants {
     private final LotTimeCheck saleTime;
     private final List<Consumer<String>> onAuctionOver = new ArrayList<>();
     private Violation pending;
+    private boolean suspended;
 
     public Invariants(World world) {
         this.world = world;
@@ -75,6 +76,11 @@ public final class Invariants {
         world.observe(stored);
         world.observe(sales);
         saleTime = new LotTimeCheck(world);
+    }
+
+    /** Stops checking, because the world has two histories that these invariants cannot tell apart. */
+    public void suspend() {
+        suspended = true;
     }
 
     /** Told the id of each auction whose end was committed, in the step of the commit. */
@@ -151,11 +157,16 @@ public final class Invariants {
     }
 
     private void afterStep() {
-        throwPending();
+        if (!suspended) {
+            throwPending();
+        }
         limits.look();
     }
 
     private void look(SimulatedNode node) {
+        if (suspended) {
+            return;
+        }
         NodeInspection inside = node.inside();
         Watched known = watched.get(node);
         if (known == null) {

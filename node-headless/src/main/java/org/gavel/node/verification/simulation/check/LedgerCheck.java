@@ -35,6 +35,8 @@ public final class LedgerCheck implements OperationObserver {
     private final Map<String, SaleInfo> finished = new HashMap<>();
     private final List<LedgerEntry> known = new ArrayList<>();
 
+    private boolean suspended;
+
     public LedgerCheck(World world) {
         this.world = world;
         world.observe(this);
@@ -45,6 +47,20 @@ public final class LedgerCheck implements OperationObserver {
         if (sale.state().equals("finished")) {
             finished.putIfAbsent(sale.saleId(), sale);
         }
+    }
+
+    /** Stops comparing ledgers, because the world has two histories. */
+    public void suspend() {
+        suspended = true;
+    }
+
+    /** Returns the acknowledged entries that this ledger lacks. */
+    public List<String> missingFrom(Ledger ledger, long readAtMs) {
+        return acknowledgedAtMs.keySet().stream()
+                .filter(reason -> acknowledgedAtMs.get(reason) < readAtMs)
+                .filter(reason ->
+                        ledger.entries().stream().noneMatch(one -> one.reason().equals(reason)))
+                .toList();
     }
 
     /** Notes a change that is about to be sent, and returns the reason to send with it. */
@@ -65,6 +81,9 @@ public final class LedgerCheck implements OperationObserver {
 
     /** Checks a ledger that a client has received. */
     public void onLedger(Ledger ledger) {
+        if (suspended) {
+            return;
+        }
         for (int i = 0; i < ledger.entries().size(); i++) {
             LedgerEntry entry = ledger.entries().get(i);
             if (i == known.size()) {

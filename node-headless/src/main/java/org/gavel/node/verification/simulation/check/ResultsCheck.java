@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation.check;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.verification.simulation.OperationObserver;
@@ -8,6 +9,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.ledger.Ledger;
 
 /** Checks that every result that a client was told is known to the live ring members, whatever has happened since. */
 public final class ResultsCheck implements OperationObserver {
@@ -57,6 +59,15 @@ public final class ResultsCheck implements OperationObserver {
             });
         }
         return reported.size();
+    }
+
+    /** Returns the auctions whose end clients were told, and that this ledger does not show as finished. */
+    public List<String> missingFrom(Ledger ledger, long readAtMs) {
+        return reported.keySet().stream()
+                .filter(id -> readAtMs - reported.get(id).atMs() >= SETTLED_MS && !ledger.isExcluded(id))
+                .filter(id ->
+                        ledger.sales().stream().noneMatch(sale -> sale.saleId().equals(id) && sale.finished()))
+                .toList();
     }
 
     private static boolean isSame(String json, Outcome reported) {

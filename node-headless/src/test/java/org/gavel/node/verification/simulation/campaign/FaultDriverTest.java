@@ -33,7 +33,8 @@ class FaultDriverTest {
         Tolerance tolerance = new Tolerance(world);
         Restarts comebacks = new Restarts(world, spec, tolerance, coverage);
         Killer killer = new Killer(world, plan, tolerance, comebacks, invariants, coverage);
-        new FaultDriver(world, spec, plan, customers, killer, new PowerCuts(world, spec, comebacks, killer, new ResumeCheck(world), coverage), coverage);
+        new FaultDriver(world, spec, plan, customers, killer, new PowerCuts(world, spec, comebacks, killer, new ResumeCheck(world), coverage),
+            new Disasters(world, spec, () -> { }, coverage), coverage);
     }
 
     /** The first fault of a founding came before the first node. */
