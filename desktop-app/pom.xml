@@ -131,6 +131,9 @@
                     <exec executable="dpkg-query" outputproperty="libc.version" failifexecutionfails="false">
                       <arg line="-W -f $${source:Upstream-Version} libc6"/>
                     </exec>
+                    <exec executable="${project.basedir}/packaging/debian/picture-libraries" os="Linux" outputproperty="picture.libraries" logError="true" failonerror="true">
+                      <arg file="${java.home}"/>
+                    </exec>
                   </target>
                 </configuration>
               </execution>
