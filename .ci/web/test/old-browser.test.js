@@ -17,7 +17,7 @@ function messageWith(CSS) {
   return loading.textContent;
 }
 
-test("an old browser is told that it is too old", () => {
+test("the page says that an old browser is too old", () => {
   assert.match(messageWith({ supports: () => false }), /too old.*iOS 15/);
   assert.match(messageWith(undefined), /too old/);
 });
