@@ -31,9 +31,9 @@
 
     <gson.version>2.15.0</gson.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>3.30.6</jline.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.18</logback.version>
+    <jline.version>4.7.0</jline.version>
+    <slf4j.version>2.0.19</slf4j.version>
+    <logback.version>1.6.10</logback.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <postgresql.version>42.7.15</postgresql.version>
     <fastexcel.version>0.20.2</fastexcel.version>

@@ -1,7 +1,9 @@
 package org.gavel.node.cli.shell;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.ShellSyntax;
 import org.gavel.node.cli.options.ClientOptions;
@@ -19,6 +21,7 @@ import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
+import org.slf4j.LoggerFactory;
 
 /** The shell at a terminal: history, completion, and events printed above the prompt. */
 record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options, AuctionHouse house) {
@@ -26,7 +29,8 @@ record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options,
 
     /** @return always 0: at a prompt, a failed command is the person's to repeat */
     int run() throws IOException {
-        try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).encoding(StandardLines.charset()).build()) {
+        // Asking the terminal about grapheme clusters would swallow the lines that were typed or pasted ahead.
+        try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).graphemeCluster(false).encoding(StandardLines.charset()).build()) {
             Shell[] shell = new Shell[1];
             LineReader reader = LineReaderBuilder.builder().terminal(terminal).appName("gavel")
                     .variable(LineReader.HISTORY_FILE, historyFile())
@@ -47,8 +51,17 @@ record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options,
         return ExitCode.DONE;
     }
 
+    /** Returns the history, made private: it may hold maximum bids, and JLine warns if others can read it. */
     private Path historyFile() {
-        return IdentityFile.directory(context.environment(), System.getProperty("os.name"), SystemText.home()).resolve("history");
+        Path file = IdentityFile.directory(context.environment(), System.getProperty("os.name"), SystemText.home()).resolve("history");
+        try {
+            if (Files.isRegularFile(file)) {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            }
+        } catch (IOException | UnsupportedOperationException e) {
+            LoggerFactory.getLogger(Prompt.class).debug("the history keeps its permissions", e);
+        }
+        return file;
     }
 
     private static void loop(LineReader reader, Shell shell) {
