@@ -54,7 +54,7 @@ class SaleCommandsTest {
             $ bid evening-1/1 66 --as mika
             66.00 is the high bid in evening-1/1 (event 9)
             $ clerk evening-1 undo --as clara
-            lot 1 Lamp, 60.00 by Anna Berger (48): asking 65.00
+            took back the bid of 66.00 by mika (501); lot 1 Lamp, 60.00 by Anna Berger (48): asking 65.00
             $ clerk evening-1 once --as clara
             lot 1 Lamp, 60.00 by Anna Berger (48): asking 65.00, going once
             $ clerk evening-1 sold --as clara
@@ -183,7 +183,7 @@ class SaleCommandsTest {
             ! name the lot, as in: undo 12
             [2]
             $ clerk sale-1 undo 12a a slip --as clara
-            lot 12a Bicycle: asking 80.00
+            took back the bid of 90.00 by paddle 47; lot 12a Bicycle: asking 80.00
             $ clerk sale-1 desk --as mika
             sale-1 is running, 0 of 3 lots sold
             $ clerk sale-1 passed 1 --as mika
