@@ -283,8 +283,8 @@ public final class NodeProcess {
         if (failure instanceof StoreReplacedException) {
             output.onNotice("the data folder " + SystemText.name(dataFolder) + " was deleted, moved or replaced while "
                     + "this node was running (" + failure.getMessage() + "), so the node exits. If you moved it, move "
-                    + "it back and start the node again; otherwise remove what is left, and the restarted node catches "
-                    + "up from the other nodes");
+                    + "it back and start the node again; otherwise move what is left away, and the restarted node "
+                    + "catches up from the other nodes that still have their data");
         } else {
             output.onNotice("the data folder " + SystemText.name(dataFolder) + " cannot be written ("
                     + FileTrouble.reason(failure) + "), so the node exits; free some space or repair the disk, and "

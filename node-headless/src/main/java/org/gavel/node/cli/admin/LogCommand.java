@@ -17,6 +17,7 @@ import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.JournalReader;
+import org.gavel.protocol.host.disk.LeftoverFiles;
 import org.gavel.protocol.host.disk.NewerFormatException;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -67,7 +68,19 @@ public final class LogCommand {
                 throw unreadable(file, e);
             }
         }
+        mentionSetAside(path);
         return intact ? ExitCode.DONE : ExitCode.REFUSED;
+    }
+
+    private void mentionSetAside(Path folder) {
+        Path logs = folder.resolve(NodeDataDirectory.LOGS);
+        try {
+            for (Path file : Files.isDirectory(logs) ? LeftoverFiles.setAside(logs) : List.<Path>of()) {
+                context.lines().err(SystemText.name(file) + " was set aside; 'log print' on this file shows its entries");
+            }
+        } catch (IOException e) {
+            throw unreadable(logs, e);
+        }
     }
 
     /** Returns whether the file belongs to a lost node.log, whose promises the present one does not know. */

@@ -243,7 +243,7 @@ public final class NodeDataDirectory implements AutoCloseable {
     private String mayBeACopy(String reason) {
         return "the data folder " + SystemText.name(directory) + " may be a copy (" + reason + "). A node loses "
                 + "bids if it runs on outdated data, or on the same data as another node. If the other nodes still "
-                + "have their data, remove the folder, and this node catches up from them. If it was moved here "
+                + "have their data, move the folder away, and this node catches up from them. If it was moved here "
                 + "whole and no node uses the original, or if this backup is all that is left, add --moved once";
     }
 
