@@ -99,6 +99,20 @@ class LostDisksTest {
     }
 
     @Test
+    void shouldResumeItsReplicaAlthoughTheManagerIsHeardBeforeTheDiskIsRead() {
+        cluster.start(3).settle();
+        Running node = cluster.idle().get(0);
+        long logId = node.node.ring().logId();
+
+        cluster.inm().host.pause(1_900); // Its next announcement comes before it can evict the node.
+        node.host.powerOff();
+        Running restarted = cluster.startLagMs(2_500).restartWithDisk(node);
+        cluster.run(2_501);
+
+        assertThat(restarted.node.ring().logId()).isEqualTo(logId);
+    }
+
+    @Test
     void shouldDissolveAnEmptyRingForOneThatHasDataButNoQuorum() {
         beginSale(4);
         Ledger paid = finishSaleAndPay();
