@@ -28,6 +28,9 @@ public final class Trial {
             case "seal" -> EncryptionCampaign.run(seed);
             case "cluster" -> cluster(seed);
             case "sales" -> sales(seed);
+            case "guests" -> told(Run.of(new RunSpec(seed, SALES_MS, 9, 1, 2, null, 1, 0, false, true, false)));
+            case "catalogue" -> told(Run.of(new RunSpec(seed, DURATION_MS, 7, 1, 3, null, 0, 0, true, false, false)));
+            case "disasters" -> told(Run.of(new RunSpec(seed, DURATION_MS, 6, 1 - (int) (seed % 2), 2, null, (int) (seed % 2), 2, false, false, true)));
             default -> throw new IllegalArgumentException("there is no profile '" + profile + "'");
         };
     }

@@ -21,6 +21,7 @@ class SimulationSeedsTest {
     private static final long CATALOGUE_SEEDS = Math.max(5, SEEDS / 15);
     private static final long GUEST_SEEDS = Math.max(4, SEEDS / 15);
     private static final long MACHINE_SEEDS = Math.max(10, SEEDS / 5);
+    private static final long DISASTER_SEEDS = Math.max(10, SEEDS / 10);
     private static final long DURATION_MS = 60_000;
 
     @Test
@@ -59,6 +60,14 @@ class SimulationSeedsTest {
         Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2));
         assertThat(campaign.summary().coverage().of("bids answered without a machine")).isGreaterThan(MACHINE_SEEDS / 3);
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
+    }
+
+    @Test
+    void shouldDestroyNothingAndWarnWhenMostMachinesAreLost() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(1, DISASTER_SEEDS, 90_000, 6, 6, 1, 2, null, 2, true, 0, 0, 2, false, false, true));
+        for (String path : List.of("disaster wiped_start_first", "disaster wiped_apart", "disaster gone_for_good", "aftermath: a warning", "aftermath: a complete ledger")) {
+            assertThat(campaign.summary().coverage().of(path)).as(path).isPositive();
+        }
     }
 
     @Test
