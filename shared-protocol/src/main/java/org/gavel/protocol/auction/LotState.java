@@ -41,10 +41,6 @@ public record LotState(
         public Lead(Standing standing, CommandId bid, RunnerUp runnerUp) {
             this(standing, bid, runnerUp, 0);
         }
-
-        private Lead cappedAt(long cents) {
-            return new Lead(standing, bid, runnerUp, Math.min(maximumCents, cents));
-        }
     }
 
     /** Creates the state of a lot whose high bidder has no maximum. */
@@ -75,17 +71,9 @@ public record LotState(
         return new LotState(lot, phase, now, leading, 0, historyWithPresent(), second, effect.maximumCents());
     }
 
-    /**
-     * Returns the lot after a change of the high bidder's maximum that has placed no bid. The change can be undone,
-     * unless the bidder has lowered it: no undo may bind a bidder to an amount that the bidder has taken back.
-     */
-    LotState withChangedMaximum(long cents, boolean byClerk) {
-        List<Lead> leads = byClerk || cents > Math.max(maximumCents, standing.priceCents())
-                ? historyWithPresent()
-                : earlier.stream()
-                        .map(one -> one.standing().leader().equals(standing.leader()) ? one.cappedAt(cents) : one)
-                        .toList();
-        return new LotState(lot, phase, standing, leadingBid, calls, leads, runnerUp, cents);
+    /** Returns the lot after a clerk has changed the high bidder's maximum without placing a bid. It can be undone. */
+    LotState withClerksMaximum(long cents) {
+        return new LotState(lot, phase, standing, leadingBid, calls, historyWithPresent(), runnerUp, cents);
     }
 
     private List<Lead> historyWithPresent() {
@@ -115,8 +103,8 @@ public record LotState(
     }
 
     /**
-     * Undoes the last change of a maximum, or the last command that placed a bid together with the automatic reply to
-     * it. The previous high bidder is winning again, and the end time does not change.
+     * Undoes a clerk's last change of a maximum, or the last command that placed a bid together with the automatic
+     * reply to it. The previous high bidder is winning again, and the end time does not change.
      */
     LotState withoutLastBid() {
         Lead lead = earlier.get(0);

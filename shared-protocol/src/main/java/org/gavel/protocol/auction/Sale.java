@@ -558,8 +558,8 @@ final class Sale {
             bidders.put(bidder.withBid());
             CommandId leading = effect.isWonBy(bidder.uid()) ? id : lot.leadingBid();
             now = putCountingBids(lot, lot.withBid(effect, leading, endAfterBid(lot, timeMs)));
-        } else if (rules.includes(RuleSet.FORMAT_8)) {
-            now = lots.put(lot.withChangedMaximum(effect.maximumCents(), word.isClerks()));
+        } else if (rules.includes(RuleSet.FORMAT_8) && word.isClerks()) {
+            now = lots.put(lot.withClerksMaximum(effect.maximumCents()));
         } else {
             now = lots.put(lot.withMaximum(effect.maximumCents()));
         }

@@ -36,6 +36,19 @@ public record SaleSnapshot(
     /** A number can grow when it is put in lower case. */
     private static final int KEY_CHARS_MAX = SaleLot.NUMBER_CHARS_MAX * 4;
 
+    /** Creates the state of a sale under the rules of log format 7. */
+    public SaleSnapshot(
+            boolean begun,
+            long pausedAtMs,
+            String front,
+            long bids,
+            long soldCents,
+            List<Uid> clerks,
+            boolean deskClosed,
+            List<LotState> lots) {
+        this(begun, pausedAtMs, front, bids, soldCents, clerks, deskClosed, lots, RuleSet.FORMAT_7, List.of());
+    }
+
     /** Returns what is kept of a finished sale, to which no rules apply any more. */
     SaleSnapshot asRecord() {
         return new SaleSnapshot(

@@ -128,7 +128,8 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         }
         String text = "The reserve of lot " + lot.lot() + " has not been reached. Sell it to " + lot.who() + " for "
                 + Money.format(lot.priceCents()) + " anyway?";
-        return Optional.of(new ClerkQuestion(text, "Sell below the reserve", SaleWord.accept(lot.lot())));
+        return Optional.of(
+                new ClerkQuestion(text, "Sell below the reserve", SaleWord.accept(lot.lot(), lot.priceCents())));
     }
 
     /** The nodes refuse to end a sale with an open lot, so that case needs no question. */

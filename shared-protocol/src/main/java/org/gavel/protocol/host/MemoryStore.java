@@ -135,14 +135,8 @@ public final class MemoryStore implements Store {
         complete(onStored, () -> disk.groups.remove(group));
     }
 
-    /** Drops the log, because nobody could read it in a process's memory. */
     @Override
-    public void setAside(long group, long lineage, Runnable onStored) {
-        drop(group, onStored);
-    }
-
-    @Override
-    public void purge(Set<Long> keptGroups, boolean withSetAside, Runnable onStored) {
+    public void purge(Set<Long> keptGroups, Runnable onStored) {
         complete(onStored, () -> disk.groups.keySet().retainAll(keptGroups));
     }
 

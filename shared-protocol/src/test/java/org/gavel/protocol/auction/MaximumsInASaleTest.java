@@ -27,11 +27,9 @@ class MaximumsInASaleTest {
             0  | A max 10; B max 6; undo                      | A 5  | 10 | 1
             0  | A max 10; B max 30; C bid 99; undo           | B 11 | 30 | 3
             0  | A max 10; B max 30; C bid 99; undo; undo     | A 5  | 10 | 1
-            0  | A max 10; B max 30; B max 40; undo           | B 11 | 30 | 3
-            0  | A max 10; B max 30; B max 40; undo; undo     | A 5  | 10 | 1
-            0  | A max 30; A max 40; A max 20; undo           | A 5  | 20 | 1
+            0  | A max 10; B max 30; B max 40; undo           | A 5  | 10 | 1
             0  | A max 10; A max 20; B max 30; undo           | A 5  | 20 | 1
-            0  | A max 10; B bid 6; A max 15; undo            | A 7  | 10 | 3
+            0  | A max 10; B bid 6; A max 15; undo            | A 5  | 15 | 1
             0  | A max 10; B bid 6; A max 8; undo             | A 5  | 8  | 1
             0  | A max 10; A bid 12; undo                     | A 5  | 10 | 1
             0  | A max 10; A bid 7; A max 8; undo             | A 5  | 8  | 1
@@ -54,7 +52,7 @@ class MaximumsInASaleTest {
 
         room.play("A max 10; B max 8");
         assertThat(room.lot().runnerUp()).isEqualTo(new RunnerUp(uid("B"), 8_00));
-        room.play("C max 40; C bid 20");
+        room.play("C max 30; C max 40; C bid 20");
         assertThat(room.lot().runnerUp()).isEqualTo(new RunnerUp(uid("A"), 10_00));
         room.play("undo; undo");
         assertThat(room.lot().runnerUp()).isEqualTo(new RunnerUp(uid("B"), 8_00));

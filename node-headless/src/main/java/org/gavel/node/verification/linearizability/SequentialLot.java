@@ -108,16 +108,12 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         return accepted && bid.op() == Op.BUY_NOW ? after.withPhase(Phase.SOLD) : after;
     }
 
-    /** A change of a maximum can be undone, unless the bidder has lowered it. */
+    /** A change of a maximum that places no bid can be undone only if a clerk has entered it. */
     private LotPosition placed(LotPosition at, Lead lead, Operation bid) {
-        if (lead.bids() > at.now().bids() || !sale.rules().includes(RuleSet.FORMAT_8)) {
-            return at.withLead(lead, bid.client());
-        }
         boolean byClerk = bid.sale() != null && bid.sale().paddle() > 0;
-        return byClerk || bid.amountCents() > at.now().limitCents()
+        return byClerk && sale.rules().includes(RuleSet.FORMAT_8)
                 ? at.withLead(lead, bid.client(), true)
-                : at.withEveryLead(one -> one.cappedFor(bid.client(), bid.amountCents()))
-                        .withLead(lead, bid.client());
+                : at.withLead(lead, bid.client());
     }
 
     private ReferencePrices prices(LotPosition at) {

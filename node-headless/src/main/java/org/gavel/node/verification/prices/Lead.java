@@ -29,11 +29,6 @@ public record Lead(long priceCents, Uid bidder, long bids, long minimumCents, lo
         return new Lead(priceCents, bidder, bids, minimumCents, cents);
     }
 
-    /** Returns this state as an undo may bring it back after a bidder has lowered their own maximum. */
-    public Lead cappedFor(Uid lowerer, long cents) {
-        return bidder.equals(lowerer) && maximumCents > cents ? withMaximum(cents) : this;
-    }
-
     /** Returns the state after a guest was blocked. */
     public Lead withoutMaximumOf(Uid guest) {
         return bidder.equals(guest) ? withMaximum(0) : this;

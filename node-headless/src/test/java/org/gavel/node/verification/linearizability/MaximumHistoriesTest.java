@@ -207,9 +207,9 @@ class MaximumHistoriesTest {
     void shouldCheckUndoAndAcceptByTheRulesThatTheHistoryNames(boolean current) throws Exception {
         rules = current ? rules : "";
         open("silent", "'startPrice':5,'reserve':100");
-        accepted("ana", "maximum", 60, "ana", 5);
-        accepted("bo", "bid", 30, "ana", 31);
-        accepted("ana", "maximum", 90, "ana", 31);
+        accepted("clara", "maximum", "60,'paddle':21", "paddle 21", 5);
+        accepted("bo", "bid", 30, "paddle 21", 31);
+        accepted("clara", "maximum", "90,'paddle':21", "paddle 21", 31);
         call("clara", "undo", "");
         answer("clara", "accepted", ",'price':" + (current ? 31 : 5));
         call("clara", "accept", "");

@@ -205,8 +205,8 @@ class MaximumBidPropertyTest {
             if (!model.looksLike(before)) {
                 note("extended", nowMs + softCloseMs > endsAtMs);
                 endsAtMs = Math.max(endsAtMs, nowMs + softCloseMs);
+                undoable = Math.min(undoable + 1, UNDO_DEPTH);
             }
-            undoable = Math.min(undoable + (model.isLastUndoable() ? 1 : 0), UNDO_DEPTH);
             noteCases(before, offer);
             return answer;
         }

@@ -117,24 +117,19 @@ record OfferList(long startCents, long reserveCents, long buyNowCents, LongUnary
         return priceCents() == other.priceCents() && winner().equals(other.winner());
     }
 
-    /** Returns false if the last offer has only lowered or repeated the winner's maximum. */
-    boolean isLastUndoable() {
-        OfferList before = first(offers.size() - 1);
-        return !looksLike(before) || ceiling(winner()) > before.ceiling(winner());
-    }
-
-    /** Deletes the last offer that can be undone. The winner's later reductions of the maximum remain. */
+    /** Deletes the last offer that onlookers saw. Only the winner's changes to the maximum can follow it. */
     OfferList undone() {
-        int count = offers.size();
-        while (!first(count).isLastUndoable()) {
-            count--;
+        int kept = offers.size() - 1;
+        while (first(kept).looksLike(this)) {
+            kept--;
         }
-        List<Offer> kept = new ArrayList<>(offers.subList(0, count - 1));
-        for (Offer reduction : offers.subList(count, offers.size())) {
-            if (reduction.bidder.equals(of(kept).winner()) && reduction.cents < of(kept).ceiling(reduction.bidder)) {
-                kept.add(reduction);
-            }
+        OfferList before = first(kept);
+        Uid winner = winner();
+        if (!before.winner().equals(winner)) {
+            return before;
         }
-        return of(kept);
+        boolean own = offers.get(kept).bidder.equals(winner);
+        long ceiling = own ? Math.min(before.ceiling(winner), ceiling(winner)) : ceiling(winner);
+        return before.plus(new Offer(winner, BidKind.MAXIMUM, ceiling));
     }
 }

@@ -109,11 +109,10 @@ final class LotModel {
             return false;
         }
         boolean placed = move.lead().bids() > bids();
-        if (placed || byClerk || amountCents > lead().limitCents()) {
+        if (placed || byClerk) {
             advance(move.lead(), sender, SaleDigest.runnerUp(move.outbid().toString(), move.outbidCents()));
             calls = placed ? 0 : calls;
         } else {
-            changeStages(lead -> lead.cappedFor(sender, amountCents));
             replaceLead(move.lead());
         }
         return true;

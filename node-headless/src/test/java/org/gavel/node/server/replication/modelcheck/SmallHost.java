@@ -229,12 +229,7 @@ final class SmallHost implements Host, Links, Store {
     }
 
     @Override
-    public void setAside(long group, long lineage, Runnable onStored) {
-        drop(group, onStored);
-    }
-
-    @Override
-    public void purge(Set<Long> keptGroups, boolean withSetAside, Runnable onStored) {
+    public void purge(Set<Long> keptGroups, Runnable onStored) {
         throw new UnsupportedOperationException("the model checker does not erase names");
     }
 
