@@ -32,7 +32,14 @@ final class GuestRows {
      * @param name names the file and its sheet
      */
     GuestList list(String name, Reading reading) throws LotsFileException {
-        findings.rows().forEach(this::add);
+        List<Row> rows = findings.rows();
+        int last = rows.size() - 1;
+        while (last > 0 && columns.in(rows.get(last), Meaning.PADDLE).text().isBlank()) {
+            last--;
+        }
+        for (int i = 0; i < rows.size(); i++) {
+            add(rows.get(i), i >= last);
+        }
         findings.requireNoMistakes(name, reading);
         if (guests.isEmpty()) {
             throw new LotsFileException(name + " has no row with both a paddle and a name", reading);
@@ -40,10 +47,12 @@ final class GuestRows {
         return new GuestList(List.copyOf(guests.values()), findings.notes("paddle with a name"), reading);
     }
 
-    private void add(Row row) {
+    private void add(Row row, boolean isLast) {
         String paddle = findings.line(row, Meaning.PADDLE);
         String name = name(row);
-        if (paddle.isEmpty() || name.isEmpty() || Layout.isTotalLabel(name) || Layout.isTotalLabel(paddle)) {
+        // Above the last row, a word such as Suma beside a paddle is a guest's name.
+        boolean isTotal = Layout.isTotalLabel(paddle) || isLast && Layout.isTotalLabel(name);
+        if (paddle.isEmpty() || name.isEmpty() || isTotal) {
             findings.skip(row);
             return;
         }

@@ -212,6 +212,13 @@ class ColumnsTest {
                 .hasMessageContaining("row 3, Paddle: 1 is already Guest One's in row 2");
     }
 
+    @Test
+    void shouldKeepAGuestWhoseNameMeansTotal() throws IOException, LotsFileException {
+        assertThat(LotsFile.readGuests(file("Paddle,Name~11,Suma~12,Guest One~2,Total"), LotsFile.Hints.NONE)
+                        .guests())
+                .hasSize(2);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
