@@ -52,6 +52,7 @@ final class MessageDispatcher {
         // Discovery and membership
         on(Message.Hello.class, (from, hello) -> border.onHello(from.peer(), hello));
         on(Message.Hello.class, (from, hello) -> api.leftovers().onHello(hello, participant.view()));
+        on(Message.Hello.class, (from, hello) -> api.health().onHello(hello));
         on(Message.HelloReply.class, (from, reply) -> border.onHelloReply(reply));
         on(Message.HelloReply.class, (from, reply) -> api.health().onHelloReply(reply));
         on(Message.Announce.class, (from, announce) -> border.onAnnounce(from.peer(), announce));

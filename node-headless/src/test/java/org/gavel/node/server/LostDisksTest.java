@@ -203,6 +203,26 @@ class LostDisksTest {
         }
     }
 
+    @Test
+    void shouldAnswerIfTheNodeWithTheHighestIdHasMissedTheLastView() {
+        beginSale(5);
+        Ledger paid = finishSaleAndPay();
+        Running ahead = cluster.nodes.get(0);
+        Running behind = cluster.nodes.get(3);
+        behind.host.powerOff();
+        cluster.startNode(0x0500L << 48);
+        cluster.await("a later view", () -> ahead.node.ring().view().size() == 6, 1_000);
+        cluster.run(50);
+        assertThat(ahead.node.ring().view().contains(behind.uid())).isTrue();
+
+        cluster.alive().forEach(node -> node.host.powerOff());
+        cluster.restartWithDisk(ahead);
+        cluster.restartWithDisk(behind);
+        cluster.run(20_000);
+
+        assertThat(readAsNewClient().bills()).isEqualTo(paid.bills());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldShowWhatOneMachineHasOfARunningSale(boolean hasAuctioneer) {

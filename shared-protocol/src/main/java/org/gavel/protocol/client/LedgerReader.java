@@ -32,6 +32,8 @@ final class LedgerReader {
     private static final long LAG_PAUSE_MS = 250;
     /** How often that is tried. */
     private static final int LAG_ATTEMPTS = 40;
+    /** A node without a manager is asked this often before its warning counts, because an election takes less time. */
+    private static final int ELECTION_ATTEMPTS = 6;
 
     private static final Gson GSON = new Gson();
 
@@ -62,6 +64,8 @@ final class LedgerReader {
 
     private Copy copy = new Copy(List.of(), LedgerPage.Position.START);
     private Ledger last = Ledger.EMPTY;
+    /** Whether the last reading came with a doubt, so that waiting for a manager is unlikely to help. */
+    private boolean doubted;
 
     LedgerReader(
             Host host,
@@ -104,7 +108,9 @@ final class LedgerReader {
             if (page.more()) {
                 return readFrom(after, minEntries, attempts);
             }
-            if (after.entries().size() >= minEntries) {
+            boolean mayBeElecting = page.doubt() != null && !doubted && attempts > LAG_ATTEMPTS - ELECTION_ATTEMPTS;
+            if (after.entries().size() >= minEntries && !mayBeElecting) {
+                doubted = page.doubt() != null;
                 return assemble(page, after.entries());
             }
             if (attempts <= 1) {

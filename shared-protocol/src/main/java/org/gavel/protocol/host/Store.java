@@ -46,14 +46,15 @@ public interface Store {
      *
      * @param lineage see {@link SetAsideLog}
      */
-    void setAside(long group, long lineage, Runnable onStored);
+    default void setAside(long group, long lineage, Runnable onStored) {
+        drop(group, onStored);
+    }
 
-    /**
-     * Drops every group except these, and removes all bytes that were superseded, such as entries before a snapshot and former facts.
-     *
-     * @param withSetAside whether to delete the logs that were set aside, too
-     */
-    void purge(Set<Long> keptGroups, boolean withSetAside, Runnable onStored);
+    /** Deletes all logs that were set aside. That is durable once a later write is. */
+    default void deleteSetAside() { }
+
+    /** Drops every group except these, and removes all bytes that were superseded, such as entries before a snapshot and former facts. */
+    void purge(Set<Long> keptGroups, Runnable onStored);
 
     /** What a group's last start left, or empty. The last entry may be torn: its process ended within the write, and has acknowledged nothing of it. */
     Optional<Recovered> recover(long group);

@@ -76,7 +76,8 @@ public final class LogCommand {
         Path logs = folder.resolve(NodeDataDirectory.LOGS);
         try {
             for (Path file : Files.isDirectory(logs) ? LeftoverFiles.setAside(logs) : List.<Path>of()) {
-                context.lines().err(SystemText.name(file) + " was set aside; 'log print' on this file shows its entries");
+                context.lines()
+                        .err(SystemText.name(file) + " was set aside; 'log print' on this file shows its entries");
             }
         } catch (IOException e) {
             throw unreadable(logs, e);

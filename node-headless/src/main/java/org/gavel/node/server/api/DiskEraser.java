@@ -55,8 +55,10 @@ public final class DiskEraser {
         Set<Long> kept = auction == null ? Set.of(Links.RING_GROUP) : Set.of(Links.RING_GROUP, auction.number());
         PersistentState stored = new PersistentState(context.host().store());
         // A log that was set aside after this erasure belongs to a later event, and waits for the next one.
-        boolean isNew = !stored.erasure().equals(task.erasure());
-        context.host().store().purge(kept, isNew, () -> {
+        if (!stored.hasErased(task.erasure())) {
+            context.host().store().deleteSetAside();
+        }
+        context.host().store().purge(kept, () -> {
             stored.storeErasure(task.erasure());
             completed = task.erasure();
         });

@@ -2,9 +2,12 @@ package org.gavel.node.server.api;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.MissingNodes;
+import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
 
@@ -17,8 +20,8 @@ public final class RingHealth {
     private final CurrentRing current;
     private final LeftoverNodes leftovers;
     private final long startedMs;
-    /** Until then a node with a later view of this ring is known to run, and answers clients in this one's place. */
-    private long outdatedUntilMs = Long.MIN_VALUE;
+    /** When each node, this one included, was last seen to have an earlier view than another. */
+    private final Map<Uid, Long> outdatedAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
     /** True once this process has known a manager. From then on, failure notices decide who is reachable. */
     private boolean managerSeen;
 
@@ -31,7 +34,8 @@ public final class RingHealth {
 
     /**
      * Returns the node that answers clients, or null while this node has no view. That is the manager or, without one,
-     * a read-only responder: the reachable member with the highest node ID (protocol.md section 8).
+     * a read-only responder: the reachable member with the latest view and then the highest node ID (protocol.md
+     * section 8).
      */
     NodeRef responder() {
         RingView view = current.view();
@@ -45,7 +49,7 @@ public final class RingHealth {
         return manager != null
                 ? manager
                 : view.nodes().stream()
-                        .filter(this::isReachable)
+                        .filter(node -> isReachable(node) && !isOutdated(node))
                         .max(Comparator.comparing(NodeRef::uid))
                         .orElse(null);
     }
@@ -53,14 +57,23 @@ public final class RingHealth {
     /** Notes a node with a later view. A restarted member keeps sending {@code Hello} until it has a manager. */
     public void onHelloReply(Message.HelloReply reply) {
         if (current.view() != null && reply.view().isNewerThan(current.view().id())) {
-            outdatedUntilMs = context.host().nowMs() + OUTDATED_MS;
+            outdatedAtMs.put(context.self().uid(), context.host().nowMs());
+        }
+    }
+
+    /** Notes a node with an earlier view, which will learn that from this node's reply and leave clients to others. */
+    public void onHello(Message.Hello hello) {
+        if (current.view() != null
+                && current.view().id().isNewerThan(hello.view())
+                && !hello.node().uid().equals(context.self().uid())) {
+            outdatedAtMs.put(hello.node().uid(), context.host().nowMs());
         }
     }
 
     /** Returns true if this node is the one that answers clients. */
     public boolean answersForRing() {
         return context.isSelf(responder())
-                && (current.isManager() || current.leader() == null && hasListenedLongEnough() && !isOutdated());
+                && (current.isManager() || current.leader() == null && hasListenedLongEnough());
     }
 
     /**
@@ -83,8 +96,9 @@ public final class RingHealth {
         return view.nodes().stream().filter(node -> !isReachable(node)).toList();
     }
 
-    private boolean isOutdated() {
-        return context.host().nowMs() < outdatedUntilMs;
+    private boolean isOutdated(NodeRef node) {
+        Long atMs = outdatedAtMs.get(node.uid());
+        return atMs != null && context.host().nowMs() - atMs < OUTDATED_MS;
     }
 
     private boolean hasListenedLongEnough() {

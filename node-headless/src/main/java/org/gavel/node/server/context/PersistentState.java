@@ -26,11 +26,12 @@ public final class PersistentState {
     private static final String DROPPED = "left";
     private static final String TIME = "time";
     private static final String BOUND = "bound";
-    private static final String ERASURE = "erasure";
+    private static final String ERASURES = "erasures";
     /**
-     * This many dropped replicas are remembered. A partitioned manager may repeat an old assignment, but none this old.
+     * This many dropped replicas, and erasures, are remembered. A partitioned manager may repeat an old assignment, but
+     * none this old.
      */
-    private static final int MAX_DROPPED = 32;
+    private static final int MAX_LISTED = 32;
 
     private static final String SEPARATOR = " ";
 
@@ -102,12 +103,12 @@ public final class PersistentState {
     }
 
     public void storeErasure(String erasure) {
-        store.storeFact(ERASURE, erasure, () -> {});
+        addToList(ERASURES, erasure);
     }
 
-    /** Returns the ID of the last erasure of names that was completed on this disk, or an empty string. */
-    public String erasure() {
-        return store.fact(ERASURE).orElse("");
+    /** Returns true if this erasure of names has been completed on this disk. */
+    public boolean hasErased(String erasure) {
+        return list(ERASURES).contains(erasure);
     }
 
     public void enterAuction(long foundation, long number, long logId, Message.Assign terms) {
@@ -119,23 +120,27 @@ public final class PersistentState {
      * Records that the replica is dropped or lost, so that no later process creates another one with the same log ID.
      */
     public void leaveAuction(long logId) {
-        List<String> dropped = new ArrayList<>(droppedLogIds());
-        if (!dropped.contains(hex(logId))) {
-            dropped.add(hex(logId));
-            store.storeFact(
-                    DROPPED,
-                    String.join(SEPARATOR, dropped.subList(Math.max(0, dropped.size() - MAX_DROPPED), dropped.size())),
-                    () -> {});
-        }
+        addToList(DROPPED, hex(logId));
         store.storeFact(AUCTION, null, () -> {});
     }
 
     public boolean hasLeft(long logId) {
-        return droppedLogIds().contains(hex(logId));
+        return list(DROPPED).contains(hex(logId));
     }
 
-    private List<String> droppedLogIds() {
-        return store.fact(DROPPED).map(text -> List.of(text.split(SEPARATOR))).orElse(List.of());
+    private void addToList(String key, String value) {
+        List<String> all = new ArrayList<>(list(key));
+        if (!all.contains(value)) {
+            all.add(value);
+            store.storeFact(
+                    key,
+                    String.join(SEPARATOR, all.subList(Math.max(0, all.size() - MAX_LISTED), all.size())),
+                    () -> {});
+        }
+    }
+
+    private List<String> list(String key) {
+        return store.fact(key).map(text -> List.of(text.split(SEPARATOR))).orElse(List.of());
     }
 
     /** Returns the stored auction, even if its log has been lost. */

@@ -101,6 +101,7 @@ public final class Membership {
     /** Of the ring that this node was a member of last; at most as many as a view has. */
     private List<NodeRef> former = List.of();
     private int formerAsked;
+    private long nextDirectHelloMs = Long.MIN_VALUE;
     /** While searching: this node is bound to a ring, and no member of it has answered for a while. */
     private boolean ownRingSilent;
     private boolean replaced;
@@ -132,11 +133,12 @@ public final class Membership {
     /** Says why this node stays out of every ring and what a person can do about it, or returns an empty string. */
     public String waitingNotice() {
         if (phase == Phase.SEARCHING && listener.boundTo() != 0 && ownRingSilent) {
-            return "this node's data folder belongs to an event whose other machines do not answer; switch them on. If they are gone for good, "
-                + (listener.hasLeftLog() ? "restart this node to read what it has" : "keep a copy of the folder and use another --cluster name");
+            String ifGone = !context.self().process().isLasting() ? "stop this node, which discards what it has in memory"
+                : listener.hasLeftLog() ? "restart this node to read what it has" : "keep its data folder, and use another --cluster name";
+            return "this node has data of an event whose other nodes do not answer; start them. If they are gone for good, " + ifGone;
         }
-        return phase == Phase.SEARCHING && awaited != null ? awaited.name() + " at " + awaited.address() + " holds an earlier event of this cluster and has no quorum; "
-            + "'status' shows the machines to switch on or to 'forget'. For a new event, use another --cluster name" : "";
+        return phase == Phase.SEARCHING && awaited != null ? awaited.name() + " at " + awaited.address() + " holds an earlier event of this cluster, and its terminal "
+            + "says what it is waiting for. For a new event, stop that node or use another --cluster name" : "";
     }
 
     /** Returns the Hello with which this node makes itself known. */
@@ -259,7 +261,9 @@ public final class Membership {
             return;
         }
         if (bound != 0 && bound != reply.view().foundation()) {
-            if (reply.inm() != null && !reply.inm().sameStart(reply.member())) { // That manager may not receive this node's broadcasts.
+            // That manager may not receive this node's broadcasts. The pause ends an exchange between two nodes that name each other.
+            if (reply.inm() != null && !reply.inm().sameStart(reply.member()) && context.host().nowMs() >= nextDirectHelloMs) {
+                nextDirectHelloMs = context.host().nowMs() + JOIN_PERIOD_MS;
                 context.links().sendUnreliable(reply.inm(), Links.NODE_GROUP, hello(lastView));
             }
             return;

@@ -389,9 +389,14 @@ public final class FileStore implements Store, AutoCloseable {
         drop(group, onStored);
     }
 
+    @Override
+    public void deleteSetAside() {
+        writes.add(new Write(FACTS, true, whole(FACTS), null, 0, () -> LeftoverFiles.deleteSetAside(directory, disk)));
+    }
+
     /** Rewrites every file that is kept, and deletes the others. */
     @Override
-    public void purge(Set<Long> keptGroups, boolean withSetAside, Runnable onStored) {
+    public void purge(Set<Long> keptGroups, Runnable onStored) {
         for (long group : mirror.groups()) {
             if (keptGroups.contains(group)) {
                 writes.add(new Write(group, true, whole(group), null));
@@ -401,7 +406,7 @@ public final class FileStore implements Store, AutoCloseable {
         }
         addedBytes.clear();
         writes.add(new Write(
-                FACTS, true, whole(FACTS), onStored, 0, () -> LeftoverFiles.delete(directory, withSetAside, disk)));
+                FACTS, true, whole(FACTS), onStored, 0, () -> LeftoverFiles.deleteInterrupted(directory, disk)));
     }
 
     @Override

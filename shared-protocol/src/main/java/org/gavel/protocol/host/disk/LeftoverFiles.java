@@ -53,10 +53,16 @@ public final class LeftoverFiles {
                 FileStore.groupOf(replaced), Long.parseUnsignedLong(name.group(2), 16), Long.parseLong(name.group(3)));
     }
 
-    static void delete(Path directory, boolean withSetAside, Fsync disk) throws IOException {
-        for (Path file : withSetAside
-                ? find(directory, INTERRUPTED_REWRITE, REPLACED, DAMAGED)
-                : find(directory, INTERRUPTED_REWRITE)) {
+    static void deleteSetAside(Path directory, Fsync disk) throws IOException {
+        delete(directory, setAside(directory), disk);
+    }
+
+    static void deleteInterrupted(Path directory, Fsync disk) throws IOException {
+        delete(directory, find(directory, INTERRUPTED_REWRITE), disk);
+    }
+
+    private static void delete(Path directory, List<Path> files, Fsync disk) throws IOException {
+        for (Path file : files) {
             FileNames.delete(file);
         }
         FileNames.forceDirectory(directory, disk);

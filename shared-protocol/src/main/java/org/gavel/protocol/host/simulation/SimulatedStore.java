@@ -140,13 +140,16 @@ final class SimulatedStore implements Store {
     }
 
     @Override
-    public void purge(Set<Long> keptGroups, boolean withSetAside, Runnable onStored) {
+    public void deleteSetAside() {
         underWay.add(NOTHING_LEFT);
-        memory.purge(keptGroups, withSetAside, () -> {
+        later.accept(disk.setAside::clear);
+    }
+
+    @Override
+    public void purge(Set<Long> keptGroups, Runnable onStored) {
+        underWay.add(NOTHING_LEFT);
+        memory.purge(keptGroups, () -> {
             disk.torn.clear();
-            if (withSetAside) {
-                disk.setAside.clear();
-            }
             onStored.run();
         });
     }

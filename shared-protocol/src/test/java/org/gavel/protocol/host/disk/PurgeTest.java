@@ -54,7 +54,7 @@ class PurgeTest {
             setAside(store, 0xA, 2, "Berger", "Novak", "Moreau");
             setAside(store, 0xA, 2, "Berger", "Novak");
             store.storeEntries(1, 1, List.of(bytes("new log")), () -> {});
-            store.purge(Set.of(1L), false, () -> {});
+            store.purge(Set.of(1L), () -> {});
         }
 
         assertThat(LeftoverFiles.setAside(folder))
@@ -88,7 +88,8 @@ class PurgeTest {
 
         try (FileStore store = open()) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            store.purge(Set.of(1L), true, () -> done.complete(null));
+            store.deleteSetAside();
+            store.purge(Set.of(1L), () -> done.complete(null));
             done.get(30, TimeUnit.SECONDS);
             assertThat(everything()).doesNotContain(names).contains("not a file of the store");
         }
