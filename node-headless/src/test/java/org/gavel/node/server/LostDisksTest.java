@@ -123,6 +123,11 @@ class LostDisksTest {
         assertThat(cluster.nodes.subList(0, 2))
                 .noneMatch(Running::isMember)
                 .allSatisfy(node -> assertThat(node.node.summary().notice()).contains("holds an earlier event"));
+        String notice = cluster.nodes.get(0).node.summary().notice();
+        assertThat(cluster.net.runUntil(
+                        () -> !cluster.nodes.get(0).node.summary().notice().equals(notice), 10_000))
+                .as("the notice changes")
+                .isFalse();
         Ledger readOnly = readAsNewClient();
         assertThat(readOnly.bills()).isEqualTo(paid.bills());
         assertThat(readOnly.gaps()).singleElement().asString().contains("2 of 4");

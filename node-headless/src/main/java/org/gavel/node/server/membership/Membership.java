@@ -97,6 +97,7 @@ public final class Membership {
     private boolean ringHeard;
     /** While searching: a node that stores users' data of a ring that cannot admit this one; or null. */
     private NodeRef awaited;
+    private long awaitedHeardMs;
     private ViewId lastView = ViewId.NONE;
     /** Of the ring that this node was a member of last; at most as many as a view has. */
     private List<NodeRef> former = List.of();
@@ -239,12 +240,20 @@ public final class Membership {
                 new Message.HelloReply(context.self(), listener.view(), listener.inm()));
         } else if (hello.boundTo() != 0) {
             if (listener.boundTo() == 0) {
-                awaited = node;
+                noteAwaited(node);
                 waitForInm();
             }
         } else if (listener.boundTo() != 0 || founding.add(node, phase == Phase.FOUNDING)) {
             // Where broadcast is blocked it reached us as a seed: the sender must hear of us, too, or each of us founds a ring of its own.
             context.links().sendUnreliable(node, Links.NODE_GROUP, hello(lastView));
+        }
+    }
+
+    /** Keeps naming the same node for as long as it is heard, so that the notice does not change with every Hello. */
+    private void noteAwaited(NodeRef node) {
+        if (awaited == null || awaited.sameStart(node) || context.host().nowMs() - awaitedHeardMs > SILENCE_MS) {
+            awaited = node;
+            awaitedHeardMs = context.host().nowMs();
         }
     }
 
