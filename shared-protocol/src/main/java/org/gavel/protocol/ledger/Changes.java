@@ -225,17 +225,31 @@ public final class Changes {
 
     /** Settles one bill. */
     public Change pay(Bill bill, PaymentMethod method) {
-        return settle(
-                bill.guest(),
-                method,
-                ledger.bills(bill.guest()).stream()
-                        .filter(one -> Amount.currencyKey(one.currency()).equals(Amount.currencyKey(bill.currency())))
-                        .toList());
+        return settle(bill.guest(), method, bills(bill.guest(), bill.currency()));
     }
 
-    /** Records a part payment. The currency may be null, as for {@link #charge}. */
+    /**
+     * Settles a part of a bill: records a refund if one is due in that currency, and a payment otherwise. The currency
+     * may be null, as for {@link #charge}.
+     */
     public Change pay(Guest guest, PaymentMethod method, long cents, String currency) {
-        return payment(guest, method, List.of(new Amount(cents, currency(guest, currency))));
+        String chosen = currency(guest, currency);
+        long refundCents = -Amount.sum(bills(guest, chosen), Bill::balanceCents);
+        Amount amount = new Amount(refundCents > 0 ? -Math.abs(cents) : cents, chosen);
+        Change payment = payment(guest, method, List.of(amount));
+        if (refundCents > 0 && Math.abs(cents) > refundCents) {
+            throw new LedgerException(
+                    Kind.INVALID,
+                    guest.label() + " is due a refund of only " + Amount.format(refundCents, chosen)
+                            + "; refund that much or less, or add a charge first if the guest wants to pay more");
+        }
+        return payment;
+    }
+
+    private List<Bill> bills(Guest guest, String currency) {
+        return ledger.bills(guest).stream()
+                .filter(one -> Amount.currencyKey(one.currency()).equals(Amount.currencyKey(currency)))
+                .toList();
     }
 
     private Change settle(Guest guest, PaymentMethod method, List<Bill> bills) {
@@ -243,12 +257,6 @@ public final class Changes {
                 .filter(one -> one.balanceCents() != 0)
                 .map(one -> new Amount(one.balanceCents(), one.currency()))
                 .toList();
-        if (!ledger.gaps().isEmpty() && due.stream().anyMatch(one -> one.cents() < 0)) {
-            throw new LedgerException(
-                    Kind.INVALID,
-                    guest.label() + " may have paid for lots that are missing from the "
-                            + "bill, so give no refund yet. " + ledger.gaps().get(0));
-        }
         if (due.isEmpty()) {
             boolean paid = bills.stream().anyMatch(one -> !one.payments().isEmpty());
             throw new LedgerException(
@@ -259,6 +267,12 @@ public final class Changes {
     }
 
     private Change payment(Guest guest, PaymentMethod method, List<Amount> amounts) {
+        if (!ledger.gaps().isEmpty() && amounts.stream().anyMatch(one -> one.cents() < 0)) {
+            throw new LedgerException(
+                    Kind.INVALID,
+                    guest.label() + " may have paid for lots that are missing from the "
+                            + "bill, so give no refund yet. " + ledger.gaps().get(0));
+        }
         Bidder reference = ledger.guest(guest.reference()).orElse(guest).reference();
         return checked(
                 new Change.Payment(reference, method, amounts, ledger.entries().size()));

@@ -175,6 +175,7 @@ class LedgerTest {
                 .withSinglePremium(100);
         assertThat(partial.warnings()).containsExactly("live cannot be reached.");
         assertRefused(() -> partial.changes().pay(partial.guest("13"), CASH), Kind.INVALID);
+        assertRefused(() -> partial.changes().pay(partial.guest("13"), CASH, 1_00, null), Kind.INVALID);
     }
 
     @Test

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.gavel.node.text.AtomicFile;
@@ -16,19 +19,25 @@ public final class ExportFile {
     /** Gavel's mark is within this many bytes of the start of a page, a CSV file or a workbook's properties. */
     private static final int HEAD_BYTES = 2_048;
 
+    private static final Pattern DESCRIPTOR = Pattern.compile("/dev/std(out|err)|/(dev|proc/[^/]+)/fd/\\d+");
+
     private ExportFile() {}
 
-    /** A kind of export, with the file name endings that fit it. */
+    /** A kind of export. Any name will do that does not promise another format. */
     public enum Kind {
-        SPREADSHEET(".xlsx or .csv", ".xlsx", ".csv"),
-        PAGE(".html, which a browser can print or save as PDF", ".html", ".htm");
+        SPREADSHEET(".xlsx or .csv", ".html", ".htm"),
+        PAGE(".html, which a browser can print or save as PDF", ".xlsx", ".xls", ".csv");
+
+        private static final List<String> NEVER_WRITTEN =
+                List.of(".pdf", ".ods", ".odt", ".doc", ".docx", ".numbers", ".pages", ".png", ".jpg", ".jpeg");
 
         private final String advice;
-        private final List<String> endings;
+        private final List<String> misleading;
 
-        Kind(String advice, String... endings) {
+        Kind(String advice, String... misleading) {
             this.advice = advice;
-            this.endings = List.of(endings);
+            this.misleading =
+                    List.of(misleading);
         }
 
         /** Throws if the name promises another format, or names a folder or a file in a missing folder. */
@@ -36,7 +45,7 @@ public final class ExportFile {
             if (Files.isDirectory(file)) {
                 throw new IOException("it is a folder");
             }
-            if (endings.stream().noneMatch(ending -> endsWith(file, ending))) {
+            if (Stream.concat(misleading.stream(), NEVER_WRITTEN.stream()).anyMatch(ending -> endsWith(file, ending))) {
                 throw new IOException("the name must end in " + advice);
             }
             if (!Files.isDirectory(file.toAbsolutePath().getParent())) {
@@ -48,7 +57,31 @@ public final class ExportFile {
     /** Saves a page. A failure leaves an earlier file as it was. */
     public static void writePage(Path file, String html) throws IOException {
         Kind.PAGE.check(file);
-        AtomicFile.writeDocument(file, html.getBytes(StandardCharsets.UTF_8));
+        write(file, html.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static void write(Path file, byte[] content) throws IOException {
+        if (isStream(file)) {
+            Files.write(file, content);
+        } else {
+            AtomicFile.writeDocument(file, content);
+        }
+    }
+
+    /** Returns true for a device, a pipe or an open descriptor such as /dev/stdout, which cannot be replaced. */
+    private static boolean isStream(Path file) {
+        return DESCRIPTOR.matcher(file.toAbsolutePath().normalize().toString()).matches()
+                || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
+    }
+
+    /** Copies a file to an unused name beside it, and returns the copy. */
+    public static Path backUp(Path file) throws IOException {
+        for (int number = 1; ; number++) {
+            Path copy = file.resolveSibling(file.getFileName() + "." + number + ".bak");
+            if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
+                return Files.copy(file, copy);
+            }
+        }
     }
 
     /**
@@ -56,7 +89,7 @@ public final class ExportFile {
      * A workbook that a spreadsheet program has saved again counts as the user's.
      */
     public static boolean isForeign(Path file) {
-        if (!Files.exists(file)) {
+        if (!Files.exists(file) || isStream(file)) {
             return false;
         }
         try {

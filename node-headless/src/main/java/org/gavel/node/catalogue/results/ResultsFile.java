@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.RegionalCsv;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
@@ -48,15 +47,15 @@ public final class ResultsFile {
 
     private ResultsFile() {}
 
-    /** Writes the results of the whole event. The name must end in .xlsx or .csv. */
+    /** Writes the results of the whole event. A name that does not end in .xlsx gets CSV. */
     public static void write(Path file, Ledger ledger, Locale region) throws IOException {
         write(file, Report.ofEvent(ledger), region);
     }
 
-    /** Writes a report. The name must end in .xlsx or .csv. A failure leaves an earlier file as it was. */
+    /** Writes a report as a workbook or as CSV. A failure leaves an earlier file as it was. */
     public static void write(Path file, Report report, Locale region) throws IOException {
         ExportFile.Kind.SPREADSHEET.check(file);
-        AtomicFile.writeDocument(file, ExportFile.endsWith(file, ".xlsx") ? workbook(report) : csv(report, region));
+        ExportFile.write(file, ExportFile.endsWith(file, ".xlsx") ? workbook(report) : csv(report, region));
     }
 
     static boolean isStartOfCsv(String head) {

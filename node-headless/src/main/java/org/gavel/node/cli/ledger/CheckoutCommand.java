@@ -48,7 +48,7 @@ public final class CheckoutCommand extends EntryCommand {
             paramLabel = "AMOUNT",
             converter = AmountConverter.class,
             preprocessor = AmountConverter.class,
-            description = "with --paid: the amount, if the guest pays only a part")
+            description = "with --paid: the amount, if only a part is paid or refunded")
     Long amountCents;
 
     @Option(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -16,6 +17,8 @@ import org.gavel.node.cli.sale.Transcript;
 import org.gavel.node.verification.simulation.World;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the ledger's commands against simulated nodes. Paddle 47 has bought lot 1, and paddle 48 came second. */
@@ -219,13 +222,12 @@ class LedgerCommandsTest {
     void shouldAskBeforeReplacingAFileThatGavelDidNotWrite() throws IOException {
         String list = Files.readString(folder.resolve("lots.csv"));
 
-        assertThat(run("results --bills @bills.html --save @lots.csv")).isEqualTo(2);
-        assertThat(program.err).singleElement().asString().contains("Gavel did not write it", "--yes");
         assertThat(run("results --bills @bills.pdf")).isEqualTo(2);
         assertThat(run("results --save @results.ods")).isEqualTo(2);
         program.interactive = true;
         program.input = "no\n";
-        assertThat(run("results --save @lots.csv")).isEqualTo(4);
+        assertThat(run("results --bills @bills.html --save @lots.csv")).isEqualTo(4);
+        assertThat(program.err.toString()).contains("Gavel did not write it");
         assertThat(folder.toFile().list()).containsExactly("lots.csv");
         assertThat(folder.resolve("lots.csv")).hasContent(list);
 
@@ -233,5 +235,63 @@ class LedgerCommandsTest {
         succeed("results --save @lots.csv --yes");
         succeed("results --save @lots.csv");
         assertThat(folder.resolve("lots.csv")).content().contains("paddle 47");
+    }
+
+    @Test
+    void shouldRefundAPartOfWhatWasOverpaid() {
+        succeed("checkout 47 --paid cash");
+        succeed("correct evening-1/1 --void");
+        succeed("charge 47 16 Dinner");
+        assertBill("checkout 47 --paid cash --amount 20", 1_600, -3_000, true);
+
+        assertThat(run("checkout 47 --paid cash --amount 31")).isEqualTo(4);
+        assertThat(program.err.toString()).contains("refund of only 30.00 EUR");
+
+        succeed("charge 47 500 Tea --currency JPY");
+        assertThat(run("checkout 47 --paid cash --amount 10")).isEqualTo(4);
+        succeed("checkout 47 --paid cash --amount 200 --currency JPY");
+        assertThat(json("checkout 47 --paid cash --amount 30 --currency EUR"))
+                .extracting(bill -> bill.get("dueCents").getAsLong())
+                .containsExactly(0L, 30_000L);
+    }
+
+    @Test
+    void shouldSaveUnderAnyNameThatPromisesNoOtherFormat() {
+        succeed("results --save @r.txt --bills @bills");
+        succeed("results --save @r.txt --bills @bills");
+
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("lots.csv", "r.txt", "bills");
+        assertThat(folder.resolve("r.txt")).content().contains("Lamp", "paddle 47");
+        assertThat(folder.resolve("bills")).content().contains("<html", "Lamp");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldWriteIntoAPipeInsteadOfReplacingIt() throws Exception {
+        Path pipe = folder.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        Process reader = new ProcessBuilder("cat", pipe.toString()).start();
+        try {
+            program.interactive = true;
+            succeed("results --save @pipe");
+
+            assertThat(Files.isRegularFile(pipe)).isFalse();
+            assertThat(reader.getInputStream()).asString(StandardCharsets.UTF_8).contains("Lamp", "paddle 47");
+        } finally {
+            reader.destroy();
+        }
+    }
+
+    @Test
+    void shouldKeepACopyOfAForeignFileThatAScriptReplaces() throws IOException {
+        for (String text : List.of("first", "second")) {
+            Files.writeString(folder.resolve("r.csv"), text);
+            succeed("results --save @r.csv");
+        }
+
+        assertThat(program.err.toString()).contains("Gavel did not write", "r.csv.2.bak");
+        assertThat(folder.resolve("r.csv")).content().contains("paddle 47");
+        assertThat(folder.resolve("r.csv.1.bak")).hasContent("first");
+        assertThat(folder.resolve("r.csv.2.bak")).hasContent("second");
     }
 }
