@@ -142,6 +142,7 @@ public final class Changes {
         List<Change.NewName> batch = new ArrayList<>();
         names.forEach((paddle, name) -> {
             if (!isListed(paddle, name)) {
+                requireNoOtherClient(paddle, name);
                 List<Change.NewName> more = newNames(paddle, name);
                 if (batch.size() + more.size() > EntryJson.NAMES_MAX) {
                     changes.add(checked(new Change.Naming(batch)));
@@ -154,6 +155,20 @@ public final class Changes {
             changes.add(checked(new Change.Naming(batch)));
         }
         return List.copyOf(changes);
+    }
+
+    /** A guest with a phone or a program was allotted the paddle, so a list that names it means somebody else. */
+    private void requireNoOtherClient(int paddle, String name) {
+        for (Guest holder : ledger.guests(paddle)) {
+            if (holder.reference().isClient() && !Names.isSame(name, holder.name())) {
+                throw new LedgerException(
+                        Kind.INVALID,
+                        "the list gives paddle " + paddle + " to " + name + ", but " + holder.label()
+                                + " already bids with it from a phone or a computer, so nothing was imported; give "
+                                + name + " another paddle, or rename paddle " + paddle
+                                + " first if they are one person");
+            }
+        }
     }
 
     private boolean isListed(int paddle, String name) {

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.replication.StateMachine;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -117,7 +118,7 @@ public final class RingState implements StateMachine {
             case "said" -> write((RingCommand.Said) command);
             case "enter" -> once(((RingCommand.Enter) command).requestId(), command, () -> enter((RingCommand.Enter) command));
             case "desk" -> once(((RingCommand.Desk) command).requestId(), command, () -> outcome(command, checkoutDesk.apply((RingCommand.Desk) command)));
-            case "paddle" -> outcome(command, paddles.allot(((RingCommand.Paddle) command).bidder()));
+            case "paddle" -> allot((RingCommand.Paddle) command);
             case "erase" -> once(((RingCommand.Erase) command).requestId(), command, () -> erase((RingCommand.Erase) command));
             case "web" -> changeWeb((RingCommand.Web) command);
             case "dissolve" -> dissolve();
@@ -196,9 +197,21 @@ public final class RingState implements StateMachine {
         return outcome(command, refusal);
     }
 
+    private RingOutcome allot(RingCommand.Paddle command) {
+        return outcome(command, paddlesFor(command.reserveListed()).allot(command.bidder()));
+    }
+
+    private EventPaddles paddlesFor(boolean reserveListed) {
+        if (reserveListed) {
+            paddles.reserve(ledger.givenNames().keySet());
+        }
+        return paddles;
+    }
+
     /** Check-ins keep no answer, because a few hundred of them would displace the answers that other clients still wait for. */
     private RingOutcome changeWeb(RingCommand.Web command) {
-        Supplier<RingOutcome> rule = () -> outcome(command, dissolved ? Optional.of(MERGING) : web.apply(command.change(), paddles, view));
+        Supplier<RingOutcome> rule = () -> outcome(command, dissolved ? Optional.of(MERGING)
+                : web.apply(command.change(), paddlesFor(command.reserveListed()), view));
         return command.change().isIdempotent() ? rule.get() : once(command.requestId(), command, rule);
     }
 
@@ -469,7 +482,8 @@ public final class RingState implements StateMachine {
         return Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved, "auctionsStarted", auctionsStarted, "items", items.toJson(),
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
-            "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson(), "web", web.toJson());
+            "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson(), "web", web.toJson(),
+            "reservedPaddles", paddles.reservedToJson());
     }
 
     @Override
@@ -484,7 +498,7 @@ public final class RingState implements StateMachine {
         List<OperatorLog.Command> restoredWords = in.list("operators", OperatorLog.KEPT_MAX, OperatorLog.Command::fromJson);
         LedgerEntries restoredLedger = LedgerEntries.fromJson(in.objects("ledger", EntryRules.ENTRIES_MAX));
         CheckoutDesk restoredDesk = CheckoutDesk.fromJson(in.objects("desks", CheckoutDesk.MAX_CLERKS));
-        EventPaddles restoredPaddles = EventPaddles.of(in.uids("paddles", EventPaddles.LAST));
+        EventPaddles restoredPaddles = EventPaddles.of(in.uids("paddles", EventPaddles.LAST), in.uids("reservedPaddles", SaleWord.PADDLE_MAX));
         ExternalItems restoredExternal = ExternalItems.fromSnapshot(in);
         WebState restoredWeb = WebState.fromJson(in.object("web", "the web directory"), restoredLedger.givenNames());
         boolean restoredFounded = in.flagOr("founded", false);

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.gavel.node.catalogue.results.ScanPoster;
 import org.gavel.node.cli.Terminal;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.web.NewTokens;
+import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebGuest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -213,5 +215,40 @@ class PhoneCommandsTest {
         assertThat(terminal.run(4, "guests --block 999")).contains("no guest has checked in with paddle 999");
         terminal.run(2, "guests --block 47 --unblock 48");
         terminal.run(2, "guests --block 0");
+    }
+
+    @Test
+    void shouldKeepThePaddlesOfTheGuestListFromPhones() throws IOException {
+        serve();
+        Files.writeString(folder.resolve("guests.csv"), "Name,Paddle\nBo Lind,501\nCy Roth,503\nDi Voss,600\n");
+        terminal.run("guests --import @guests.csv --as clara");
+
+        assertThat(Stream.of("a", "b").map(name -> checkIn(name).paddle())).containsExactly(502, 504);
+
+        terminal.run("cards --paddles @paddles.html --as clara");
+        assertThat(codesIn("paddles.html").stream().flatMap(link -> paddleOf(link).stream()))
+                .contains(501, 503, 600);
+        terminal.run("bid eve-1/1 40 --as mika");
+        assertThat(terminal.run("guests")).containsPattern("505 +mika");
+        terminal.run("clerk eve-1 #1 501 45 --as clara");
+        terminal.run("clerk eve-1 close 1 --as clara");
+        terminal.world.run(3_000);
+        assertThat(terminal.run("checkout 501")).contains("Bo Lind (501)", "Lamp", "45.00");
+    }
+
+    @Test
+    void shouldNotRenameAPhonesGuestByImportingAList() throws IOException {
+        checkIn("Eve");
+        Files.writeString(folder.resolve("guests.csv"), "Name,Paddle\nCy Roth,7\nBo Lind,501\n");
+        assertThat(terminal.run(4, "guests --import @guests.csv --as clara")).contains("501", "Eve", "Bo Lind");
+        assertThat(terminal.run("guests")).contains("Eve").doesNotContain("Bo Lind", "Cy Roth");
+
+        Files.writeString(folder.resolve("guests.csv"), "Name,Paddle\nEve,501\n");
+        terminal.run("guests --import @guests.csv --as clara");
+    }
+
+    private WebGuest checkIn(String name) {
+        return house.checkIn(name, Tokens.of(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), Tokens.BYTES)))
+                .join();
     }
 }

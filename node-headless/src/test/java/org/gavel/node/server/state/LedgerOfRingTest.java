@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Changes;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
@@ -122,5 +124,22 @@ class LedgerOfRingTest {
             lab.say(new RingCommand.Freed(auctionId));
         }
         assertThat(ring.auctionsForgotten()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldSkipListedPaddlesOnlyForEntriesThatSaySo() throws MalformedException {
+        List<Changes.Listed> list = List.of(new Changes.Listed(501, "Bo"), new Changes.Listed(502, "Cy"));
+        enter("r1", Ledger.EMPTY.changes().guestList(list).get(0));
+        byte[] stored = new RingCommand.Paddle("r2", CLARA, false).toBytes();
+        assertThat(stored).asString(StandardCharsets.UTF_8).doesNotContain("reserveListed");
+
+        lab.say(stored);
+        lab.say(new RingCommand.Paddle("r3", DORA));
+        RingState restored = new RingState();
+        restored.restore(ring.snapshot());
+
+        assertThat(restored.paddles().of(CLARA)).hasValue(501);
+        assertThat(restored.paddles().of(DORA)).hasValue(503);
+        assertThat(restored.snapshot()).isEqualTo(ring.snapshot());
     }
 }

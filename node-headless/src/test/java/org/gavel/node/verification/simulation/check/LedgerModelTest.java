@@ -35,10 +35,14 @@ class LedgerModelTest {
             for (int number = 1; number <= 8; number++) {
                 Guest guest = ledger.guests().get(random.nextInt(ledger.guests().size()));
                 boolean pays = random.nextBoolean();
+                long balanceCents = ledger.bills(guest).stream()
+                        .mapToLong(bill -> bill.balanceCents())
+                        .sum();
+                long cents = balanceCents < 0 ? Math.min(1_00, -balanceCents) : 1_00;
                 Change change = pays
-                        ? ledger.changes().pay(guest, PaymentMethod.CASH, 1_00, null)
+                        ? ledger.changes().pay(guest, PaymentMethod.CASH, cents, null)
                         : ledger.changes().rename(guest, NAMES.get(2 + random.nextInt(4)));
-                dueCents -= pays ? 1_00 : 0;
+                dueCents -= !pays ? 0 : balanceCents < 0 ? -cents : cents;
                 entries.add(new LedgerEntry(number, new Uid(1), "", 0, "", change));
                 ledger = Ledger.of(sales, entries);
                 List<LedgerModel.Account> bills =
