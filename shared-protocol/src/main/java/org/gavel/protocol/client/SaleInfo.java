@@ -34,6 +34,7 @@ import org.gavel.protocol.identity.Uid;
  * @param deskClosed true if nobody can become a clerk without being admitted
  * @param acceptPrices for a clerk, the price by lot number where {@code accept} would sell above the highest bid. It
  *     gives away a maximum, so show it only to a clerk who is about to accept that lot.
+ * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
  */
 public record SaleInfo(
         String saleId,
@@ -50,7 +51,8 @@ public record SaleInfo(
         List<LotInfo> lots,
         List<BidderInfo> bidders,
         boolean deskClosed,
-        @JsonAdapter(NotInJson.class) Map<String, Long> acceptPrices) {
+        @JsonAdapter(NotInJson.class) Map<String, Long> acceptPrices,
+        @JsonAdapter(NotInJson.class) SaleTerms terms) {
     public SaleInfo {
         acceptPrices = acceptPrices == null ? Map.of() : acceptPrices;
     }
@@ -86,7 +88,8 @@ public record SaleInfo(
                 lots,
                 bidders,
                 deskClosed,
-                Map.of());
+                Map.of(),
+                null);
     }
 
     /** Creates a sale whose desk is open. */
@@ -156,7 +159,8 @@ public record SaleInfo(
                         .map(one -> new BidderInfo(one.paddle(), one.uid().toString(), one.name(), one.bids()))
                         .toList(),
                 sale.deskClosed(),
-                clerks.contains(you.toString()) ? acceptPrices(sale) : Map.of());
+                clerks.contains(you.toString()) ? acceptPrices(sale) : Map.of(),
+                terms);
     }
 
     private static Map<String, Long> acceptPrices(SaleSnapshot sale) {
@@ -188,7 +192,8 @@ public record SaleInfo(
                 named,
                 bidders,
                 deskClosed,
-                acceptPrices);
+                acceptPrices,
+                terms);
     }
 
     /** Returns the lot with this number, ignoring case and surrounding spaces, or null. */

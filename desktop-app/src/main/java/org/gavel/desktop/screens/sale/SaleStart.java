@@ -2,9 +2,10 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.Collection;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.Notice;
+import org.gavel.node.catalogue.merge.SaleOpening;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.SaleRequest;
@@ -14,6 +15,9 @@ import org.gavel.protocol.client.SaleRequest;
  * later, when everyone is present.
  */
 public final class SaleStart {
+    private static final String NO_ANSWER =
+            "No answer yet. Try again with the same form; that completes this sale and does not create a second one.";
+
     private final Desk desk;
     private final Consumer<String> onStarted;
     /** The attempt whose request timed out, or null. That sale may still be created. */
@@ -38,16 +42,18 @@ public final class SaleStart {
             SaleWord lots = SaleWord.lots(form.draft().lots());
             SaleRequest request = form.draft().request();
             form.showProgress("Creating the sale…");
-            desk.house()
-                    .startSale(request)
+            Attempt attempt = new Attempt(form, request, lots);
+            unanswered = null;
+            SaleOpening.start(desk.house(), request, lots.lots())
                     .whenCompleteAsync(
-                            (started, failure) -> {
-                                if (failure == null) {
-                                    sendLots(new Attempt(form, request, lots), started.auctionId());
+                            (sale, failure) -> {
+                                if (failure == null && sale.stage() == SaleOpening.Stage.BEGUN) {
+                                    onStarted.accept(sale.saleId());
+                                } else if (failure == null) {
+                                    sendLots(attempt, sale.saleId());
                                 } else if (Failures.cause(failure) instanceof NoAnswerException) {
-                                    unanswered = new Attempt(form, request, lots);
-                                    form.showProgress(
-                                            "No answer yet. If the sale is created, this page continues automatically.");
+                                    unanswered = attempt;
+                                    form.failed(NO_ANSWER);
                                 } else {
                                     form.failed(Failures.message(failure));
                                 }
@@ -59,9 +65,9 @@ public final class SaleStart {
     /** Completes a request that timed out, once a sale of that name appears without lots. */
     public void tick(Collection<SaleModel> sales) {
         if (unanswered != null) {
-            String name = unanswered.request().name() + "-";
+            String name = Pattern.quote(unanswered.request().name()) + "-\\d+";
             sales.stream()
-                    .filter(sale -> sale.info().saleId().startsWith(name)
+                    .filter(sale -> sale.info().saleId().matches(name)
                             && sale.isClerk()
                             && sale.info().state().equals("prepared")
                             && sale.rows().isEmpty())
@@ -83,10 +89,7 @@ public final class SaleStart {
                             if (failure == null && result.accepted()) {
                                 onStarted.accept(saleId);
                             } else if (failure != null && Failures.cause(failure) instanceof NoAnswerException) {
-                                desk.notify(Notice.warning(
-                                        "The list may not have arrived",
-                                        "If the sale stays without lots, load the list again from the More menu."));
-                                onStarted.accept(saleId);
+                                attempt.form().failed(NO_ANSWER);
                             } else {
                                 desk.notifyFailure(
                                         desk.house().say(saleId, SaleWord.end()), "The empty sale could not be ended");

@@ -266,6 +266,31 @@ class SaleOnBoardTest extends AuctionsWindow {
         assertThat(house.said).extracting(said -> said.word().type()).containsExactly("lots", "end");
     }
 
+    @Tag("full")
+    @Test
+    void shouldLetTheUserTryAgainAfterEitherStepTimedOut(@TempDir Path folder) {
+        open(false);
+        robot.clickOn("#" + Ids.Sale.EMPTY_NEW);
+        SaleForm form = window.find(Ids.Sale.FORM, SaleForm.class);
+        TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title\n1,Lamp\n")));
+        Button open = window.find(Ids.Sale.FORM_OPEN, Button.class);
+        Label message = window.find(Ids.Sale.FORM_MESSAGE, Label.class);
+        TestWindow.await("it can be opened", () -> !open.isDisabled());
+        TestWindow.run(open::fire);
+        TestWindow.await("the request is sent", () -> house.sales.size() == 1);
+
+        house.sales.get(0).answer().completeExceptionally(new NoAnswerException("nobody answered"));
+        TestWindow.await("the advice", () -> !open.isDisabled() && message.getText().contains("Try again"));
+        TestWindow.run(open::fire);
+        TestWindow.await("the request is repeated", () -> house.sales.size() == 2);
+        house.sales.get(1).answer().complete(new StartResult("evening-1", 9, "127.0.0.1:1", "000000000000000b"));
+        TestWindow.await("the list follows", () -> house.said.size() == 1);
+        house.said.get(0).answer().completeExceptionally(new NoAnswerException("nobody answered"));
+
+        TestWindow.await("the advice", () -> !open.isDisabled() && message.getText().contains("Try again"));
+        assertThat(house.said).extracting(said -> said.word().type()).containsExactly("lots");
+    }
+
     /** The answer may be late on busy machines, and the user must not have to start the sale twice. */
     @Tag("full")
     @Test

@@ -3,11 +3,17 @@ package org.gavel.node.cli.sale;
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.merge.SaleOpening;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.MachineWarning;
@@ -20,19 +26,24 @@ import org.gavel.node.text.Durations;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
-import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "sell",
@@ -134,7 +145,7 @@ public final class SellCommand extends BidderCommand {
     @Option(
             names = "--into",
             paramLabel = "SALE",
-            description = "add these lots to an existing sale, or correct its lots")
+            description = "add these lots to an existing sale, or correct its lots; its title and terms cannot change")
     String into;
 
     @Option(names = "--dry-run", description = "with --into, show what would be added and changed, and send nothing")
@@ -145,6 +156,9 @@ public final class SellCommand extends BidderCommand {
             description = "with --into, do not ask, even if a lot with a bid becomes a different thing")
     boolean yes;
 
+    @Spec
+    CommandSpec command;
+
     @Mixin
     ListOptions reading;
 
@@ -154,6 +168,7 @@ public final class SellCommand extends BidderCommand {
         PictureCalls pictures = new PictureCalls(house, context, json());
         Optional<PictureFolder> folder = Optional.ofNullable(pictureFolder).map(pictures::prepare);
         if (into != null) {
+            requireSameTerms(await(house.sale(into)));
             new SaleUpdate(house, context, into, json()).run(list, () -> printReport(list), dryRun, yes);
             folder.filter(files -> !dryRun).ifPresent(files -> pictures.print(pictures.publish(into, files)));
             return ExitCode.DONE;
@@ -171,30 +186,83 @@ public final class SellCommand extends BidderCommand {
         long openMs = eachMs == null ? DEFAULT_TIMED_LOT_MS : eachMs;
         String shown = title != null ? title : file.getFileName().toString().replaceFirst("\\.[^.]*$", "");
         SaleTerms terms = new SaleTerms(way, openMs, staggerMs, softCloseMs, premiumPermille, currency, steps());
-        String id = name.strip().toLowerCase(Locale.ROOT).replaceAll("\\s+", "-");
+        String id = id();
         Item.ofSale(id, shown, terms).complaint().ifPresent(complaint -> {
             throw CliException.usage(complaint);
         });
-        StartResult started = await(house.startSale(SaleRequest.of(id, shown, terms)));
-        sendLotsOrEnd(house, started.auctionId(), list);
-        // The pictures come first, so that no lot's time runs while they are scaled.
-        Optional<Runnable> pictureResult = folder.map(files -> pictures.publishOrWarn(started.auctionId(), files));
-        if (!prepare) {
-            requireAccepted(await(house.say(started.auctionId(), SaleWord.begin())));
+        try {
+            open(house, SaleRequest.of(id, shown, terms), list, pictures, folder);
+        } catch (NoAnswerException e) {
+            throw new NoAnswerException(e.getMessage()
+                    + "; run the same command again, which completes this sale and does not create a second one");
         }
-        print(started, list, openMs);
-        pictureResult.ifPresent(Runnable::run);
         if (!json()) {
             MachineWarning.print(house, context.lines());
         }
         return ExitCode.DONE;
     }
 
+    private void open(
+            AuctionHouse house,
+            SaleRequest request,
+            LotList list,
+            PictureCalls pictures,
+            Optional<PictureFolder> folder) {
+        List<SaleLot> lots = list.lots().stream().map(Lot::toSell).toList();
+        SaleOpening sale = await(SaleOpening.start(house, request, lots));
+        if (sale.stage() == SaleOpening.Stage.BEGUN || sale.stage() == SaleOpening.Stage.LISTED && prepare) {
+            throw new RefusedException("this sale already exists and is complete (" + sale.saleId()
+                    + "); a second one needs another name");
+        }
+        if (sale.stage() == SaleOpening.Stage.CREATED) {
+            sendLotsOrEnd(house, sale.saleId(), lots);
+        } else {
+            // Reserves and increments cannot be compared, so the list is sent again.
+            requireAccepted(await(house.say(sale.saleId(), SaleWord.lots(lots))));
+        }
+        // The pictures come first, so that no lot's time runs while they are scaled.
+        Optional<Runnable> pictureResult = folder.map(files -> pictures.publishOrWarn(sale.saleId(), files));
+        if (!prepare) {
+            requireAccepted(await(house.say(sale.saleId(), SaleWord.begin())));
+        }
+        print(sale, list, request.terms().eachMs());
+        pictureResult.ifPresent(Runnable::run);
+    }
+
+    /** A sale keeps its name, title and terms, so with {@code --into} an option may only repeat them. */
+    private void requireSameTerms(SaleInfo sale) {
+        SaleTerms terms = sale.terms();
+        Map<String, Boolean> same = new LinkedHashMap<>();
+        same.put("--way", way == terms.way());
+        same.put("--name", sale.saleId().matches(Pattern.quote(id()) + "-\\d+"));
+        same.put("--title", sale.title().equals(title));
+        same.put("--each", Objects.equals(eachMs, terms.eachMs()));
+        same.put("--stagger", staggerMs == terms.staggerMs());
+        same.put("--soft-close", softCloseMs == terms.softCloseMs());
+        same.put("--premium", premiumPermille == terms.premiumPermille());
+        same.put("--currency", Amount.currencyKey(currency).equals(Amount.currencyKey(terms.currency())));
+        same.put("--steps", steps().equals(terms.steps()));
+        // Only a silent sale that has begun opens late lots by itself.
+        same.put("--prepare", terms.way() != SaleWay.SILENT || sale.state().equals("prepared"));
+        String differing = same.keySet().stream()
+                .filter(option -> command.commandLine().getParseResult().hasMatchedOption(option) && !same.get(option))
+                .collect(Collectors.joining(", "));
+        if (!differing.isEmpty()) {
+            throw new RefusedException("--into changes only the lots, and " + sale.saleId() + " differs in " + differing
+                    + ", so nothing was changed; leave that out, or sell the lots in a new sale without --into"
+                    + " ('clerk " + sale.saleId() + " end' ends this one)");
+        }
+    }
+
+    private String id() {
+        return name.strip().toLowerCase(Locale.ROOT).replaceAll("\\s+", "-");
+    }
+
     /** Ends the new sale if it refuses its lots, because an empty sale would keep its name and its nodes. */
-    private static void sendLotsOrEnd(AuctionHouse house, String sale, LotList list) {
+    private static void sendLotsOrEnd(AuctionHouse house, String sale, List<SaleLot> lots) {
         try {
             requireAccepted(await(house.say(
-                    sale, SaleWord.lots(list.lots().stream().map(Lot::toSell).toList()))));
+                    sale, SaleWord.lots(lots))));
         } catch (RefusedException refusal) {
             await(house.say(sale, SaleWord.end()).exceptionally(failure -> null));
             throw refusal;
@@ -207,22 +275,22 @@ public final class SellCommand extends BidderCommand {
         }
     }
 
-    private void print(StartResult started, LotList list, long openMs) {
+    private void print(SaleOpening started, LotList list, long openMs) {
         JsonObject json = Json.object(
                 "saleId",
-                started.auctionId(),
+                started.saleId(),
                 "group",
                 started.group(),
                 "way",
                 way.word(),
                 "lots",
                 list.lots().size());
-        String what = "sale " + started.auctionId() + ": " + list.lots().size()
+        String what = "sale " + started.saleId() + ": " + list.lots().size()
                 + (list.lots().size() == 1 ? " lot, " : " lots, ") + way.word();
         String next = prepare
-                ? "; 'clerk " + started.auctionId() + " begin' opens it"
+                ? "; 'clerk " + started.saleId() + " begin' opens it"
                 : way == SaleWay.LIVE
-                        ? "; 'clerk " + started.auctionId() + "' lets you run it"
+                        ? "; 'clerk " + started.saleId() + "' lets you run it"
                         : "; the first lot is open for " + Durations.clock(openMs);
         out(json, what + next);
         printReport(list);

@@ -116,6 +116,9 @@ class SaleCommandsTest {
             sale sale-1: 3 lots, live; 'clerk sale-1' lets you run it
             ! READING
             $ sell FILE --way live --as clara
+            ! this sale already exists and is complete (sale-1); a second one needs another name
+            [4]
+            $ sell FILE --way live --as dora
             ! a sale 'sale' already exists (sale-1); give this one another name, or wait until it ends
             [4]
             $ sell FILE --way live --name lamp --as clara

@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,9 +17,12 @@ import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.NoAnswerException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends lists to a simulated cluster: late lots and corrections for a running sale, and lists that are refused. */
 class SellIntoTest {
@@ -139,5 +143,68 @@ class SellIntoTest {
         }
         program.run("list");
         assertThat(program.out).isNotEmpty().noneMatch(line -> line.contains("second"));
+    }
+
+    @Test
+    void shouldRefuseOptionsThatDifferFromTheSaleAndAcceptThoseThatRepeatIt() throws IOException {
+        String options = "--way silent --each 2h --stagger 5s --soft-close 10s --premium 10 --currency EUR"
+                + " --steps 0:1,20:2 --title Gala --name Sale";
+        assertThat(sell("title,start price\nLamp,40\n", options.split(" "))).isZero();
+        String late = "title,start price\nCake,5\n";
+
+        for (String other : List.of(
+                "--way live",
+                "--each 1h",
+                "--stagger 0s",
+                "--soft-close 30s",
+                "--premium 0",
+                "--currency GBP",
+                "--steps 0:1",
+                "--title Ball",
+                "--name ball",
+                "--prepare")) {
+            assertThat(sell(late, ("--into sale-1 " + other).split(" ")))
+                    .as(other)
+                    .isEqualTo(ExitCode.REFUSED);
+            assertThat(program.err.toString()).contains(other.split(" ")[0], "new sale");
+        }
+        assertThat(lots()).hasSize(1);
+
+        assertThat(sell(late, ("--into sale-1 " + options).split(" "))).isZero();
+        assertThat(lots()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"startSale,false", "startSale,true", "lots,false", "lots,true", "begin,false", "begin,true"})
+    void shouldCompleteTheSaleWhenTheCommandIsRepeatedAfterATimeout(String step, boolean arrives) throws IOException {
+        String list = "title,start price\nCake,5\n";
+        CommandContext.Opener cluster = program.opener;
+        program.opener = options -> withoutAnswerTo(step, arrives, cluster.open(options));
+        assertThat(sell(list, "--way", "silent", "--each", "2h")).isEqualTo(5);
+        assertThat(program.err.toString()).contains("same command again");
+
+        program.opener = cluster;
+        boolean isComplete = step.equals("begin") && arrives;
+        assertThat(sell(list, "--way", "silent", "--each", "2h"))
+                .as("%s", program.err)
+                .isEqualTo(isComplete ? ExitCode.REFUSED : ExitCode.DONE);
+
+        assertThat(program.out + " " + program.err).contains(isComplete ? "is complete (sale-1)" : "sale-1: 1 lot");
+        assertThat(program.run("bid", "sale-1/1", "5", "--as", "mika")).isZero();
+        assertThat(sell(list, "--way", "silent", "--each", "1h")).isEqualTo(ExitCode.REFUSED);
+        assertThat(sell(list + "Jam,3\n", "--way", "silent", "--each", "2h")).isEqualTo(ExitCode.REFUSED);
+        assertThat(lots()).containsExactly("1 Cake 5.00");
+    }
+
+    /** Returns a house in which one step times out, either before or after it has taken effect. */
+    private static AuctionHouse withoutAnswerTo(String step, boolean arrives, AuctionHouse house) {
+        return (AuctionHouse) Proxy.newProxyInstance(
+                AuctionHouse.class.getClassLoader(), new Class<?>[] {AuctionHouse.class}, (proxy, method, arguments) -> {
+                    String name = method.getName().equals("say") ? ((SaleWord) arguments[1]).type() : method.getName();
+                    Object answer = arrives || !name.equals(step) ? method.invoke(house, arguments) : null;
+                    return name.equals(step)
+                            ? CompletableFuture.failedFuture(new NoAnswerException("no answer in time"))
+                            : answer;
+                });
     }
 }

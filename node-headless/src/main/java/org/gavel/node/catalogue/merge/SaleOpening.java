@@ -1,0 +1,79 @@
+package org.gavel.node.catalogue.merge;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.client.SaleRequest;
+
+/**
+ * The first step of opening a sale, which the list and {@code begin} follow. Any step can time out, so a repeat takes
+ * up the sale that an earlier attempt left: the organiser's own, with the same name, title and terms, and with the same
+ * lots or none.
+ *
+ * @param stage how far the sale has come
+ */
+public record SaleOpening(String saleId, long group, Stage stage) {
+    /** The last step that has taken effect. */
+    public enum Stage {
+        CREATED,
+        LISTED,
+        BEGUN
+    }
+
+    /** Creates the sale, or finds the one that an earlier attempt created. */
+    public static CompletableFuture<SaleOpening> start(AuctionHouse house, SaleRequest request, List<SaleLot> lots) {
+        return house.startSale(request)
+                .thenApply(started -> new SaleOpening(started.auctionId(), started.group(), Stage.CREATED))
+                .exceptionallyCompose(failure -> cause(failure) instanceof RefusedException refusal
+                        ? earlier(house, request, lots)
+                                .exceptionallyCompose(other -> CompletableFuture.failedFuture(
+                                        cause(other) instanceof RefusedException ? refusal : other))
+                                .thenApply(found -> found.orElseThrow(() -> refusal))
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException ? failure.getCause() : failure;
+    }
+
+    private static CompletableFuture<Optional<SaleOpening>> earlier(
+            AuctionHouse house, SaleRequest request, List<SaleLot> lots) {
+        return house.status().thenCompose(status -> status.auctions().stream()
+                .filter(one -> one.itemId().equals(request.name()))
+                .filter(one -> one.isSale() && !one.state().equals("finished"))
+                .findFirst()
+                .map(auction -> house.sale(auction.auctionId())
+                        .thenApply(sale -> Optional.of(of(auction, sale)).filter(any -> isSame(sale, request, lots))))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+    }
+
+    private static SaleOpening of(AuctionInfo auction, SaleInfo sale) {
+        Stage stage =
+                !sale.state().equals("prepared") ? Stage.BEGUN : sale.lots().isEmpty() ? Stage.CREATED : Stage.LISTED;
+        return new SaleOpening(sale.saleId(), auction.group(), stage);
+    }
+
+    private static boolean isSame(SaleInfo sale, SaleRequest request, List<SaleLot> lots) {
+        return sale.clerks().indexOf(sale.you()) == 0
+                && sale.title().equals(request.title())
+                && request.terms().equals(sale.terms())
+                && (sale.lots().isEmpty()
+                        || sale.lots().size() == lots.size() && lots.stream().allMatch(row -> hasLot(sale, row)));
+    }
+
+    private static boolean hasLot(SaleInfo sale, SaleLot row) {
+        LotInfo lot = sale.lot(row.number());
+        return lot != null
+                && List.of(LotChange.Kind.SAME, LotChange.Kind.KEEP)
+                        .contains(LotChange.of(lot, row, false, sale.way().equals(SaleWay.LIVE.word()))
+                                .kind());
+    }
+}
