@@ -24,7 +24,10 @@ export async function startHandover(
     !router.isSigningIn &&
     !outbox.bids.length &&
     ![...document.querySelectorAll("input")].some((input) => input.form && input.offsetParent && input.value);
-  const link = () => formatLink({ ...router.route, token: session.guest?.token, join: session.credentials.joinCode });
+  const link = () => {
+    const { token, joinCode } = session.credentials;
+    return formatLink({ ...router.route, token, join: joinCode, moved: token && "1" });
+  };
 
   for (;;) {
     await sleep(CHECK_EVERY_MS);

@@ -19,14 +19,33 @@ export async function signIn(page, link) {
     messages.add({ tone: "bad", title: "This paddle card is not valid here", text: "Please ask at the desk." });
     return;
   }
-  const who = (/** @type {Guest} */ { paddle, name }) => `paddle ${paddle}${name ? ` (${name})` : ""}`;
   const before = session.guest;
-  if (before && before.paddle !== guest.paddle) {
-    const text = `This phone bids as ${who(before)}. The bids and the bill of that paddle stay as they are.`;
-    if (!(await dialog.ask({ title: `Switch to ${who(guest)}?`, text, yes: "Switch paddle" }))) return;
-  }
-  session.setGuest(guest);
-  messages.add({ tone: "good", title: `You are bidding as ${who(guest)}` });
+  const declined = before && before.paddle !== guest.paddle && !(await dialog.ask(question(before, guest, link)));
+  if (!declined) session.setGuest(guest);
+  messages.add({ tone: "good", title: `You are bidding as ${who(declined ? before : guest)}` });
+}
+
+/** @param {Guest} guest */
+const who = ({ paddle, name }) => `paddle ${paddle}${name ? ` (${name})` : ""}`;
+
+/**
+ * Anybody can write a link, so even one that claims to come from the guest's own page needs the guest's consent.
+ * @param {Guest} stored
+ * @param {Guest} arriving
+ * @param {Link} link
+ */
+function question(stored, arriving, { moved }) {
+  return moved
+    ? {
+        title: "This phone has two paddles",
+        text: `You were bidding as ${who(arriving)}, and also checked in as ${who(stored)}. If you cancel, you bid as paddle ${stored.paddle}. Each paddle keeps its bids and its bill, so please tell the desk.`,
+        yes: `Keep paddle ${arriving.paddle}`,
+      }
+    : {
+        title: `Switch to ${who(arriving)}?`,
+        text: `This phone bids as ${who(stored)}. The bids and the bill of that paddle stay as they are.`,
+        yes: "Switch paddle",
+      };
 }
 
 /**

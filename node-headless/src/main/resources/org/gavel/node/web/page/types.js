@@ -155,6 +155,7 @@
  * @property {string} [view]
  * @property {string} [join]
  * @property {string} [token]
+ * @property {string} [moved] set when the token is the one that this phone has just used at another address
  * @property {string} [home] the server to which a search for the guest's paddle returns
  * @property {string} [via] the servers that the search has yet to visit, separated by commas
  * @property {string} [name] the name in use that started the search

@@ -189,6 +189,42 @@ class FailuresInBrowserTest extends SharedSale {
         awaitMoveToWest(paddle);
     }
 
+    @Test
+    void shouldKeepOnePaddleAndSayWhichAfterCheckingInAtTwoAddresses() throws Exception {
+        int other = checkInAtWest("Jo");
+        int paddle = arriveThroughEast("Joanna");
+
+        venue.east.die();
+        venue.west.recover();
+        page.awaitIn("dialog", "This phone has two paddles", "paddle " + paddle, "paddle " + other);
+        page.tap("Keep paddle " + paddle);
+
+        page.awaitAnnounced("You are bidding as paddle " + paddle + " (Joanna)");
+        page.reload();
+        awaitMoveToWest(paddle);
+    }
+
+    @Test
+    void shouldSayWhichPaddleBidsWhenTheGuestDeclinesToKeepTheLastOne() throws Exception {
+        int other = checkInAtWest("Kit");
+        arriveThroughEast("Kitty");
+
+        venue.east.die();
+        venue.west.recover();
+        page.find("dialog", "This phone has two paddles");
+        page.tap("Cancel");
+
+        page.awaitAnnounced("You are bidding as paddle " + other + " (Kit)");
+    }
+
+    private int checkInAtWest(String name) throws Exception {
+        page.open(venue.west.url() + "/#lot=" + lot);
+        page.checkIn(name);
+        int paddle = page.paddle();
+        page.follow("about:blank");
+        return paddle;
+    }
+
     private void awaitErrorPage() throws Exception {
         page.until("the browser shows an error", () -> "chrome-error:".equals(page.script("return location.protocol")));
     }
