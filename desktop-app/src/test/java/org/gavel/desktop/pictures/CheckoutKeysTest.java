@@ -3,12 +3,20 @@ package org.gavel.desktop.pictures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +61,31 @@ class CheckoutKeysTest {
             robot.write("ad", 0);
             TestWindow.await("the next guest is shown", () -> text(studio, "checkout-guest")
                     .equals("Ada (17)"));
+        }
+    }
+
+    @Test
+    void shouldAdmitADeskAfterTheSale() {
+        try (Studio studio = new Studio(1_000, 700)) {
+            AuctionHouse house = studio.app().house();
+            SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL);
+            String sale = studio.answer(house.startSale(SaleRequest.of("fair", "Fair", terms)))
+                    .auctionId();
+            for (SaleWord command : List.of(SaleWord.paddle(17, "Ada"), SaleWord.closeDesk(), SaleWord.end())) {
+                studio.answer(house.say(sale, command));
+            }
+            studio.pass(10_000);
+            studio.open(ScreenId.CHECKOUT);
+            studio.passUntil("the bills are read", () -> studio.shows("checkout-search"));
+
+            TestWindow.run(() -> studio.app().scene().getRoot().lookupAll(".menu-button").stream()
+                    .flatMap(node -> node instanceof MenuButton menu ? menu.getItems().stream() : Stream.empty())
+                    .filter(item -> "Admit a desk…".equals(item.getText()))
+                    .forEach(MenuItem::fire));
+            studio.passUntil("the dialog is open", () -> studio.shows("checkout-admit-id"));
+            robot.write("00000000000000d0", 0).push(KeyCode.ENTER);
+
+            awaitOutcome(studio, "The desk is admitted, and can now record payments.");
         }
     }
 

@@ -18,6 +18,7 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
@@ -212,5 +213,24 @@ class OperatorTest {
                 .isNotDone();
         others.forEach(node -> world.restart(node, true, true));
         assertThat(answer(pause).accepted()).isTrue();
+    }
+
+    @Test
+    void shouldLetAnOperatorAdmitADeskAfterTheSale() {
+        start();
+        SimulatedClient anna = client("anna", ANNA);
+        String saleId = prepareSale(anna);
+        answer(anna.client().say(saleId, SaleWord.end()));
+        world.run(60_000);
+        SimulatedClient bert = client("bert", BERT);
+        SaleWord admitBert = SaleWord.admit(bert.uid().toString());
+        Change title = new Change.Title("Fair");
+
+        assertThatThrownBy(() -> answer(bert.client().record(title, "")))
+                .hasMessageContaining("checkout --admit " + bert.uid());
+        assertThatThrownBy(() -> answer(bert.client().say(saleId, admitBert))).hasMessageContaining("operator (anna)");
+        assertThat(answer(anna.client().say(saleId, admitBert)).accepted()).isTrue();
+
+        assertThat(answer(bert.client().record(title, "")).title()).isEqualTo("Fair");
     }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -23,10 +24,13 @@ import org.gavel.desktop.screens.ledger.TextTable;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
+import org.gavel.protocol.ledger.DeskAdmission;
 import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
@@ -103,6 +107,29 @@ final class CheckoutDialogs {
                 "checkout-set-title", "Set the event's title", "The title is printed on bills and cards.");
         TextField title = form.field("title", "Title", source.ledger().title());
         form.show(desk, "Save the title", () -> recording(changes().title(title.getText())));
+    }
+
+    /** Admits a further desk through a finished sale. While a sale runs, its clerk admits those who have joined it. */
+    void admit() {
+        Optional<String> finished = DeskAdmission.saleIn(source.ledger());
+        if (finished.isEmpty()) {
+            desk.notify(Notice.warning(
+                    "No sale has finished yet", "Open the sale on both computers, and choose More > Admit a clerk."));
+            return;
+        }
+        FormDialog form = new FormDialog(
+                "checkout-admit",
+                "Admit a desk",
+                "The other computer shows its desk ID when it is refused a payment or another entry.");
+        TextField id = form.field("id", "Desk ID", "");
+        form.show(desk, "Admit", () -> {
+            FormDialog.require(id);
+            SaleWord command = SaleWord.admit(DeskAdmission.deskId(id.getText())
+                    .orElseThrow(
+                            () -> new IllegalArgumentException("a desk ID has 16 digits and letters from a to f")));
+            return () -> model.admit(() ->
+                    desk.house().say(finished.get(), command).whenCompleteAsync((answer, failure) -> {}, desk.ui()));
+        });
     }
 
     /** Asks which sales are billed. */

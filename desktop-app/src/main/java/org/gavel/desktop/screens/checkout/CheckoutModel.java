@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Bill;
@@ -292,6 +293,17 @@ final class CheckoutModel {
             outcome = Message.bad(LedgerModel.sentence(e));
             onChange.run();
         }
+    }
+
+    /** Sends a desk's admission, which must be answered on the UI thread, and reports what became of it. */
+    void admit(Supplier<CompletableFuture<BidResult>> send) {
+        withName.accept(() -> send.get().whenComplete((answer, failure) -> {
+            outcome = failure == null && answer.accepted()
+                    ? Message.good("The desk is admitted, and can now record payments.")
+                    : Message.bad(
+                            failure == null ? LedgerModel.sentence(answer.reason()) : LedgerModel.sentence(failure));
+            onChange.run();
+        }));
     }
 
     /** Records several entries, each after the one before it, and stops at the first failure. */

@@ -196,6 +196,7 @@ public final class CheckoutScreen implements Screen {
         addItem(event, "Set the title…", dialogs::title);
         addItem(event, "Import a guest list…", guests::choose);
         addItem(event, "Leave out a rehearsal…", dialogs::sales);
+        addItem(event, "Admit a desk…", dialogs::admit);
     }
 
     private void addItem(MenuButton menu, String text, Runnable action) {

@@ -280,14 +280,16 @@ class SaleOnBoardTest extends AuctionsWindow {
         TestWindow.await("the request is sent", () -> house.sales.size() == 1);
 
         house.sales.get(0).answer().completeExceptionally(new NoAnswerException("nobody answered"));
-        TestWindow.await("the advice", () -> !open.isDisabled() && message.getText().contains("Try again"));
+        TestWindow.await(
+                "the advice", () -> !open.isDisabled() && message.getText().contains("Try again"));
         TestWindow.run(open::fire);
         TestWindow.await("the request is repeated", () -> house.sales.size() == 2);
         house.sales.get(1).answer().complete(new StartResult("evening-1", 9, "127.0.0.1:1", "000000000000000b"));
         TestWindow.await("the list follows", () -> house.said.size() == 1);
         house.said.get(0).answer().completeExceptionally(new NoAnswerException("nobody answered"));
 
-        TestWindow.await("the advice", () -> !open.isDisabled() && message.getText().contains("Try again"));
+        TestWindow.await(
+                "the advice", () -> !open.isDisabled() && message.getText().contains("Try again"));
         assertThat(house.said).extracting(said -> said.word().type()).containsExactly("lots");
     }
 

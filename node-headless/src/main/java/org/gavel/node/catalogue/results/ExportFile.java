@@ -36,8 +36,7 @@ public final class ExportFile {
 
         Kind(String advice, String... misleading) {
             this.advice = advice;
-            this.misleading =
-                    List.of(misleading);
+            this.misleading = List.of(misleading);
         }
 
         /** Throws if the name promises another format, or names a folder or a file in a missing folder. */

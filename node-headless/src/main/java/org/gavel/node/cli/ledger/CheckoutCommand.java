@@ -11,12 +11,16 @@ import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.DeskAdmission;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,6 +70,12 @@ public final class CheckoutCommand extends EntryCommand {
     @Option(names = "--bills", paramLabel = "FILE", description = "also save the bills shown as an .html file to print")
     Path page;
 
+    @Option(
+            names = "--admit",
+            paramLabel = "DESK",
+            description = "after the sale, let another desk record payments; its refusal shows the desk ID")
+    String desk;
+
     @Mixin
     FileSaver files;
 
@@ -74,6 +84,10 @@ public final class CheckoutCommand extends EntryCommand {
         checkOptions();
         files.check(context, page, ExportFile.Kind.PAGE);
         Ledger ledger = await(house.ledger());
+        if (desk != null) {
+            admit(house, ledger);
+            return ExitCode.DONE;
+        }
         if (who.isEmpty()) {
             showUnpaid(ledger);
             save(ledger, ledger.unpaid());
@@ -94,7 +108,25 @@ public final class CheckoutCommand extends EntryCommand {
         return ExitCode.DONE;
     }
 
+    private void admit(AuctionHouse house, Ledger ledger) {
+        String id = DeskAdmission.deskId(desk)
+                .orElseThrow(() -> CliException.usage("'" + desk + "' is not a desk ID of 16 digits and letters; "
+                        + "the other desk shows its ID when it is refused a payment"));
+        String sale = DeskAdmission.saleIn(ledger)
+                .orElseThrow(() -> new CliException(
+                        ExitCode.REFUSED,
+                        "no sale has finished yet; let the new clerk join the sale, and run 'clerk SALE admit NAME'"));
+        BidResult answer = await(house.say(sale, SaleWord.admit(id)));
+        if (!answer.accepted()) {
+            throw new CliException(ExitCode.REFUSED, answer.reason());
+        }
+        out(Json.object("admitted", id), "desk " + id + " is admitted to the checkout");
+    }
+
     private void checkOptions() {
+        if (desk != null && (!who.isEmpty() || page != null)) {
+            throw CliException.usage("--admit takes a desk ID and nothing else; run a command for each change");
+        }
         if (who.isEmpty() && (method != null || collected || undoPayment)) {
             throw CliException.usage("give the guest's paddle, as in 'checkout 47 --paid cash'");
         }

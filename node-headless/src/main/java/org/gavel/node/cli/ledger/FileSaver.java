@@ -11,7 +11,10 @@ import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import picocli.CommandLine.Option;
 
-/** Saves a command's files, and protects those that Gavel did not write: it asks a person, and keeps a copy for a script. */
+/**
+ * Saves a command's files, and protects those that Gavel did not write: it asks a person, and keeps a copy for a
+ * script.
+ */
 final class FileSaver {
     @Option(names = "--yes", description = "replace a file that Gavel did not write without asking or keeping a copy")
     boolean yes;

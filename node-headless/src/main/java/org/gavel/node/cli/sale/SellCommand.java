@@ -261,8 +261,7 @@ public final class SellCommand extends BidderCommand {
     /** Ends the new sale if it refuses its lots, because an empty sale would keep its name and its nodes. */
     private static void sendLotsOrEnd(AuctionHouse house, String sale, List<SaleLot> lots) {
         try {
-            requireAccepted(await(house.say(
-                    sale, SaleWord.lots(lots))));
+            requireAccepted(await(house.say(sale, SaleWord.lots(lots))));
         } catch (RefusedException refusal) {
             await(house.say(sale, SaleWord.end()).exceptionally(failure -> null));
             throw refusal;

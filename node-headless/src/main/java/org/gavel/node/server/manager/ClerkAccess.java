@@ -6,6 +6,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.CheckoutDesk;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.DeskAdmission;
 import org.gavel.protocol.seal.Operators;
 
 /**
@@ -36,13 +37,23 @@ final class ClerkAccess {
         if (desk.isClerk(author)) {
             return Optional.empty();
         }
-        String clerks = "the clerks may " + work + "; ask one of them to admit you as a clerk";
+        String clerks = "the clerks may " + work + "; " + admission(author);
         if (operators.exist()) {
             return operators.mayOperate(key)
                     ? Optional.empty()
                     : Optional.of("only this cluster's operator (" + operators.names() + ") and " + clerks);
         }
         return desk.isClosed() ? Optional.of("the desk is closed, so only " + clerks) : Optional.empty();
+    }
+
+    /** A sale that is over cannot be joined, so the newcomer is admitted by ID, through any such sale. */
+    private String admission(Uid newcomer) {
+        boolean hasFinishedSale = ring.state().auctions().stream()
+                .anyMatch(auction -> auction.assignment().item().sale() != null
+                        && auction.stage().isOver());
+        return hasFinishedSale
+                ? DeskAdmission.advice(newcomer.toString())
+                : "join a running sale, and ask one of them to admit you as a clerk";
     }
 
     /** Returns the key by which a peer is known, or an empty string in an open cluster. */

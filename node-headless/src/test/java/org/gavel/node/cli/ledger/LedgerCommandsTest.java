@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.cli.sale.Transcript;
@@ -269,7 +271,8 @@ class LedgerCommandsTest {
     @EnabledOnOs(OS.LINUX)
     void shouldWriteIntoAPipeInsteadOfReplacingIt() throws Exception {
         Path pipe = folder.resolve("pipe");
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
         Process reader = new ProcessBuilder("cat", pipe.toString()).start();
         try {
             program.interactive = true;
@@ -293,5 +296,22 @@ class LedgerCommandsTest {
         assertThat(folder.resolve("r.csv")).content().contains("paddle 47");
         assertThat(folder.resolve("r.csv.1.bak")).hasContent("first");
         assertThat(folder.resolve("r.csv.2.bak")).hasContent("second");
+    }
+
+    @Test
+    void shouldAdmitASecondDeskAfterTheSaleByFollowingTheAdvice() {
+        assertThat(run("checkout --admit 00000000000000a1")).isEqualTo(4);
+        clerk("evening-1", "desk close", "end");
+        world.run(60_000);
+
+        assertThat(run("checkout 47 --paid cash --as dora")).isEqualTo(4);
+        Matcher advice = Pattern.compile("'(checkout --admit \\w+)'").matcher(program.err.toString());
+        assertThat(advice.find()).as("%s", program.err).isTrue();
+        assertThat(run(advice.group(1) + " --as dora")).isEqualTo(4);
+        assertThat(run("checkout --admit dora")).isEqualTo(2);
+        assertThat(program.err.toString()).contains("desk ID");
+
+        assertThat(succeed(advice.group(1))).singleElement().asString().contains("checkout");
+        assertBill("checkout 47 --paid cash --as dora", 6_600, 0, true);
     }
 }

@@ -199,7 +199,9 @@ class SellIntoTest {
     /** Returns a house in which one step times out, either before or after it has taken effect. */
     private static AuctionHouse withoutAnswerTo(String step, boolean arrives, AuctionHouse house) {
         return (AuctionHouse) Proxy.newProxyInstance(
-                AuctionHouse.class.getClassLoader(), new Class<?>[] {AuctionHouse.class}, (proxy, method, arguments) -> {
+                AuctionHouse.class.getClassLoader(),
+                new Class<?>[] {AuctionHouse.class},
+                (proxy, method, arguments) -> {
                     String name = method.getName().equals("say") ? ((SaleWord) arguments[1]).type() : method.getName();
                     Object answer = arrives || !name.equals(step) ? method.invoke(house, arguments) : null;
                     return name.equals(step)
