@@ -360,6 +360,10 @@ public final class ClerkInput {
                 .filter(one -> !Participant.isInTheRoom(Uid.parseHex(one.uid())))
                 .filter(one -> who.equals(Integer.toString(one.paddle())) || Names.isSame(who, one.name()))
                 .toList();
+        if (found.isEmpty() && sale.state().equals("finished")) {
+            throw new IllegalArgumentException("'" + who + "' took no part in this sale, which is finished; use "
+                    + "'checkout --admit ID' with the ID that the new desk shows when it is refused");
+        }
         if (found.isEmpty()) {
             throw new IllegalArgumentException("'" + who + "' has not joined this sale; the new clerk first runs 'join "
                     + sale.saleId() + "', or opens the sale in the app");

@@ -31,7 +31,9 @@ public record Report(List<ResultRow> rows, int pending, List<Bill> bills, boolea
                 .map(bought -> new Bill(bought.get(0).buyer(), bought.get(0).currency(), bought, List.of(), List.of()))
                 .sorted(Comparator.comparing(bill -> bill.guest().label(), String.CASE_INSENSITIVE_ORDER))
                 .toList();
-        return of(rows, shares, false, ledger.gaps());
+        // The gaps of a sale that has all its results concern other sales.
+        boolean complete = !rows.isEmpty() && ledger.sale(saleId).finished();
+        return of(rows, shares, false, complete ? List.of() : ledger.gaps());
     }
 
     private static Report of(List<ResultRow> all, List<Bill> bills, boolean withPayments, List<String> gaps) {

@@ -181,9 +181,11 @@ public final class ClerkCommand extends BidderCommand {
         if (info.clerks().contains(info.you()) || command.type().equals("clerk")) {
             return true;
         }
-        String remedy = info.deskClosed()
-                ? "run 'join " + sale + "' and ask a clerk to enter 'admit " + options.as() + "'"
-                : "become one with 'clerk " + sale + " desk', which all participants can see";
+        String remedy = info.state().equals("finished")
+                ? "the sale is finished, so ask a clerk to run 'checkout --admit " + info.you() + "'"
+                : info.deskClosed()
+                        ? "run 'join " + sale + "' and ask a clerk to enter 'admit " + options.as() + "'"
+                        : "become one with 'clerk " + sale + " desk', which all participants can see";
         return refuse(
                 options.as() + " is not a clerk of " + sale + "; " + remedy + ", or give a clerk's name with --as");
     }

@@ -136,7 +136,7 @@ public final class Membership {
         if (phase == Phase.SEARCHING && listener.boundTo() != 0 && ownRingSilent) {
             String ifGone = !context.self().process().isLasting() ? "stop this node, which discards what it has in memory"
                 : listener.hasLeftLog() ? "restart this node to read what it has" : "keep its data folder, and use another --cluster name";
-            return "this node has data of an event whose other nodes do not answer; start them. If they are gone for good, " + ifGone;
+            return "this node has data of an event whose other nodes do not answer; start them. If they are gone permanently, " + ifGone;
         }
         return phase == Phase.SEARCHING && awaited != null ? awaited.name() + " at " + awaited.address() + " holds an earlier event of this cluster, and its terminal "
             + "says what it is waiting for. For a new event, stop that node or use another --cluster name" : "";
@@ -249,7 +249,7 @@ public final class Membership {
         }
     }
 
-    /** Keeps naming the same node for as long as it is heard, so that the notice does not change with every Hello. */
+    /** Keeps naming the same node for as long as it responds, so that the notice does not change with every Hello. */
     private void noteAwaited(NodeRef node) {
         if (awaited == null || awaited.sameStart(node) || context.host().nowMs() - awaitedHeardMs > SILENCE_MS) {
             awaited = node;

@@ -16,7 +16,7 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 
 /**
  * Injects faults beyond the failure model: any share of the machines loses its disks or never returns. The cluster may
- * stop for good, so an operator sometimes forgets the missing nodes.
+ * stop permanently, so an operator sometimes forgets the missing nodes.
  */
 final class Disasters {
     private static final long SHUTDOWN_GAP_MS_MAX = 3_000;

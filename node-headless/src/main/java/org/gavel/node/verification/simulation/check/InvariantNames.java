@@ -66,7 +66,7 @@ public final class InvariantNames {
     public static final String ONE_GUEST = "one-guest-per-token";
     /** 14. A node deletes no committed entry that a user caused, and joins no ring that lacks those it has. */
     public static final String NOTHING_DESTROYED = "nothing-destroyed";
-    /** 14. Whoever reads a ledger that lacks something is warned, as long as a node remains that can know. */
+    /** 14. The reader of a ledger that lacks something is warned, as long as a node remains that can know. */
     public static final String NO_FALSE_SUCCESS = "no-false-success";
     /** Nothing unexpected is thrown on a host's thread. */
     public static final String NO_EXCEPTION = "no-exception";

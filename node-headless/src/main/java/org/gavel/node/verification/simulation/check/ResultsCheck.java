@@ -61,7 +61,7 @@ public final class ResultsCheck implements OperationObserver {
         return reported.size();
     }
 
-    /** Returns the auctions whose end clients were told, and that this ledger does not show as finished. */
+    /** Returns the auctions whose end a client has received, and that this ledger does not show as finished. */
     public List<String> missingFrom(Ledger ledger, long readAtMs) {
         return reported.keySet().stream()
                 .filter(id -> readAtMs - reported.get(id).atMs() >= SETTLED_MS && !ledger.isExcluded(id))
