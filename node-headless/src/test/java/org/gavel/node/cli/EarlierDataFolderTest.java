@@ -2,6 +2,7 @@ package org.gavel.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
@@ -9,8 +10,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -22,67 +25,115 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Opens the logs that one of five nodes of commit be0d8d2 wrote. They hold a finished live sale, a finished single
- * auction and the start of a second sale. In the fixture, zeroes replace the machine's ID, with checksums to match, and
- * {@code results.jsonl} is what that version printed for {@code results --json}.
- */
+/** Opens logs that released versions wrote. Beside them, each {@code .jsonl} file is what that version printed. */
 class EarlierDataFolderTest {
-    private static final Uid NODE = Uid.parseHex("f5c4de0ea28aeea7");
-    private static final long RING = 1;
+    private static final Path FIXTURES = Path.of("src/test/resources/org/gavel/node/cli");
+    /** These are the facts in {@code node.log}, without the node's former address. */
+    private static final List<String> FACTS = List.of("ring", "auction", "left", "time", "bound", "erasure", "life");
 
     @TempDir
     Path folder;
 
+    private final World world = new World(1, WorldSettings.DEFAULTS.withLasting(true));
+    private final Program program = new Program();
+
+    /**
+     * One of five nodes wrote these logs. They hold a finished live sale, a finished single auction and the start of a
+     * second sale. Zeroes replace the machine's ID, with checksums to match.
+     */
     @Test
     void shouldShowTheResultsAndBillsOfAnEarlierVersionFromOneNode() throws IOException {
-        Program program = new Program();
-        program.opener = new SimulatedHouse(startOnTheEarlierLogs(), () -> true)::open;
+        world.restart(load("be0d8d2", "f5c4de0ea28aeea7"), true, true);
+        program.opener = new SimulatedHouse(world, () -> true)::open;
 
-        assertThat(program.run("results", "--json")).as("%s", program.err).isZero();
-        List<JsonObject> results = parse(program.out);
+        List<JsonObject> results = run("results");
         results.forEach(result -> List.of("paddle", "currency").forEach(result::remove));
-        try (InputStream earlier = fixture("results.jsonl")) {
-            List<String> lines = new String(earlier.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-            assertThat(results).hasSize(3).containsExactlyInAnyOrderElementsOf(parse(lines));
-        }
+        assertThat(results).hasSize(3).containsExactlyInAnyOrderElementsOf(printed("be0d8d2/results.jsonl"));
 
-        program.out.clear();
-        assertThat(program.run("checkout", "47", "--json")).isZero();
+        run("checkout", "47");
         assertThat(program.out).singleElement().asString().contains("Anna Berger", "EUR", "\"owedCents\":10125");
     }
 
-    /** Reads the files with the real store, and gives their contents to a simulated node. */
-    private World startOnTheEarlierLogs() throws IOException {
-        for (String file : List.of("node.log", "group-1.log")) {
-            try (InputStream in = new GZIPInputStream(fixture(file + ".gz"))) {
-                Files.copy(in, folder.resolve(file));
+    /**
+     * Four nodes were killed with one sale finished and one running. Both sales have guests with phones, maxima, an
+     * {@code undo} after a maximum and an {@code accept}. The first has a picture, corrections, a charge and payments.
+     * Zeroes replace the machine's ID here, too.
+     */
+    @Test
+    void shouldResumeAnEventWithPhonesMaximaAndALedger() throws IOException {
+        List<SimulatedNode> nodes = new ArrayList<>();
+        for (String id : List.of("50", "40", "30", "20")) {
+            nodes.add(load("09889d69/node-" + id, "00000000000000" + id));
+        }
+        nodes.forEach(node -> world.restart(node, true, true));
+        program.opener = new SimulatedHouse(world)::open;
+
+        for (String command : List.of("sale late-2", "results", "checkout", "ledger", "guests", "pictures hall-1")) {
+            String[] words = command.split(" ");
+            List<JsonObject> earlier = printed("09889d69/" + words[0] + ".jsonl");
+            List<JsonObject> today = run(words);
+            assertThat(today).as(command).isNotEmpty().hasSameSizeAs(earlier);
+            for (int i = 0; i < earlier.size(); i++) {
+                // The running sale's log and clock have moved on.
+                List.of("seq", "timeMs").forEach(earlier.get(i)::remove);
+                assertThat(today.get(i).asMap())
+                        .as(command)
+                        .containsAllEntriesOf(earlier.get(i).asMap());
             }
         }
-        World world = new World(1, WorldSettings.DEFAULTS.withLasting(true));
-        SimulatedNode node = world.startNode(NODE);
+
+        // A guest's maximum of 40.00 on the vase was stored, and still answers a new bid.
+        assertThat(run("bid", "late-2/3", "30", "--as", "mika").get(0).get("priceCents"))
+                .extracting(JsonElement::getAsLong)
+                .isEqualTo(3200L);
+    }
+
+    /** Reads the files with the real store, and returns a stopped simulated node that has their contents. */
+    private SimulatedNode load(String fixture, String uid) throws IOException {
+        Path logs = Files.createDirectories(folder.resolve(fixture));
+        try (Stream<Path> files = Files.list(FIXTURES.resolve(fixture))) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".gz")).toList()) {
+                try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+                    Files.copy(in, logs.resolve(file.getFileName().toString().replace(".gz", "")));
+                }
+            }
+        }
+        SimulatedNode node = world.startNode(Uid.parseHex(uid));
+        Store disk = node.host().store();
+        Runnable done = () -> {};
         AtomicBoolean stored = new AtomicBoolean();
-        try (FileStore files = FileStore.open(folder, Runnable::run, Assertions::fail, Assertions::fail)) {
-            Store.Recovered ring = files.recover(RING).orElseThrow();
-            Store disk = node.host().store();
-            Runnable done = () -> {};
-            disk.storeFact("ring", files.fact("ring").orElseThrow(), done);
-            disk.storePromise(RING, ring.promisedEpoch(), ring.logId(), done);
-            disk.storeSnapshot(RING, ring.snapshotIndex(), ring.snapshot(), done);
-            disk.storeEntries(RING, ring.firstIndex(), ring.entries(), done);
-            disk.storeCommitted(RING, ring.committedIndex());
-            disk.storeFact("life", files.fact("life").orElseThrow(), () -> stored.set(true));
+        try (FileStore files = FileStore.open(logs, Runnable::run, Assertions::fail, Assertions::fail)) {
+            for (Path file : FileStore.files(logs)) {
+                long group = FileStore.groupOf(file);
+                if (group != FileStore.FACTS) {
+                    Store.Recovered log = files.recover(group).orElseThrow();
+                    disk.storePromise(group, log.promisedEpoch(), log.logId(), done);
+                    if (log.snapshot() != null) {
+                        disk.storeSnapshot(group, log.snapshotIndex(), log.snapshot(), done);
+                    }
+                    disk.storeEntries(group, log.firstIndex(), log.entries(), done);
+                    disk.storeCommitted(group, log.committedIndex());
+                }
+            }
+            for (String key : FACTS) {
+                files.fact(key).ifPresent(value -> disk.storeFact(key, value, () -> stored.set(key.equals("life"))));
+            }
         }
         assertThat(world.runUntil(stored::get, 100)).isTrue();
         node.kill();
-        world.restart(node, true, true);
-        return world;
+        return node;
     }
 
-    private static InputStream fixture(String name) {
-        return EarlierDataFolderTest.class.getResourceAsStream("be0d8d2/" + name);
+    private List<JsonObject> run(String... command) {
+        program.out.clear();
+        String[] arguments =
+                Stream.concat(Stream.of(command), Stream.of("--json")).toArray(String[]::new);
+        assertThat(program.run(arguments)).as("%s", program.err).isZero();
+        return parse(program.out);
+    }
+
+    private static List<JsonObject> printed(String file) throws IOException {
+        return parse(Files.readAllLines(FIXTURES.resolve(file), StandardCharsets.UTF_8));
     }
 
     private static List<JsonObject> parse(List<String> lines) {

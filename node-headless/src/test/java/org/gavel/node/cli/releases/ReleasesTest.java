@@ -1,0 +1,134 @@
+package org.gavel.node.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.gavel.node.cli.releases.Output.Mismatch;
+import org.gavel.node.cli.releases.Step.Detail;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks that today's build gives programs everything that each release gave them. */
+class ReleasesTest {
+    private static final Path RECORDINGS = Path.of("src/test/resources/org/gavel/node/cli/releases");
+
+    static List<Path> releases() throws IOException {
+        try (Stream<Path> folders = Files.list(RECORDINGS)) {
+            return folders.map(RECORDINGS::relativize).sorted().toList();
+        }
+    }
+
+    static List<Path> scripts() throws IOException {
+        try (Stream<Path> files = Files.walk(RECORDINGS)) {
+            return files.filter(Files::isRegularFile)
+                    .filter(file -> !file.endsWith(Declarations.OPTIONS) && !file.endsWith(Declarations.SIGNATURES))
+                    .map(RECORDINGS::relativize)
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void shouldGiveAScriptWhatTheReleaseGaveIt(Path script, @TempDir Path folder) throws Exception {
+        List<Step> steps = Step.parse(Files.readAllLines(RECORDINGS.resolve(script)));
+        assertThat(steps).as("%s is recorded", script).anyMatch(step -> !step.recorded().isEmpty());
+        List<String> breaks = new ArrayList<>();
+        Replay replay = new Replay(folder);
+        try {
+            for (Step step : steps) {
+                List<String> found = breaks(step, replay.perform(step));
+                if (!found.isEmpty()) {
+                    breaks.add("\n" + step.title() + " " + replay.errors() + "\n  " + String.join("\n  ", found));
+                }
+            }
+        } finally {
+            replay.stopNodes();
+        }
+        assertThat(breaks).withFailMessage("%s: %s", script, breaks).isEmpty();
+    }
+
+    /** A step must differ exactly where it says so, so that an accepted difference hides no other. */
+    private static List<String> breaks(Step step, List<String> today) {
+        List<Mismatch> mismatches = new ArrayList<>(Output.compare(step.recorded(), today));
+        List<String> breaks = new ArrayList<>();
+        for (String line : step.lines(Detail.DIFFERS)) {
+            List<String> words = List.of(line.split(" "));
+            AcceptedDifference difference = AcceptedDifference.valueOf(words.get(0));
+            for (String key : words.subList(1, words.size())) {
+                if (!mismatches.removeIf(mismatch -> mismatch.key().equals(key))) {
+                    breaks.add(difference + " no longer affects " + key);
+                }
+            }
+        }
+        mismatches.forEach(mismatch -> breaks.add(mismatch.description()));
+        return breaks;
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void shouldKeepEveryOption(Path release) throws Exception {
+        List<String> today = withHeadings(Declarations.options(getClass().getClassLoader()));
+
+        assertThat(recorded(release, Declarations.OPTIONS))
+                .contains("gavel-node sell: --into")
+                .filteredOn(option -> !today.contains(option))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void shouldKeepEverySignatureOfTheJavaClient(Path release) throws Exception {
+        assertThat(recorded(release, Declarations.SIGNATURES))
+                .contains("org.gavel.protocol.client.BidResult: boolean accepted()")
+                .filteredOn(signature -> !exists(signature.split(": ")))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldAllowAdditionsButNoticeEveryLossOrChange() {
+        List<String> recorded = List.of("exit 0", "columns A | B", "{\"a\":1,\"b\":[{\"c\":\"*\"}]}");
+
+        assertThat(Output.compare(
+                        recorded, List.of("exit 0", "columns A | B | C", "{\"n\":0,\"a\":1,\"b\":[{\"c\":\"*\"}]}")))
+                .isEmpty();
+        assertThat(Output.compare(recorded, List.of("exit 4", "columns B | A", "{\"a\":\"1\",\"b\":[{}]}")))
+                .extracting(Mismatch::key)
+                .containsExactly("a", "c", "exit", "columns");
+        assertThat(Output.compare(recorded, List.of("exit 0", "columns A | B")))
+                .extracting(Mismatch::key)
+                .containsExactly("lines");
+    }
+
+    private static boolean exists(String[] typeAndMember) {
+        try {
+            return Declarations.members(Class.forName(typeAndMember[0])).contains(typeAndMember[1]);
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+
+    private static List<String> recorded(Path release, String file) throws IOException {
+        return withHeadings(Files.readAllLines(RECORDINGS.resolve(release).resolve(file)));
+    }
+
+    private static List<String> withHeadings(List<String> lines) {
+        List<String> members = new ArrayList<>();
+        String heading = "";
+        for (String line : lines) {
+            if (line.startsWith(" ")) {
+                members.add(heading + ": " + line.strip());
+            } else {
+                heading = line;
+            }
+        }
+        return members;
+    }
+}
