@@ -57,7 +57,6 @@ class EarlierDataFolderTest {
     /**
      * Four nodes were killed with one sale finished and one running. Both sales have guests with phones, maxima, an
      * {@code undo} after a maximum and an {@code accept}. The first has a picture, corrections, a charge and payments.
-     * Zeroes replace the machine's ID here, too.
      */
     @Test
     void shouldResumeAnEventWithPhonesMaximaAndALedger() throws IOException {
@@ -74,8 +73,8 @@ class EarlierDataFolderTest {
             List<JsonObject> today = run(words);
             assertThat(today).as(command).isNotEmpty().hasSameSizeAs(earlier);
             for (int i = 0; i < earlier.size(); i++) {
-                // The running sale's log and clock have moved on.
-                List.of("seq", "timeMs").forEach(earlier.get(i)::remove);
+                // The running sale's log and clock have moved on, and another user asks.
+                List.of("seq", "timeMs", "you").forEach(earlier.get(i)::remove);
                 assertThat(today.get(i).asMap())
                         .as(command)
                         .containsAllEntriesOf(earlier.get(i).asMap());
@@ -92,7 +91,8 @@ class EarlierDataFolderTest {
     private SimulatedNode load(String fixture, String uid) throws IOException {
         Path logs = Files.createDirectories(folder.resolve(fixture));
         try (Stream<Path> files = Files.list(FIXTURES.resolve(fixture))) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".gz")).toList()) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".gz")).toList()) {
                 try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
                     Files.copy(in, logs.resolve(file.getFileName().toString().replace(".gz", "")));
                 }

@@ -2,9 +2,9 @@ package org.gavel.node.cli.releases;
 
 /** The differences that a recording may name. "Upgrades" in docs/operations.md lists the same ones. */
 enum AcceptedDifference {
-    /** {@code winnerName} is empty for a paddle without a name. */
+    /** {@code winnerName} of a single auction includes the winner's paddle from a sale. */
     WINNER_NAME,
-    /** The tables of {@code results} have other columns. */
+    /** The tables of {@code results} have more columns, and say "not sold" in one of the new ones. */
     RESULTS_TABLES,
     /** A bidder keeps one paddle in all sales. */
     PADDLES_ACROSS_SALES,

@@ -52,7 +52,8 @@ final class Declarations {
     }
 
     static List<String> options(ClassLoader build) throws ReflectiveOperationException {
-        Method commands = Stream.of(build.loadClass("org.gavel.node.cli.GavelNode").getDeclaredMethods())
+        Method commands = Stream.of(
+                        build.loadClass("org.gavel.node.cli.GavelNode").getDeclaredMethods())
                 .filter(method -> method.getName().equals("commands"))
                 .findFirst()
                 .orElseThrow();
@@ -124,8 +125,9 @@ final class Declarations {
         Stream.of(type.getMethods())
                 .filter(method -> method.getDeclaringClass().getName().startsWith("org.gavel."))
                 .filter(method -> !List.of("equals", "hashCode", "toString").contains(method.getName()))
-                .forEach(method -> members.add(member(method.getModifiers(), method.getGenericReturnType(), method.getName())
-                        + parameters(method.getGenericParameterTypes())));
+                .forEach(method ->
+                        members.add(member(method.getModifiers(), method.getGenericReturnType(), method.getName())
+                                + parameters(method.getGenericParameterTypes())));
         return members.stream()
                 .map(member -> member.replaceAll("\\bjava\\.([a-z]+\\.)+", ""))
                 .distinct()

@@ -29,7 +29,7 @@ final class Output {
 
     private Output() {}
 
-    /** Is a recorded value that is gone or has changed. The key is a JSON field, or the first word of another line. */
+    /** Is a recorded value that is gone or has changed. The key is a JSON field, a kind of line, or {@code row:1}. */
     record Mismatch(String key, String description) {}
 
     static List<String> forPrograms(List<String> lines, Step step, String folder) {
@@ -49,7 +49,7 @@ final class Output {
                 kept.add(ID.matcher(line).replaceAll("*"));
             }
         }
-        return kept;
+        return step.lines(Detail.SORT).isEmpty() ? kept : kept.stream().sorted().toList();
     }
 
     private static boolean isJson(String line) {
@@ -84,7 +84,9 @@ final class Output {
                 String kind = line.split(" ")[0];
                 List<String> similar =
                         today.stream().filter(now -> now.startsWith(kind)).toList();
-                mismatches.add(new Mismatch(kind, "'" + line + "' is not among " + similar));
+                mismatches.add(new Mismatch(
+                        kind.equals("row") ? "row:" + line.split(" ")[1] : kind,
+                        "'" + line + "' is not among " + similar));
             }
         }
         return mismatches;

@@ -39,7 +39,8 @@ class ReleasesTest {
     @MethodSource("scripts")
     void shouldGiveAScriptWhatTheReleaseGaveIt(Path script, @TempDir Path folder) throws Exception {
         List<Step> steps = Step.parse(Files.readAllLines(RECORDINGS.resolve(script)));
-        assertThat(steps).as("%s is recorded", script).anyMatch(step -> !step.recorded().isEmpty());
+        assertThat(steps).as("%s is recorded", script).anyMatch(step -> !step.recorded()
+                .isEmpty());
         List<String> breaks = new ArrayList<>();
         Replay replay = new Replay(folder);
         try {

@@ -28,6 +28,9 @@ import org.gavel.protocol.client.ClientSettings;
 
 /** Runs a script on today's build, within the test's process except where a step asks for its own. */
 final class Replay extends ScriptRunner {
+    /** Simulated time passes between commands, as real time did while each one started. */
+    private static final long BETWEEN_COMMANDS_MS = 3_000;
+
     private final IdentityFile identities;
     private CommandContext.Opener opener = this::connect;
 
@@ -46,8 +49,20 @@ final class Replay extends ScriptRunner {
     @Override
     void startCluster(int size) {
         WorldSettings usual = WorldSettings.DEFAULTS;
-        WorldSettings settings = new WorldSettings(CLUSTER, usual.heartbeatMs(), usual.founders(), usual.extendWindowMs(), usual.items(), usual.lasting(), usual.recentEvents());
-        opener = new SimulatedHouse(new World(1, settings).startNodes(size))::open;
+        WorldSettings settings = new WorldSettings(
+                CLUSTER,
+                usual.heartbeatMs(),
+                usual.founders(),
+                usual.extendWindowMs(),
+                usual.items(),
+                usual.lasting(),
+                usual.recentEvents());
+        World world = new World(1, settings).startNodes(size);
+        SimulatedHouse house = new SimulatedHouse(world);
+        opener = options -> {
+            world.run(BETWEEN_COMMANDS_MS);
+            return house.open(options);
+        };
     }
 
     private Running startThread(List<String> arguments, Map<String, String> environment) throws IOException {

@@ -29,7 +29,8 @@ final class SavedFile {
     /** Splits at commas and semicolons alike, so that the region of the computer does not matter. */
     static String row(String line) {
         return ("row " + line.replaceAll("[\"\uFEFF]", "").replaceAll("[,;]|(?<=\\d)\\.(?=\\d)", " | "))
-                .replaceAll(" +", " ").strip();
+                .replaceAll(" +", " ")
+                .strip();
     }
 
     private static List<String> header(Path workbook) throws IOException {

@@ -144,9 +144,11 @@ abstract class ScriptRunner {
                 in.write((line + "\n").getBytes(StandardCharsets.UTF_8));
             }
         }
-        List<String> lines = new ArrayList<>(List.of("exit " + command.exitCode().get(5, TimeUnit.MINUTES)));
+        List<String> lines =
+                new ArrayList<>(List.of("exit " + command.exitCode().get(5, TimeUnit.MINUTES)));
         boolean savesHere = arguments.contains("/dev/stdout");
-        command.out().forEach(line -> lines.add(savesHere && line.matches(".*[,;].*[,;].*") ? SavedFile.row(line) : line));
+        command.out()
+                .forEach(line -> lines.add(savesHere && line.matches(".*[,;].*[,;].*") ? SavedFile.row(line) : line));
         errors = command.err();
         return lines;
     }
@@ -173,7 +175,8 @@ abstract class ScriptRunner {
             }
         }
         HttpResponse<InputStream> response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-        String type = response.headers().firstValue("Content-Type").orElse("none").split(";")[0];
+        String type =
+                response.headers().firstValue("Content-Type").orElse("none").split(";")[0];
         List<String> lines = new ArrayList<>(List.of("status " + response.statusCode(), "type " + type));
         try (BufferedReader body = new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
             for (String line = body.readLine(); line != null; line = body.readLine()) {

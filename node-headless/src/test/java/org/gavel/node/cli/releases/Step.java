@@ -45,6 +45,8 @@ record Step(List<String> source, List<String> recorded) {
         MASK("mask"),
         /** Leaves out these JSON fields, which only some runs have. */
         OMIT("omit"),
+        /** Sorts output whose order means nothing. */
+        SORT("sort"),
         /** Names an {@link AcceptedDifference}, and then the fields or kinds of line that it affects. */
         DIFFERS("differs");
 
