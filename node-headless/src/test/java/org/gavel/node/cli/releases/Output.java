@@ -20,7 +20,7 @@ final class Output {
                             + " endsAtMs soldAtMs endsInMs atMs sinceMs lastHeardMs leaderSession leaderSequence seq")
                     .split(" "));
 
-    private static final Pattern ID = Pattern.compile("\\b\\p{XDigit}{16}\\b");
+    private static final Pattern ID = Pattern.compile("\\b\\p{XDigit}{16,32}\\b");
     /** The events of a clerk who has not joined carry the start of an ID as their name. */
     private static final Pattern SHORT_ID = Pattern.compile("\"name\":\"[0-9a-f]{4}\"");
 
