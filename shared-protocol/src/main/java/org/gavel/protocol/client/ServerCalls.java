@@ -299,7 +299,8 @@ final class ServerCalls {
         if (host.nowMs() - call.readOnlySinceMs < READ_ONLY_MS) {
             onTurnedAway(call);
         } else {
-            finish(call, null, new NoAnswerException(notice + "; your request may still take effect when there is a manager again, so check with 'list'"));
+            finish(call, null, new NoAnswerException(notice + "; your request may still take effect when there is a manager again, so check with '"
+                + (call.kind.equals("record") ? "ledger" : "list") + "'"));
         }
     }
 

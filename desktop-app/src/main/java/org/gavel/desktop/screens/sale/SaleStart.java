@@ -47,7 +47,7 @@ public final class SaleStart {
             SaleOpening.start(desk.house(), request, lots.lots())
                     .whenCompleteAsync(
                             (sale, failure) -> {
-                                if (failure == null && sale.stage() == SaleOpening.Stage.BEGUN) {
+                                if (failure == null && sale.stage() != SaleOpening.Stage.CREATED) {
                                     onStarted.accept(sale.saleId());
                                 } else if (failure == null) {
                                     sendLots(attempt, sale.saleId());

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -25,7 +26,7 @@ public final class ExportFile {
 
     /** A kind of export. Any name will do that does not promise another format. */
     public enum Kind {
-        SPREADSHEET(".xlsx or .csv", ".html", ".htm"),
+        SPREADSHEET(".xlsx or .csv", ".xls", ".html", ".htm"),
         PAGE(".html, which a browser can print or save as PDF", ".xlsx", ".xls", ".csv");
 
         private static final List<String> NEVER_WRITTEN =
@@ -61,7 +62,7 @@ public final class ExportFile {
 
     static void write(Path file, byte[] content) throws IOException {
         if (isStream(file)) {
-            Files.write(file, content);
+            Files.write(file, content, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
         } else {
             AtomicFile.writeDocument(file, content);
         }
@@ -96,6 +97,11 @@ public final class ExportFile {
         } catch (IOException unreadable) {
             return true;
         }
+    }
+
+    /** Returns true if the file is an earlier export, which is replaced without a question. */
+    public static boolean isOwnFile(Path file) {
+        return Files.isRegularFile(file) && !isStream(file) && !isForeign(file);
     }
 
     private static boolean isOwn(Path file) throws IOException {

@@ -210,7 +210,7 @@ public final class CheckoutCommand extends EntryCommand {
     private void save(Ledger ledger, List<Bill> bills) {
         if (page != null) {
             String html = BillsPage.html(ledger, bills, BillsPage.fallbackTitle(ledger), LocalDate.now());
-            files.save(context, page, () -> ExportFile.writePage(page, html));
+            files.save(context, page, ledger, () -> ExportFile.writePage(page, html));
         }
     }
 }

@@ -9,6 +9,7 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.ledger.Ledger;
 import picocli.CommandLine.Option;
 
 /**
@@ -43,6 +44,18 @@ final class FileSaver {
         }
         attempt(file, writing);
         context.lines().err("written: " + SystemText.name(file));
+    }
+
+    /**
+     * Saves what a ledger shows. If that may be incomplete, an earlier file may be the only full record and is kept.
+     */
+    void save(CommandContext context, Path file, Ledger ledger, Writing writing) {
+        if (!yes && !ledger.gaps().isEmpty() && ExportFile.isOwnFile(file)) {
+            attempt(file, () -> context.lines()
+                    .err("these results may be incomplete, so the earlier " + SystemText.name(file) + " is kept as "
+                            + SystemText.name(ExportFile.backUp(file))));
+        }
+        save(context, file, writing);
     }
 
     private static void attempt(Path file, Writing writing) {

@@ -80,12 +80,16 @@ public final class ResultsCommand extends ClientCommand {
         }
         warn(ledger);
         if (save != null) {
-            files.save(context, save, () -> ResultsFile.write(save, report, Locale.getDefault(Locale.Category.FORMAT)));
+            files.save(
+                    context,
+                    save,
+                    ledger,
+                    () -> ResultsFile.write(save, report, Locale.getDefault(Locale.Category.FORMAT)));
         }
         if (bills != null) {
             String page =
                     BillsPage.html(ledger, billsToPrint(ledger), BillsPage.fallbackTitle(ledger), LocalDate.now());
-            files.save(context, bills, () -> ExportFile.writePage(bills, page));
+            files.save(context, bills, ledger, () -> ExportFile.writePage(bills, page));
         }
         return ExitCode.DONE;
     }

@@ -194,7 +194,8 @@ public final class SellCommand extends BidderCommand {
             open(house, SaleRequest.of(id, shown, terms), list, pictures, folder);
         } catch (NoAnswerException e) {
             throw new NoAnswerException(e.getMessage()
-                    + "; run the same command again, which completes this sale and does not create a second one");
+                    + "; run the same command again now, which completes this sale and creates no second one unless"
+                    + " this one has ended");
         }
         if (!json()) {
             MachineWarning.print(house, context.lines());
@@ -211,14 +212,19 @@ public final class SellCommand extends BidderCommand {
         List<SaleLot> lots = list.lots().stream().map(Lot::toSell).toList();
         SaleOpening sale = await(SaleOpening.start(house, request, lots));
         if (sale.stage() == SaleOpening.Stage.BEGUN || sale.stage() == SaleOpening.Stage.LISTED && prepare) {
+            if (sale.stage() == SaleOpening.Stage.LISTED) { // An earlier attempt may have stopped before the pictures.
+                folder.ifPresent(
+                        files -> pictures.publishOrWarn(sale.saleId(), files).run());
+            }
             throw new RefusedException("this sale already exists and is complete (" + sale.saleId()
                     + "); a second one needs another name");
         }
         if (sale.stage() == SaleOpening.Stage.CREATED) {
             sendLotsOrEnd(house, sale.saleId(), lots);
         } else {
-            // Reserves and increments cannot be compared, so the list is sent again.
-            requireAccepted(await(house.say(sale.saleId(), SaleWord.lots(lots))));
+            context.lines()
+                    .err(sale.saleId() + " was already prepared, and begins with the reserves and increments that it"
+                            + " has; 'sell --into' changes them");
         }
         // The pictures come first, so that no lot's time runs while they are scaled.
         Optional<Runnable> pictureResult = folder.map(files -> pictures.publishOrWarn(sale.saleId(), files));

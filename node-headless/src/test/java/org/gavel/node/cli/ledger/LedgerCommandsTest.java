@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.cli.sale.Transcript;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -296,6 +297,22 @@ class LedgerCommandsTest {
         assertThat(folder.resolve("r.csv")).content().contains("paddle 47");
         assertThat(folder.resolve("r.csv.1.bak")).hasContent("first");
         assertThat(folder.resolve("r.csv.2.bak")).hasContent("second");
+    }
+
+    @Test
+    void shouldKeepSavedResultsWhenAClusterWithoutQuorumReplacesThem() {
+        succeed("results --save @r.csv");
+        world.livingNodes().stream().skip(1).forEach(SimulatedNode::powerOff);
+        world.run(30_000);
+
+        succeed("results --save @r.csv");
+
+        assertThat(program.err.toString()).contains("read-only", "r.csv.1.bak");
+        assertThat(folder.resolve("r.csv")).content().contains("possibly incomplete");
+        assertThat(folder.resolve("r.csv.1.bak"))
+                .content()
+                .contains("paddle 47")
+                .doesNotContain("incomplete");
     }
 
     @Test
