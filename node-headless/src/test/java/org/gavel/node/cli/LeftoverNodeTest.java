@@ -22,6 +22,9 @@ class LeftoverNodeTest {
     private static final String WARNING = "two clusters are named 'lab'";
     private static final long SLOW_MS = 300;
 
+    private static final String ALONE =
+            "The cluster is read-only, with 1 of 5 nodes running, so what was entered last may be missing.";
+
     @TempDir
     Path folder;
 
@@ -81,14 +84,14 @@ class LeftoverNodeTest {
     }
 
     @Test
-    void shouldAnswerFromALoneNodeWithinASecondAndWithoutAWarning() {
+    void shouldAnswerFromALoneNodeWithinASecondAndWarnOnlyThatItIsAlone() {
         real.forEach(node -> node.host().powerOff());
         slow = List.of();
         long startMs = world.nowMs();
 
         assertThat(run("results")).contains("tester");
         assertThat(world.nowMs() - startMs).isLessThan(1_000);
-        assertThat(program.err).isEmpty();
+        assertThat(program.err).containsExactly(ALONE);
     }
 
     @Test
@@ -99,7 +102,9 @@ class LeftoverNodeTest {
         run("results");
 
         assertThat(program.err)
-                .singleElement()
+                .hasSize(2)
+                .endsWith(ALONE)
+                .first()
                 .asString()
                 .contains(
                         WARNING,

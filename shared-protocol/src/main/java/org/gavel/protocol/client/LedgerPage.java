@@ -14,6 +14,7 @@ import java.util.List;
  * @param forgotten the number of auctions that the ring has dropped from its directory
  * @param hasWebGuests whether the web directory has guests, whom the ledger lists too
  * @param doubt a sentence on why the answering node may lack entries or sales, or null
+ * @param electing whether a majority is reachable, so that a manager is likely to remove the doubt soon
  */
 public record LedgerPage(
         int after,
@@ -24,7 +25,8 @@ public record LedgerPage(
         List<String> withoutLots,
         long forgotten,
         boolean hasWebGuests,
-        String doubt) {
+        String doubt,
+        boolean electing) {
     /** Creates a page from a manager with a quorum. */
     public LedgerPage(
             int after,
@@ -35,7 +37,7 @@ public record LedgerPage(
             List<String> withoutLots,
             long forgotten,
             boolean hasWebGuests) {
-        this(after, entries, next, more, auctions, withoutLots, forgotten, hasWebGuests, null);
+        this(after, entries, next, more, auctions, withoutLots, forgotten, hasWebGuests, null, false);
     }
 
     /** Creates a page of a ring without web guests. */

@@ -108,7 +108,7 @@ final class LedgerReader {
             if (page.more()) {
                 return readFrom(after, minEntries, attempts);
             }
-            boolean mayBeElecting = page.doubt() != null && !doubted && attempts > LAG_ATTEMPTS - ELECTION_ATTEMPTS;
+            boolean mayBeElecting = page.electing() && !doubted && attempts > LAG_ATTEMPTS - ELECTION_ATTEMPTS;
             if (after.entries().size() >= minEntries && !mayBeElecting) {
                 doubted = page.doubt() != null;
                 return assemble(page, after.entries());

@@ -49,7 +49,8 @@ final class LedgerPages {
                         .toList(),
                 state.auctionsForgotten(),
                 state.web().hasGuests(),
-                health.ledgerDoubt()));
+                health.ledgerDoubt(),
+                health.isElecting()));
     }
 
     /**

@@ -173,6 +173,12 @@ public final class RingHealth {
                         + " nodes running, so what was entered last may be missing.";
     }
 
+    /** Returns true if the ring has no working manager although a majority of its members is reachable. */
+    boolean isElecting() {
+        return !isManagerWithQuorum()
+                && 2 * missing(current.view()).size() < current.view().size();
+    }
+
     boolean isManagerWithQuorum() {
         return current.isManager() && !current.ring().isPaused();
     }
