@@ -12,12 +12,9 @@ import org.gavel.node.text.SystemText;
 import org.gavel.protocol.ledger.Ledger;
 import picocli.CommandLine.Option;
 
-/**
- * Saves a command's files, and protects those that Gavel did not write: it asks a person, and keeps a copy for a
- * script.
- */
+/** Saves a command's files, and asks before it replaces one that Gavel did not write. */
 final class FileSaver {
-    @Option(names = "--yes", description = "replace a file that Gavel did not write without asking or keeping a copy")
+    @Option(names = "--yes", description = "replace an existing file without asking or keeping a copy")
     boolean yes;
 
     /** Writes one file. */
@@ -31,17 +28,12 @@ final class FileSaver {
             return;
         }
         attempt(file, () -> kind.check(file));
-        if (!yes && Question.isWelcome(context) && ExportFile.isForeign(file)) {
+        if (!yes && ExportFile.isForeign(file)) {
             Question.ask(context, SystemText.name(file) + " exists, and Gavel did not write it.", "Replace it?");
         }
     }
 
     void save(CommandContext context, Path file, Writing writing) {
-        if (!yes && !Question.isWelcome(context) && ExportFile.isForeign(file)) {
-            attempt(file, () -> context.lines()
-                    .err("Gavel did not write " + SystemText.name(file) + ", so it is kept as "
-                            + SystemText.name(ExportFile.backUp(file)) + "; --yes keeps no copy"));
-        }
         attempt(file, writing);
         context.lines().err("written: " + SystemText.name(file));
     }

@@ -287,16 +287,13 @@ class LedgerCommandsTest {
     }
 
     @Test
-    void shouldKeepACopyOfAForeignFileThatAScriptReplaces() throws IOException {
-        for (String text : List.of("first", "second")) {
-            Files.writeString(folder.resolve("r.csv"), text);
-            succeed("results --save @r.csv");
-        }
+    void shouldRefuseAScriptThatWouldReplaceAForeignFile() throws IOException {
+        Files.writeString(folder.resolve("r.csv"), "my notes");
 
-        assertThat(program.err.toString()).contains("Gavel did not write", "r.csv.2.bak");
-        assertThat(folder.resolve("r.csv")).content().contains("paddle 47");
-        assertThat(folder.resolve("r.csv.1.bak")).hasContent("first");
-        assertThat(folder.resolve("r.csv.2.bak")).hasContent("second");
+        assertThat(run("results --save @r.csv")).isEqualTo(2);
+
+        assertThat(program.err.toString()).contains("Gavel did not write it", "--yes");
+        assertThat(folder.resolve("r.csv")).hasContent("my notes");
     }
 
     @Test
