@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.gavel.node.catalogue.postgres.DatabaseUrl;
 import org.gavel.node.cli.admin.CatalogueCommand;
+import org.gavel.node.cli.admin.ClustersCommand;
 import org.gavel.node.cli.admin.CompletionCommand;
 import org.gavel.node.cli.admin.ConfigCommand;
 import org.gavel.node.cli.admin.ExplainCommand;
@@ -166,7 +167,7 @@ public final class GavelNode {
     }
 
     private static List<Object> clientCommands(CommandContext context) {
-        return List.of(new StatusCommand(), new ListCommand(), new StartCommand(), new JoinCommand(), new BidCommand(), new LeaveCommand(), new KillCommand(),
+        return List.of(new StatusCommand(), new ClustersCommand(), new ListCommand(), new StartCommand(), new JoinCommand(), new BidCommand(), new LeaveCommand(), new KillCommand(),
                 new PauseCommand(), new IsolateCommand(), new ForgetCommand(), new ReleaseCommand(), new MoveNameCommand(), new SellCommand(), new SaleCommand(),
                 new ClerkCommand(), new ResultsCommand(), new CorrectCommand(), new CheckoutCommand(), new GuestsCommand(), new ChargeCommand(),
                 new LedgerCommand(), new CardsCommand(), new PicturesCommand(), new WebAddressCommand(), new EraseNamesCommand(), new ExplainCommand(), ItemCommands.group(context));

@@ -75,12 +75,12 @@ public final class ServerNode {
         HeartbeatSettings timeouts = settings.timeouts();
         LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
         links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
-        gate = new StartGate(links);
         detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);
         context = new NodeContext(settings, self, host, links, new Watchlist(detector, links, host), database);
         auctions = new Auctions(context, new AuctionsListener());
         participant = new RingParticipant(context, detector, auctions, items, control, new RingListener());
         api = NodeApi.create(context, participant, auctions, detector, links, control);
+        gate = new StartGate(links, api.health()::listing);
         dispatcher = new MessageDispatcher(participant, auctions, detector, api);
     }
 

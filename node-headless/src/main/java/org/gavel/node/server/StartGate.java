@@ -1,7 +1,10 @@
 package org.gavel.node.server;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.wire.ClusterListing;
 
 /**
  * Drops the datagrams that arrive before a node has resumed from its data folder. Until then the node looks like a new
@@ -9,9 +12,11 @@ import org.gavel.protocol.identity.Address;
  */
 final class StartGate implements DatagramReceiver {
     private final DatagramReceiver links;
+    private final Supplier<ClusterListing> listing;
     private boolean open;
 
-    StartGate(DatagramReceiver links) {
+    StartGate(DatagramReceiver links, Supplier<ClusterListing> listing) {
+        this.listing = listing;
         this.links = links;
     }
 
@@ -29,6 +34,11 @@ final class StartGate implements DatagramReceiver {
     @Override
     public void onCrashHint(Address peer) {
         links.onCrashHint(peer);
+    }
+
+    @Override
+    public Optional<ClusterListing> listing() {
+        return open ? Optional.of(listing.get()) : Optional.empty();
     }
 
     @Override

@@ -19,6 +19,8 @@ final class Lookup {
 
     /** Broadcasts without an answer, after which those who are known are asked one by one: a firewall, or a dead seed, may stand between. */
     static final int UNANSWERED = 4;
+    /** After this many, a client that has never found a node asks which other clusters there are, so that it can name them. */
+    private static final int SURVEY_FROM = 2;
 
     private final Host host;
     private final Links links;
@@ -77,6 +79,9 @@ final class Lookup {
     private void ask() {
         Message question = new Message.Lookup(requestId, auctionId);
         links.broadcast(Links.NODE_GROUP, question);
+        if (unanswered >= SURVEY_FROM && known.get().isEmpty()) {
+            host.survey();
+        }
         if (unanswered++ >= UNANSWERED) {
             known.get().forEach(server -> links.sendUnreliable(server, Links.NODE_GROUP, question));
         }

@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -26,6 +28,8 @@ final class ServerCalls {
     static final long READ_ONLY_MS = 5_000;
     /** So long whoever asks waits for the ring that was asked last, before another one's answer counts. */
     static final long OWN_RING_MS = 2_000;
+    /** An error message names this many other clusters. */
+    private static final int NAMED_MAX = 5;
     /** Requests that may safely go to a second ring. */
     private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions");
 
@@ -328,6 +332,13 @@ final class ServerCalls {
 
     /** The sentence of exit code 3. */
     NoClusterException noCluster() {
+        List<ClusterListing> others = host.surveyed().stream().filter(other -> !other.name().equals(settings.cluster())).toList();
+        if (!others.isEmpty()) {
+            String names = others.stream().limit(NAMED_MAX).map(other -> "'" + other.name() + "' (" + other.size() + (other.secured() ? ", secured)" : ")"))
+                .collect(Collectors.joining(", "));
+            return new NoClusterException("no node of cluster '" + settings.cluster() + "' was found, but " + names + (others.size() > NAMED_MAX ? " and more" : "")
+                + " answered; choose with --cluster");
+        }
         return new NoClusterException("no node of cluster '" + settings.cluster() + "' was found; is one running, and does it use the same --cluster, "
                 + "--port and --bind?" + host.outlook());
     }

@@ -1,6 +1,8 @@
 package org.gavel.protocol.host;
 
+import java.util.Optional;
 import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.wire.ClusterListing;
 
 /** What a host calls. */
 public interface DatagramReceiver {
@@ -18,4 +20,9 @@ public interface DatagramReceiver {
 
     /** This machine has another address now, and the host receives there: {@link Host#address} says it. */
     default void onMoved() { }
+
+    /** Returns what a stranger may learn about the cluster, or nothing if this is not a node. */
+    default Optional<ClusterListing> listing() {
+        return Optional.empty();
+    }
 }

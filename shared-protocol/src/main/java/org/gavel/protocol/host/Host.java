@@ -1,9 +1,11 @@
 package org.gavel.protocol.host;
 
+import java.util.List;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.seal.Operators;
+import org.gavel.protocol.wire.ClusterListing;
 
 /**
  * All that a protocol knows of the machine it runs on. Single-threaded: every call comes from, and every callback goes to, the
@@ -33,6 +35,14 @@ public interface Host {
     /** Where this host looks for others, and what may keep them from being found: a few sentences for people who hear nobody. */
     default String outlook() {
         return "";
+    }
+
+    /** Asks every node in reach which cluster it belongs to, whatever its name and passphrase. */
+    default void survey() { }
+
+    /** Returns the clusters that have answered {@link #survey} so far. */
+    default List<ClusterListing> surveyed() {
+        return List.of();
     }
 
     /** Sends one datagram; it may be lost, doubled, delayed or reordered. The bytes are copied or sent before the call returns. */

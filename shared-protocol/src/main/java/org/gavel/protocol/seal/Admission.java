@@ -40,6 +40,6 @@ public record Admission(long cluster, ClusterKey key, Operators operators, Runna
 
     /** Creates the ingress filter for one incarnation of one host. */
     public Door door(Door.Sides sides) {
-        return key == null ? new PlaintextFilter(this, sides) : new SecuredFilter(this, sides);
+        return new SurveyFilter(key == null ? new PlaintextFilter(this, sides) : new SecuredFilter(this, sides), sides);
     }
 }

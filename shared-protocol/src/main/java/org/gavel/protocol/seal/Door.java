@@ -1,6 +1,9 @@
 package org.gavel.protocol.seal;
 
+import java.util.List;
+import java.util.Optional;
 import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.wire.ClusterListing;
 
 /** The filter between a host's network and its protocols. Every datagram passes through it, in both directions. */
 public interface Door {
@@ -23,6 +26,11 @@ public interface Door {
 
         /** Returns the address on which this host receives. */
         Address address();
+
+        /** Returns what this host tells a stranger about its cluster, or nothing if it is not a node. */
+        default Optional<ClusterListing> listing() {
+            return Optional.empty();
+        }
     }
 
     /** Sends a datagram, or broadcasts it if {@code to} is null. */
@@ -36,6 +44,14 @@ public interface Door {
      */
     default String senderKey() {
         return "";
+    }
+
+    /** Asks every node in reach which cluster it belongs to. */
+    default void survey() {}
+
+    /** Returns the clusters that have answered {@link #survey} so far, sorted by name. */
+    default List<ClusterListing> surveyed() {
+        return List.of();
     }
 
     /** Returns the number of rejected datagrams. */

@@ -9,6 +9,7 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.Message;
 
 /** Knows which members are reachable, which node answers clients, and what the ring needs to regain its quorum. */
@@ -89,6 +90,22 @@ public final class RingHealth {
         }
         boolean dead = current.ring() != null && current.ring().isDead(member.uid());
         return !dead && (hasSeenManager() || context.watchlist().hasHeard(member));
+    }
+
+    /** Describes the cluster to a stranger. A node without a ring counts only itself. */
+    public ClusterListing listing() {
+        RingView view = current.view();
+        List<NodeRef> reachable = view == null
+                ? List.of(context.self())
+                : view.nodes().stream().filter(this::isReachable).toList();
+        int machines =
+                (int) reachable.stream().map(context::machineOf).distinct().count();
+        return new ClusterListing(
+                context.settings().cluster(),
+                reachable.size(),
+                machines,
+                context.host().isSealed(),
+                true);
     }
 
     /** Returns the members of the view that are not reachable. */

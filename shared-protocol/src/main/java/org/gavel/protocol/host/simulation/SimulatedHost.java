@@ -3,6 +3,7 @@ package org.gavel.protocol.host.simulation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
@@ -19,6 +20,7 @@ import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.Door;
 import org.gavel.protocol.seal.JoinCode;
 import org.gavel.protocol.seal.Operators;
+import org.gavel.protocol.wire.ClusterListing;
 
 /** One simulated process: one start of it. A restart is another object, see {@link SimulatedNetwork#restart}. */
 public final class SimulatedHost implements Host, Executor {
@@ -270,6 +272,16 @@ public final class SimulatedHost implements Host, Executor {
     }
 
     @Override
+    public void survey() {
+        door.survey();
+    }
+
+    @Override
+    public List<ClusterListing> surveyed() {
+        return door.surveyed();
+    }
+
+    @Override
     public String senderKey() {
         return door.senderKey();
     }
@@ -364,6 +376,10 @@ public final class SimulatedHost implements Host, Executor {
     /** Behind the door: on its way to another, or to everybody. */
     void leave(Address to, byte[] datagram, int length) {
         network.transmit(new Sent(this, to == null ? Address.NONE : to, datagram, length, ++datagramsSent));
+    }
+
+    Optional<ClusterListing> listing() {
+        return receiver.listing();
     }
 
     /** Through the door: to its protocols. */

@@ -8,10 +8,12 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.gavel.protocol.host.udp.PeerChannels.Peer;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.seal.Door;
+import org.gavel.protocol.wire.ClusterListing;
 
 /** The channels of one host. All calls on the host's thread. */
 final class Sockets {
@@ -24,6 +26,10 @@ final class Sockets {
     interface Sink {
         /** Whether datagrams are dropped at present, both ways. */
         boolean isIsolated();
+
+        default Optional<ClusterListing> listing() {
+            return Optional.empty();
+        }
 
         void onDatagram(Address from, byte[] bytes, int length);
 
@@ -91,6 +97,10 @@ final class Sockets {
 
     String senderKey() {
         return door.senderKey();
+    }
+
+    Door door() {
+        return door;
     }
 
     UdpCounters counters() {
@@ -284,6 +294,11 @@ final class Sockets {
         public void toProtocols(Address from, byte[] datagram, int length) {
             letIn = true;
             sink.onDatagram(from, datagram, length);
+        }
+
+        @Override
+        public Optional<ClusterListing> listing() {
+            return sink.listing();
         }
 
         @Override

@@ -3,6 +3,8 @@ package org.gavel.protocol.host.udp;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -18,6 +20,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.seal.JoinCode;
 import org.gavel.protocol.seal.Operators;
+import org.gavel.protocol.wire.ClusterListing;
 
 /**
  * The real host: one thread, one selector. Between {@link #open} and {@link #start} the opener's thread may use it to build protocols on;
@@ -164,6 +167,11 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         }
 
         @Override
+        public Optional<ClusterListing> listing() {
+            return receiver.listing();
+        }
+
+        @Override
         public void onSendFailed(Address to, IOException failure) {
             if (tracing() && nowNs() - tracedSendFailureNs >= TRACE_SEND_FAILURES_EVERY_NS) {
                 tracedSendFailureNs = nowNs();
@@ -277,6 +285,16 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
     @Override
     public Operators operators() {
         return settings.admission().operators();
+    }
+
+    @Override
+    public void survey() {
+        sockets.door().survey();
+    }
+
+    @Override
+    public List<ClusterListing> surveyed() {
+        return sockets.door().surveyed();
     }
 
     @Override

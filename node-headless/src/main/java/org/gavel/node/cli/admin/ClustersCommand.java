@@ -1,0 +1,71 @@
+package org.gavel.node.cli.admin;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.options.ClusterOptions;
+import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.output.Columns;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.client.ClusterSearch;
+import org.gavel.protocol.client.NoClusterException;
+import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.wire.ClusterListing;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** Lists every cluster that answers, so that a user need not know its name. */
+@Command(
+        name = "clusters",
+        description = "Lists the clusters that answer, whatever their names and passphrases.",
+        footer = {"", "Examples:", "  gavel-node clusters", "  gavel-node clusters --bind lan"})
+public final class ClustersCommand implements Callable<Integer> {
+    @Mixin
+    ClusterOptions where;
+
+    @Option(names = "--json", description = "print one JSON object for each cluster")
+    boolean json;
+
+    @ParentCommand
+    CommandContext context;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        BindAddress bind;
+        List<ClusterListing> found;
+        try {
+            bind = BindAddress.resolve(where.bind);
+            found = ClusterSearch.find(bind, where.port(), where.peers());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+        }
+        if (found.isEmpty()) {
+            throw new NoClusterException("no cluster answered on port " + where.port()
+                    + (bind.isLoopback()
+                            ? " of this machine; use --bind lan to search the network"
+                            : "; if a firewall or the network drops broadcasts, name a machine with --peer HOST"));
+        }
+        if (json) {
+            found.forEach(cluster -> context.lines().out(ClientCommand.GSON.toJson(cluster)));
+        } else {
+            print(found);
+        }
+        return ExitCode.DONE;
+    }
+
+    private void print(List<ClusterListing> found) {
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("CLUSTER", "NODES", "MACHINES", "ACCESS", "NOTE")));
+        found.forEach(cluster -> rows.add(List.of(
+                cluster.name(),
+                Integer.toString(cluster.nodes()),
+                Integer.toString(cluster.machines()),
+                cluster.secured() ? "secured" : "open",
+                cluster.compatible() ? "" : "runs another version of Gavel")));
+        Columns.aligned(rows, 4).forEach(context.lines()::out);
+    }
+}

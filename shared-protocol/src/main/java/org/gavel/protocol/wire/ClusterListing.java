@@ -1,0 +1,19 @@
+package org.gavel.protocol.wire;
+
+/**
+ * What a cluster tells anybody who asks, even without its name or passphrase.
+ *
+ * @param nodes the members that the answering node can reach
+ * @param machines the machines on which those run
+ * @param compatible whether its nodes speak this version's protocol
+ */
+public record ClusterListing(String name, int nodes, int machines, boolean secured, boolean compatible) {
+    /** Describes the size, as in "6 nodes on 3 machines". */
+    public String size() {
+        return count(nodes, "node") + (machines > 1 ? " on " + count(machines, "machine") : "");
+    }
+
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}
