@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
@@ -37,8 +38,6 @@ public final class ElectionAccounts {
      * time.
      */
     public static final long LEADER_REPORT_WAIT_MS = 3_000;
-    /** A suspicion that was cleared this long before an election is not counted as its cause. */
-    private static final long LONG_BEFORE_MS = 10_000;
 
     private static final Set<String> VERDICTS = Set.of("suspected", "dead", "cleared");
 
@@ -257,7 +256,11 @@ public final class ElectionAccounts {
                 .mapToLong(TraceEvent::atMs)
                 .min()
                 .orElseThrow();
-        List<TraceEvent> verdicts = first ? List.of() : verdicts(all, former, before, serving, beganMs);
+        List<TraceEvent> term = all.stream()
+                .filter(e -> e.atMs() <= serving.atMs() && (before == null || e.atMs() >= before.atMs()))
+                .toList();
+        Set<Uid> voters = own.stream().map(TraceEvent::node).collect(Collectors.toSet());
+        List<TraceEvent> verdicts = first ? List.of() : Suspicions.behind(term, former, beganMs, voters);
         Cause cause = first
                 ? Cause.FIRST
                 : former.equals(serving.node()) ? Cause.ITSELF : cause(verdicts, all, serving.group(), former, before);
@@ -395,28 +398,6 @@ public final class ElectionAccounts {
             }
         }
         return newest;
-    }
-
-    /**
-     * Returns the suspicions and failure notices about the previous leader since it began to serve. Suspicions that
-     * were cleared long before the election are left out.
-     */
-    private static List<TraceEvent> verdicts(
-            List<TraceEvent> all, Uid former, TraceEvent before, TraceEvent serving, long beganMs) {
-        List<TraceEvent> verdicts = new ArrayList<>();
-        for (TraceEvent event : all) {
-            if (event.protocol().equals("heartbeat")
-                    && event.subject().equals(former)
-                    && event.atMs() <= serving.atMs()
-                    && (before == null || event.atMs() >= before.atMs())) {
-                if (!event.kind().equals("cleared")) {
-                    verdicts.add(event);
-                } else if (event.atMs() < beganMs - LONG_BEFORE_MS) {
-                    verdicts.removeIf(earlier -> earlier.node().equals(event.node()));
-                }
-            }
-        }
-        return verdicts;
     }
 
     private static Cause cause(

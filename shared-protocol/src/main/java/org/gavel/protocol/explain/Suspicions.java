@@ -1,0 +1,75 @@
+package org.gavel.protocol.explain;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+
+/** Selects the suspicions against a leader that led to its replacement, and leaves out those that it had survived. */
+final class Suspicions {
+    /** A suspicion without consequences for this long before an election is not its cause. */
+    private static final long LONG_BEFORE_MS = 10_000;
+
+    private static final Set<String> FOLLOWING = Set.of("follows", "led");
+
+    /** One node's latest suspicion and failure notice. */
+    private static final class Episode {
+        private final List<TraceEvent> events = new ArrayList<>();
+        private boolean cleared;
+
+        TraceEvent last() {
+            return events.get(events.size() - 1);
+        }
+    }
+
+    private Suspicions() {}
+
+    /**
+     * Returns the suspicions and failure notices that explain an election. Those that were cleared shortly before it
+     * count only if there are no others, as when a restarted leader answers probes but no longer leads.
+     *
+     * @param events all events from the start of the former leader's term until its successor serves, in causal order
+     * @param voters the nodes that took part in the election
+     */
+    static List<TraceEvent> behind(List<TraceEvent> events, Uid former, long beganMs, Set<Uid> voters) {
+        Map<Uid, Episode> episodes = new LinkedHashMap<>();
+        for (TraceEvent event : events) {
+            if (event.subject().equals(former)) {
+                note(episodes, event, beganMs);
+            }
+        }
+        List<Episode> current = episodes.values().stream()
+                .filter(episode ->
+                        episode.last().atMs() >= beganMs - LONG_BEFORE_MS || hasWaitedForQuorum(episode, voters))
+                .toList();
+        boolean anyOpen = current.stream().anyMatch(episode -> !episode.cleared);
+        return current.stream()
+                .filter(episode -> !anyOpen || !episode.cleared)
+                .flatMap(episode -> episode.events.stream())
+                .toList();
+    }
+
+    private static void note(Map<Uid, Episode> episodes, TraceEvent event, long beganMs) {
+        Episode episode = episodes.get(event.node());
+        boolean ofDetector = event.protocol().equals("heartbeat");
+        if (ofDetector && !event.kind().equals("cleared")) {
+            if (episode == null || episode.cleared || event.kind().equals("suspected")) {
+                episode = new Episode();
+                episodes.put(event.node(), episode);
+            }
+            episode.events.add(event);
+        } else if (episode != null && (ofDetector || FOLLOWING.contains(event.kind()) && event.atMs() < beganMs)) {
+            episode.cleared = true;
+        }
+    }
+
+    /** A node that has declared its leader dead starts no election until a quorum answers, however long that takes. */
+    private static boolean hasWaitedForQuorum(Episode episode, Set<Uid> voters) {
+        return !episode.cleared
+                && episode.last().kind().equals("dead")
+                && voters.contains(episode.last().node());
+    }
+}
