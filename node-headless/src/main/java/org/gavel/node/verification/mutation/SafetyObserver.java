@@ -80,7 +80,7 @@ final class SafetyObserver implements OperationObserver {
     }
 
     ScenarioResult result() {
-        return new ScenarioResult(violation, lost, atMs, recorder.steps(), bids, recorder.lines());
+        return new ScenarioResult(violation, lost, atMs, recorder.steps(), bids, recorder.logs(), recorder.lines());
     }
 
     // ---------------------------------------------------------------- what clients are told
@@ -169,6 +169,7 @@ final class SafetyObserver implements OperationObserver {
         if (violation == null) {
             violation = sentence;
             atMs = recorder.nowMs();
+            recorder.failed(sentence);
         }
     }
 }

@@ -33,8 +33,10 @@ final class ScenarioRecorder {
     private final List<JsonObject> lines = new ArrayList<>();
     private final Map<Uid, List<Object>> shown = new HashMap<>();
     private final Set<SimulatedNode> crashed = new HashSet<>();
+    private final LogRecorder logs;
     private final boolean recorded;
     private boolean running;
+    private boolean failed;
     private long beganMs;
     private long beganWallMs;
     private Consumer<JsonObject> marking = line -> {};
@@ -44,8 +46,10 @@ final class ScenarioRecorder {
         this.world = world;
         this.recorded = recorded;
         monitorHost = world.newHost("window");
+        logs = new LogRecorder(world);
         if (recorded) {
             world.traces(this::onTrace);
+            world.network().afterStep(this::recordLogs);
             world.traceMessages();
         }
     }
@@ -67,11 +71,26 @@ final class ScenarioRecorder {
     void tell(String sentence) {
         if (running) {
             steps.add(new ScenarioResult.Line(nowMs(), sentence));
+            logs.caption(sentence.endsWith(".") ? sentence : sentence + ".");
+        }
+    }
+
+    /** Records the failure. The logs stay as they are at this instant. */
+    void failed(String sentence) {
+        logs.caption(sentence);
+        recordLogs();
+        failed = true;
+    }
+
+    private void recordLogs() {
+        if (recorded && running && !failed) {
+            logs.record(nowMs());
         }
     }
 
     /** Records that a bidder was told this entry is accepted, so every later leader must have it. */
     void accepted(SimulatedNode auctioneer, long epoch, long index, String sentence) {
+        logs.accepted(auctioneer, index);
         trace(auctioneer, "committed", epoch, index, sentence);
     }
 
@@ -92,6 +111,7 @@ final class ScenarioRecorder {
 
     private void onTrace(TraceEvent event) {
         elections.add(event);
+        logs.observe(event).ifPresent(this::tell);
         if (running
                 && !event.protocol().equals("client")
                 && !event.protocol().equals("monitor")
@@ -149,6 +169,10 @@ final class ScenarioRecorder {
         }
         all.sort(Comparator.comparingLong(ScenarioResult.Line::atMs));
         return all;
+    }
+
+    List<LogFrame> logs() {
+        return logs.frames();
     }
 
     /** Returns the recording. A lost bid is marked in it from its first appearance. */

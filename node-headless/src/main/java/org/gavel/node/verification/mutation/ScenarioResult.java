@@ -11,10 +11,11 @@ import java.util.Locale;
  * @param atMs the time of the failure since the scenario began
  * @param steps the steps of the scenario
  * @param bids the numbers of the bids that were placed until then
+ * @param logs the replicas' logs after every change; empty unless a recording was requested
  * @param recording the lines of a recording for the desktop app's replay; empty unless requested
  */
 public record ScenarioResult(
-        String wrong, Bid bid, long atMs, List<Line> steps, List<Integer> bids, List<String> recording) {
+        String wrong, Bid bid, long atMs, List<Line> steps, List<Integer> bids, List<LogFrame> logs, List<String> recording) {
     /**
      * One bid.
      *
