@@ -18,6 +18,7 @@ import org.gavel.desktop.screens.learn.lesson.LessonView.State;
 final class LearnModel implements AutoCloseable {
     private final LongSupplier seeds;
     private final List<LessonView> visited = new ArrayList<>();
+    private final Results results = new Results();
     private Lesson lesson;
     private LessonRun run;
     private DiagramPlayback playback = new DiagramPlayback();
@@ -53,6 +54,7 @@ final class LearnModel implements AutoCloseable {
     public void close() {
         if (run != null) {
             run.close();
+            results.add(lesson.title(), run.predictions());
         }
         run = null;
         visited.clear();
@@ -93,6 +95,15 @@ final class LearnModel implements AutoCloseable {
 
     Optional<LessonAuction> auction() {
         return run.auction();
+    }
+
+    Partition partition() {
+        return run.partition();
+    }
+
+    /** Returns the predictions in the lessons that have been closed. */
+    Results results() {
+        return results;
     }
 
     DiagramPlayback playback() {

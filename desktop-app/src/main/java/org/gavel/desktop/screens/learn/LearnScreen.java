@@ -3,6 +3,8 @@ package org.gavel.desktop.screens.learn;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -76,7 +78,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     private void loadLists() {
         names = LessonLibrary.names();
         lessons = names.stream().map(LessonLibrary::builtIn).toList();
-        list = new LessonsCard(LessonLibrary.topics(), lessons, this::begin, this::chooseFile);
+        list = new LessonsCard(LessonLibrary.topics(), lessons, this::begin, this::chooseFile, this::saveResults);
         stage = new LessonStage(desk, ring);
         playing.setCenter(stage);
         rule.attach(desk);
@@ -124,6 +126,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
         ring.stopAnimations();
         playing.setVisible(false);
         lists.setVisible(true);
+        list.offerResults(!model.results().isEmpty());
         list.focus(lessonIndex);
     }
 
@@ -145,6 +148,10 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     @Override
     public void nextLesson() {
         begin(lessonIndex + 1);
+    }
+
+    private void saveResults() {
+        model.results().save(desk, desk.preferences().get().name(), LocalDate.now(ZoneId.systemDefault()));
     }
 
     private void chooseFile() {
@@ -219,7 +226,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     }
 
     private void show() {
-        stage.showRing(model.tick(), model.auction().stream().toList());
+        stage.showRing(model.tick(), model.partition(), model.auction().stream().toList());
         model.update(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), stage.isPresentingElection());
         stage.showCards(model.playback());
         if (page.show(ring.money()::reformat)

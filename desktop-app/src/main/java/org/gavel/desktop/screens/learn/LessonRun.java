@@ -14,6 +14,7 @@ import org.gavel.desktop.screens.learn.lesson.Lesson;
 import org.gavel.desktop.screens.learn.lesson.LessonAuction;
 import org.gavel.desktop.screens.learn.lesson.LessonPlayer;
 import org.gavel.desktop.screens.learn.lesson.LessonView;
+import org.gavel.desktop.screens.learn.lesson.Prediction;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -86,6 +87,14 @@ final class LessonRun implements AutoCloseable {
 
     Optional<LessonAuction> auction() {
         return player.auction();
+    }
+
+    Partition partition() {
+        return new Partition(player.cutOff());
+    }
+
+    List<Prediction> predictions() {
+        return player.predictions();
     }
 
     /** Returns the current state of the ring, which is empty until the ring has formed. */

@@ -17,8 +17,11 @@ import org.gavel.desktop.ui.Desk;
 
 /** Arranges the pictures of a lesson: the ring, the steps of an election above it, and a diagram beside or below it. */
 final class LessonStage extends BorderPane {
-    /** From this width, a card fits beside the ring. */
-    private static final double WIDE_EM = 62;
+    /** From this width, a card fits beside the ring. A screen of 1366 pixels has it. */
+    private static final double WIDE_EM = 58;
+
+    /** From this height, the legend fits between the ring and a diagram below it. */
+    private static final double LEGEND_FROM_EM = 54;
 
     private static final double SLOT_EM = 9.143;
     private static final double TOKENS_EM = 22;
@@ -55,7 +58,7 @@ final class LessonStage extends BorderPane {
     }
 
     /** Shows the ring as the election panel presents it, with these auctions in its centre. */
-    void showRing(Tick tick, List<LessonAuction> auctions) {
+    void showRing(Tick tick, Partition partition, List<LessonAuction> auctions) {
         if (tick.reset()) {
             election.reset();
         }
@@ -67,7 +70,8 @@ final class LessonStage extends BorderPane {
                         one.bids(),
                         MoneyFormat.of(tick.view(), one.auctionId())))
                 .toList();
-        ring.show(tick, election.present(tick.view()), board);
+        ring.show(tick, partition.fromEachSide(election.present(tick.view())), board);
+        ring.showPartition(partition);
     }
 
     boolean isPresentingElection() {
@@ -94,7 +98,7 @@ final class LessonStage extends BorderPane {
         setRight(spaced(beside, new Insets(0, 0, 0, gap)));
         setBottom(spaced(below, new Insets(gap, 0, 0, 0)));
         setTop(spaced(election.wantsSlot() && !drawn ? election.slot() : null, new Insets(0, 0, gap, 0)));
-        ring.setCompact(below != null && !wide);
+        ring.setCompact(below != null && getHeight() < LEGEND_FROM_EM * em);
     }
 
     private static Node spaced(Region card, Insets margin) {

@@ -32,6 +32,9 @@ final class LessonsCard {
     private Button file;
 
     @FXML
+    private Button results;
+
+    @FXML
     private Label progress;
 
     @FXML
@@ -49,10 +52,12 @@ final class LessonsCard {
      * @param lessons the lessons of all topics, in order
      * @param begin receives the index of the selected lesson
      * @param open asks the user for a lesson file
+     * @param save saves the student's results
      */
-    LessonsCard(List<Topic> topics, List<Lesson> lessons, IntConsumer begin, Runnable open) {
+    LessonsCard(List<Topic> topics, List<Lesson> lessons, IntConsumer begin, Runnable open, Runnable save) {
         root = Fxml.load(this, "lessons-card.fxml");
         file.setOnAction(event -> open.run());
+        results.setOnAction(event -> save.run());
         for (Topic topic : topics) {
             list.getChildren().add(Labels.of(topic.title(), "lesson-topic"));
             for (int i = 0; i < topic.names().size(); i++) {
@@ -73,6 +78,11 @@ final class LessonsCard {
     void showError(String sentence) {
         error.setText(sentence);
         Visibility.show(!sentence.isEmpty(), error);
+    }
+
+    /** Enables the button that saves the results. */
+    void offerResults(boolean any) {
+        results.setDisable(!any);
     }
 
     /** Moves the focus to the lesson with this index. */

@@ -1,6 +1,9 @@
 package org.gavel.desktop.screens.learn;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import javafx.geometry.Point2D;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
@@ -23,6 +26,8 @@ final class RingCard extends VBox {
     private final RingPane ring = new RingPane(this::select);
     private final RingLegend legend = new RingLegend(ring);
     private final Label chosen = Labels.wrapping("", "caption", "card-footer");
+    private final PartitionLines cuts = new PartitionLines();
+    private final Label split = Labels.untruncated("Network partition", "chip", "bad");
     private int fontPx = Preferences.FONT_PX;
     private Uid selected = Uid.NOBODY;
     private ClusterView view = ClusterView.EMPTY;
@@ -32,12 +37,14 @@ final class RingCard extends VBox {
         getStyleClass().addAll("card", "flush", "lesson-ring");
         setMinSize(0, 0);
         Label simulated = Labels.untruncated("Simulated", "chip");
-        StackPane picture = new StackPane(ring, simulated);
+        StackPane picture = new StackPane(ring, cuts, simulated, split);
         picture.getStyleClass().add("lesson-picture");
         picture.setMinSize(0, 0);
         picture.setPrefSize(0, 0);
         StackPane.setAlignment(simulated, Pos.TOP_LEFT);
-        ring.keepClear(simulated);
+        StackPane.setAlignment(split, Pos.TOP_RIGHT);
+        split.setVisible(false);
+        ring.keepClear(simulated, split);
         VBox.setVgrow(picture, Priority.ALWAYS);
         getChildren().addAll(picture, chosen, legend);
     }
@@ -60,6 +67,16 @@ final class RingCard extends VBox {
         ring.show(now, "", board);
         chosen.setText(now.node(selected).map(RingCard::sentence).orElse(""));
         Visibility.show(!chosen.getText().isEmpty(), chosen);
+    }
+
+    /** Draws a partition over the ring that is on show. */
+    void showPartition(Partition partition) {
+        Map<Uid, Point2D> places = new HashMap<>();
+        for (NodeView node : view.nodes()) {
+            places.put(node.uid(), cuts.sceneToLocal(ring.figure(node.uid()).localToScene(Point2D.ZERO)));
+        }
+        cuts.show(partition, places);
+        split.setVisible(!cuts.getChildren().isEmpty());
     }
 
     /** Hides the legend to leave more room for the ring. */

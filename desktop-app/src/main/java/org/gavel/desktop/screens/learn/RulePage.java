@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.learn;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -23,12 +24,11 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.verification.mutation.BrokenRule;
 
 /**
- * The page for a broken rule. It shows the ring in a scenario that goes wrong, with a description of each step beside
- * it.
+ * The page for a broken rule. It shows the ring in a scenario that goes wrong, with the replicas' logs and a
+ * description of each step.
  */
 final class RulePage extends BorderPane {
     private final RingCard ring = new RingCard();
-    private final DiagramPlayback noDiagram = new DiagramPlayback();
     private final Label title = Labels.of("", "headline");
     private final VBox card = new VBox();
     private final VBox lines = new VBox();
@@ -37,6 +37,7 @@ final class RulePage extends BorderPane {
     private final Button keep = new Button();
     private final Button timeline = new Button("Timeline");
     private List<StyledLine> shown = List.of();
+    private DiagramPlayback logs = new DiagramPlayback();
     private LessonStage stage;
     private RuleRun run;
 
@@ -89,7 +90,7 @@ final class RulePage extends BorderPane {
         setCenter(stage);
     }
 
-    /** Passes a key to the election's step bar, and returns whether it was used. */
+    /** Passes a key to the logs or the election's step bar, and returns whether it was used. */
     boolean onKey(KeyEvent event) {
         return isOpen() && stage.onKey(event);
     }
@@ -140,21 +141,27 @@ final class RulePage extends BorderPane {
 
     void show() {
         Tick tick = run.tick();
+        if (tick.reset()) {
+            logs = new DiagramPlayback();
+        }
         stage.showRing(
                 tick,
+                Partition.NONE,
                 tick.view().groups().stream()
                         .filter(group -> group.priceCents() >= 0)
                         .map(group -> new LessonAuction(
                                 group.auctionId(), group.auctionId(), group.priceCents(), group.bids()))
                         .toList());
-        stage.showCards(noDiagram);
-        run.pause(stage.isPresentingElection());
+        logs.update(run.logsSoFar(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), stage.isPresentingElection());
+        stage.showCards(logs);
+        boolean presenting = stage.isPresentingElection() || logs.isBehind();
+        run.pause(presenting);
         boolean waits = !run.progress().isEmpty();
         List.of(again, keep, timeline).forEach(button -> button.setDisable(waits));
         keep.setText(run.isKept() ? "Without the rule" : "With the rule");
         List<StyledLine> now = styledLines();
-        // The text waits for the election on the ring, so that it does not tell the outcome first.
-        if (now.equals(shown) || stage.isPresentingElection()) {
+        // The text waits for the pictures, so that it does not tell the outcome first.
+        if (now.equals(shown) || presenting) {
             return;
         }
         int before = now.size() > shown.size() && now.subList(0, shown.size()).equals(shown) ? shown.size() : 0;

@@ -7,6 +7,7 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.replay.ReplayFeed;
+import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.node.verification.mutation.BrokenRule;
 import org.gavel.node.verification.mutation.Finding;
 import org.gavel.node.verification.mutation.RuleSearch;
@@ -27,6 +28,7 @@ final class RuleRun implements AutoCloseable {
     private volatile boolean closed;
     private ClusterModel model = new ClusterModel();
     private ReplayFeed replay;
+    private List<Diagram> logs = List.of();
     private boolean kept;
     private boolean restarted;
     private boolean paused;
@@ -79,6 +81,7 @@ final class RuleRun implements AutoCloseable {
     void restart() {
         model = new ClusterModel();
         replay = recording();
+        logs = scenario().logs().stream().map(RuleLogs::draw).toList();
         restarted = true;
         paused = false;
         replay.speed(Math.min(1, (replay.endMs() - replay.beginMs()) / MIN_DURATION_MS));
@@ -115,6 +118,17 @@ final class RuleRun implements AutoCloseable {
                 : scenario().steps().stream()
                         .filter(line -> line.atMs() <= replay.positionMs() - replay.beginMs())
                         .toList();
+    }
+
+    /** Returns the frames of the replicas' logs up to the replay's position. */
+    List<Diagram> logsSoFar() {
+        if (replay == null) {
+            return List.of();
+        }
+        long positionMs = replay.positionMs() - replay.beginMs();
+        return logs.subList(0, (int) scenario().logs().stream()
+                .filter(frame -> frame.atMs() <= positionMs)
+                .count());
     }
 
     boolean isOver() {

@@ -6,14 +6,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.text.Text;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +89,32 @@ class LearnScreenTest {
     }
 
     @Test
+    void shouldShowTheWholeJoinAndEveryIdOnASmallLaptop() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences(), 1_366, 700)) {
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+            press(window, Ids.Learn.lesson(11));
+            press(window, Ids.Learn.NEXT);
+            press(window, Ids.Learn.choice(1));
+            Scene scene = window.window().scene();
+            TestWindow.await("the last message is drawn", () -> {
+                if (scene.lookup("#diagram-step") instanceof Button step) {
+                    step.fire();
+                }
+                return texts(scene, ".message-label").contains("Committed");
+            });
+            assertThat(TestWindow.call(() -> texts(scene, ".message-label"))).contains("Hello (broadcast)");
+            assertThat(TestWindow.call(() -> texts(scene, ".lesson-ring .uid"))).contains("c000", "3000", "9000");
+        }
+    }
+
+    private static List<String> texts(Scene scene, String selector) {
+        return scene.getRoot().lookupAll(selector).stream()
+                .filter(Visibility::isVisible)
+                .map(node -> node instanceof Text text ? text.getText() : ((Label) node).getText())
+                .toList();
+    }
+
+    @Test
     void shouldPlayACorrectedLessonFileWithoutTouchingTheLiveCluster(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("short.txt"), LESSON.replace("Do: bid", "Do: bit"));
         FakeFeed feed = FakeFeed.ringOf(6);
@@ -106,7 +135,10 @@ class LearnScreenTest {
                     "it is compared", () -> page(window).contains("You predicted: No. The outcome was different."));
             press(window, Ids.Learn.BACK);
             TestWindow.await("the page before", () -> page(window).contains("It begins."));
+            Button results = window.find("lesson-results", Button.class);
+            assertThat(TestWindow.call(results::isDisabled)).isTrue();
             press(window, Ids.Learn.LEAVE);
+            assertThat(TestWindow.call(results::isDisabled)).isFalse();
             assertThat(TestWindow.call(() -> window.window().view().get().alive()))
                     .isEqualTo(6);
             assertThat(window.window().feed()).isSameAs(feed);

@@ -3,6 +3,10 @@ package org.gavel.desktop.screens.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
 import org.gavel.desktop.feed.FeedFrame;
@@ -10,6 +14,9 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.replay.ReplayFeed;
+import org.gavel.desktop.screens.learn.lesson.Diagram;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
+import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
@@ -24,6 +31,8 @@ import org.junit.jupiter.api.Test;
 /** Tests how the app shows a broken rule. */
 class RuleRunTest {
     private static final BrokenRule RULE = BrokenRule.named("answer-at-once").orElseThrow();
+    /** Without the rule, this scenario loses a bid. */
+    private static final long VOTE_SEED = 1;
 
     @Test
     void shouldMarkTheLostBidInReplicasAndMessages() {
@@ -46,6 +55,41 @@ class RuleRunTest {
         assertThat(found.sound().recording())
                 .noneMatch(line -> line.contains("-doomed-") || line.contains(RecordingLines.BID_LOST));
         assertThat(frame.events()).extracting(TraceEvent::kind).contains(RecordingLines.BID_LOST);
+    }
+
+    @Test
+    void shouldDrawWhyAVoteLosesTheBid() {
+        Finding found = new RuleSearch(BrokenRule.named("vote-by-most-common-value").orElseThrow(), seed -> {}).repeat(VOTE_SEED);
+        String number = "#" + found.broken().bid().index();
+        List<Diagram> frames = found.broken().logs().stream().map(RuleLogs::draw).toList();
+        int vote = IntStream.range(0, frames.size())
+                .filter(i -> frames.get(i).caption().endsWith("It adopts a log without the bid."))
+                .findFirst()
+                .orElseThrow();
+        Matcher tie = Pattern.compile("1 with .* " + number + " \\((\\w+)\\) and 1 without \\((\\w+)\\)")
+                .matcher(frames.get(vote).caption());
+        assertThat(tie.find()).as(frames.get(vote).caption()).isTrue();
+        assertThat(frames.subList(0, vote)).anySatisfy(frame -> {
+            assertThat(tones(frame, Row::name, tie.group(1), number)).containsExactly(Tone.DONE);
+            assertThat(tones(frame, Row::name, tie.group(2), number)).containsExactly(Tone.MISSING);
+        });
+        assertThat(tones(frames.get(frames.size() - 1), Row::note, "auctioneer", number))
+                .containsExactly(Tone.MISSING);
+        assertThat(found.broken().steps())
+                .anyMatch(step -> step.text().equals(frames.get(vote).caption()));
+        assertThat(found.sound().logs())
+                .anyMatch(frame -> frame.caption().endsWith("It adopts a log with the bid."))
+                .noneMatch(frame -> frame.caption().contains("a log without"));
+    }
+
+    /** Returns how the selected rows draw the bid with this number. */
+    private static List<Tone> tones(Diagram frame, Function<Row, String> column, String value, String number) {
+        return frame.tables().get(0).rows().stream()
+                .filter(row -> column.apply(row).equals(value))
+                .flatMap(row -> row.cells().stream())
+                .filter(cell -> cell.text().startsWith(number + " "))
+                .map(Diagram.Cell::tone)
+                .toList();
     }
 
     @Test

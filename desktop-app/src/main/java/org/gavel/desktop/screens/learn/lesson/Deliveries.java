@@ -64,6 +64,11 @@ final class Deliveries implements OperationObserver {
                         .equals(expected);
     }
 
+    /** Returns whether this client watches, and has delivered at least this many bids. */
+    boolean hasReached(String client, int bids) {
+        return byClient.containsKey(client) && of(client).size() >= bids;
+    }
+
     /** Returns whether every watching client has delivered at least this many bids. */
     boolean haveReached(int bids) {
         return byClient.values().stream().allMatch(delivered -> delivered.size() >= bids);

@@ -14,8 +14,8 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Table;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.desktop.screens.learn.lesson.Wiretap.Datagram;
+import org.gavel.node.verification.simulation.LoggedBid;
 import org.gavel.node.verification.simulation.SimulatedNode;
-import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.multicast.OrderedReceiver;
@@ -32,13 +32,23 @@ final class DeliveryDiagram implements DiagramSource {
     private final LessonCluster cluster;
     private final Arrows arrows = new Arrows();
     private final Map<String, Receiver> receivers = new HashMap<>();
-    private String sequencer;
+    /** The auctioneers so far, of which the last is the present one. */
+    private final List<String> sequencers = new ArrayList<>();
+
+    private String sequencer = "";
+    private boolean sequencerCrashed;
+    /** The log index of the last bid that has reached an auctioneer. */
+    private long arrived;
+
     private String caption = "The clients are connected to the auctioneer and wait for bids.";
 
     /** What is known about one client. */
     private static final class Receiver {
         /** The bids in each datagram to this client, by the datagram's sequence number. */
         private final Map<Long, List<Ordered>> sent = new HashMap<>();
+
+        /** The bids whose way to this client has been drawn. */
+        private final Set<Ordered> drawn = new HashSet<>();
 
         private final Set<Ordered> waited = new HashSet<>();
         private List<Ordered> heldBack = List.of();
@@ -47,7 +57,27 @@ final class DeliveryDiagram implements DiagramSource {
 
     DeliveryDiagram(LessonCluster cluster) {
         this.cluster = cluster;
-        sequencer = cluster.auctioneer().map(SimulatedNode::name).orElse("");
+        cluster.auctioneer().ifPresent(node -> {
+            follow(node.name());
+            arrived = node.inside().auctionGroup().lastIndex();
+        });
+        Deliveries deliveries = cluster.deliveries();
+        deliveries.clients().forEach(client -> receiver(client).delivered = deliveries.of(client).size());
+    }
+
+    /** Makes this node the sender. Each sender numbers its datagrams anew. */
+    private void follow(String name) {
+        if (name.equals(sequencer)) {
+            return;
+        }
+        if (!sequencers.isEmpty()) {
+            caption = name + " takes over as auctioneer.";
+        }
+        sequencer = name;
+        sequencerCrashed = false;
+        sequencers.remove(name);
+        sequencers.add(name);
+        receivers.values().forEach(receiver -> receiver.sent.clear());
     }
 
     /** Returns the bids that a datagram multicasts. */
@@ -86,7 +116,6 @@ final class DeliveryDiagram implements DiagramSource {
         if (clients.contains(datagram.to())) {
             onMulticast(datagram);
         } else if (clients.contains(datagram.from()) && datagram.to().equals(sequencer)) {
-            datagram.first(Message.Submit.class).ifPresent(submit -> onSubmit(datagram, submit));
             onAcknowledgement(datagram);
         }
     }
@@ -95,17 +124,27 @@ final class DeliveryDiagram implements DiagramSource {
         return receivers.computeIfAbsent(client, name -> new Receiver());
     }
 
-    private void onSubmit(Datagram datagram, Message.Submit submit) {
-        try {
-            AuctionCommand command = AuctionCommand.parse(submit.bytes());
-            if (command.type().equals("bid")) {
-                String amount = Money.format(command.amountCents());
-                arrows.add(datagram.from(), sequencer, datagram.from() + " bids " + amount, datagram.lost());
-                caption = "A bid goes to the auctioneer only. Not even its sender delivers it yet.";
-            }
-        } catch (MalformedException e) {
-            throw new IllegalStateException(datagram.from() + " submitted a malformed command", e);
+    /** Draws each bid when it arrives, because bids can overtake each other on the way. */
+    private void observe(SimulatedNode auctioneer) {
+        follow(auctioneer.name());
+        if (auctioneer.inside().auctionGroup().lastIndex() <= arrived) {
+            return;
         }
+        for (LoggedBid bid : LoggedBid.in(cluster.world(), auctioneer)) {
+            if (bid.index() > arrived && cluster.deliveries().clients().contains(bid.bidder())) {
+                arrows.add(bid.bidder(), sequencer, bid.bidder() + " bids " + Money.format(bid.cents()), false);
+                caption = bid.phrase() + " reaches the auctioneer and gets the number #" + bid.index()
+                        + ". Not even its sender delivers it yet.";
+            }
+        }
+        arrived = auctioneer.inside().auctionGroup().lastIndex();
+    }
+
+    private Lane lane(String node) {
+        if (!cluster.world().node(node).isAlive()) {
+            return new Lane(node, "crashed");
+        }
+        return new Lane(node, node.equals(sequencer) ? "auctioneer" : "deposed");
     }
 
     private void onMulticast(Datagram datagram) {
@@ -113,10 +152,12 @@ final class DeliveryDiagram implements DiagramSource {
         if (bids.isEmpty()) {
             return;
         }
-        sequencer = datagram.from();
+        follow(datagram.from());
         boolean again = receiver(datagram.to()).sent.put(datagram.header().sequence(), bids) != null;
-        String label = bids.size() == 1 ? bids.get(0).label() : numbers(bids);
-        arrows.add(sequencer, datagram.to(), again ? numbers(bids) + " again" : label, datagram.lost());
+        if (!datagram.lost()) {
+            receiver(datagram.to()).drawn.addAll(bids);
+        }
+        arrows.add(sequencer, datagram.to(), again ? numbers(bids) + " again" : label(bids), datagram.lost());
         List<String> lostFor = arrows.all().get(arrows.all().size() - 1).lostFor();
         caption = again
                 ? sequencer + " has no acknowledgement for " + numbers(bids) + ", and sends it to " + datagram.to()
@@ -155,12 +196,31 @@ final class DeliveryDiagram implements DiagramSource {
                 + (released.isEmpty() ? "." : ", and then " + numbers(released) + " from the hold-back queue.");
     }
 
+    /** Draws the bids that came in fragments, which the wiretap cannot read. */
+    private void drawUnseen(String client, List<Ordered> delivered) {
+        List<Ordered> unseen = delivered.stream()
+                .filter(bid -> !receiver(client).drawn.contains(bid))
+                .toList();
+        if (!unseen.isEmpty()) {
+            arrows.add(sequencer, client, label(unseen), false);
+        }
+    }
+
+    private static String label(List<Ordered> bids) {
+        return bids.size() == 1 ? bids.get(0).label() : numbers(bids);
+    }
+
     private static String numbers(List<Ordered> bids) {
         return bids.stream().map(bid -> "#" + bid.number()).collect(Collectors.joining(", "));
     }
 
     @Override
     public Diagram draw() {
+        cluster.auctioneer().ifPresent(this::observe);
+        if (!sequencerCrashed && !sequencers.isEmpty() && !cluster.world().node(sequencer).isAlive()) {
+            sequencerCrashed = true;
+            caption = sequencer + " crashes, and can send nothing again.";
+        }
         List<Lane> lanes = new ArrayList<>();
         List<Row> queues = new ArrayList<>();
         List<Row> orders = new ArrayList<>();
@@ -168,7 +228,9 @@ final class DeliveryDiagram implements DiagramSource {
             Receiver receiver = receiver(client);
             List<Ordered> delivered = cluster.deliveries().of(client);
             if (delivered.size() > receiver.delivered) {
-                caption = describe(client, delivered.subList(receiver.delivered, delivered.size()));
+                List<Ordered> latest = delivered.subList(receiver.delivered, delivered.size());
+                drawUnseen(client, latest);
+                caption = describe(client, latest);
                 receiver.delivered = delivered.size();
             }
             lanes.add(new Lane(client, "client"));
@@ -186,7 +248,7 @@ final class DeliveryDiagram implements DiagramSource {
                             .map(bid -> new Cell(bid.label(), bid.accepted() ? Tone.DONE : Tone.REJECTED))
                             .toList()));
         }
-        lanes.add(Math.min(1, lanes.size()), new Lane(sequencer, "auctioneer"));
+        lanes.addAll(Math.min(1, lanes.size()), sequencers.stream().map(this::lane).toList());
         List<Table> tables = new ArrayList<>();
         if (cluster.losesDatagrams()) {
             tables.add(new Table("Hold-back queue", queues));

@@ -56,7 +56,7 @@ public record Lesson(String title, String idea, int minutes, int nodes, List<Uid
     }
 
     /** An action on the cluster, or a wait. */
-    public record Step(String text, LessonAction action) implements Part {}
+    public record Step(LessonAction action) implements Part {}
 
     /** Lists the events of these kinds that have occurred since the question. */
     public record Quote(List<String> kinds) implements Part {

@@ -2,7 +2,7 @@ package org.gavel.desktop.screens.learn.lesson;
 
 /** One step of a lesson, which either acts on the cluster or waits for a condition. */
 interface LessonAction {
-    /** Starts the step. Returns the names of the affected nodes, or an empty string if there are none. */
+    /** Starts the step. Returns a sentence that tells the student of it, or an empty string if there is none. */
     String begin(LessonCluster cluster);
 
     /**
@@ -17,11 +17,6 @@ interface LessonAction {
     /** Describes the result of the finished step, or returns an empty string if there is nothing to report. */
     default String outcome(LessonCluster cluster) {
         return "";
-    }
-
-    /** Returns whether the page lists the step. Steps that only change the picture are not listed. */
-    default boolean isListed() {
-        return true;
     }
 
     /** Returns whether the simulation runs on until the ring shows the result, if this is the last of several steps. */

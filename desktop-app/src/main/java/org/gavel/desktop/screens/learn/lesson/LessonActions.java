@@ -11,7 +11,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.gavel.node.text.Spelling;
-import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.Money;
@@ -46,8 +45,8 @@ final class LessonActions {
     }
 
     private static final List<Form> FORMS = List.of(
-            form("kill WHO", "kill (.+)", found -> toEach(found.group(1), SimulatedNode::kill)),
-            form("switch off WHO", "switch off (.+)", found -> toEach(found.group(1), SimulatedNode::powerOff)),
+            form("kill WHO", "kill (.+)", found -> toEach(found.group(1), " crashed.", SimulatedNode::kill)),
+            form("switch off WHO", "switch off (.+)", found -> toEach(found.group(1), " lost power.", SimulatedNode::powerOff)),
             form("switch on WHO", "switch on (.+)", found -> switchOn(found.group(1))),
             form(
                     "pause WHO for 10 s",
@@ -57,12 +56,12 @@ final class LessonActions {
                     "cut off WHO",
                     "cut off (.+?)(?: with (\\p{Lu}\\p{L}*))?",
                     found -> cutOff(found.group(1), found.group(2))),
-            form("heal", "heal", found -> fault(LessonActions::heal)),
+            form("heal", "heal", found -> fault("The network healed.", LessonActions::heal)),
             form("add node 7000", "add node (?!0000)([0-9a-f]{4})", found -> addNode(found.group(1))),
             form(
                     "add 3 nodes",
                     "add (\\d{1,2}) nodes?",
-                    found -> fault(cluster -> cluster.startNodes(Integer.parseInt(found.group(1))))),
+                    found -> addNodes(Integer.parseInt(found.group(1)))),
             form(
                     "delay messages by 30 ms",
                     "delay messages by (\\d{1,3}) ms",
@@ -70,7 +69,7 @@ final class LessonActions {
             form(
                     "lose 20 % of messages",
                     "lose (\\d{1,2}) ?% of messages",
-                    found -> faults(faults -> faults.withLoss(Integer.parseInt(found.group(1))))),
+                    found -> lose(Integer.parseInt(found.group(1)))),
             form(
                     "lose the next bid sent to Ben",
                     "lose the next bid sent to (\\p{Lu}\\p{L}*)",
@@ -78,7 +77,7 @@ final class LessonActions {
             form("let all candidates start together", "let all candidates start together", found -> together()),
             form("watch as Ben", "watch as (\\p{Lu}\\p{L}*)", found -> watch(found.group(1))),
             form("show the logs", "show the logs", found -> show(LogsDiagram::new)),
-            form("show the views", "show the views", found -> show(cluster -> new ViewsDiagram(cluster.world()))),
+            form("show the views", "show the views", found -> show(ViewsDiagram::new)),
             form(
                     "show the next join",
                     "show the next join",
@@ -114,6 +113,11 @@ final class LessonActions {
                     "wait for the deliveries",
                     found -> until(false, (cluster, begunMs) -> cluster.deliveries()
                             .haveReached(cluster.bids().size()))),
+            form(
+                    "wait until Cleo delivers the bid",
+                    "wait until (\\p{Lu}\\p{L}*) delivers the bid",
+                    found -> until(false, (cluster, begunMs) -> cluster.deliveries()
+                            .hasReached(found.group(1), cluster.bids().size()))),
             form(
                     "wait until it resumes",
                     "wait until it resumes",
@@ -181,16 +185,16 @@ final class LessonActions {
         }
     }
 
-    private static LessonAction once(Consumer<LessonCluster> action) {
+    private static LessonAction once(String sentence, Consumer<LessonCluster> action) {
         return cluster -> {
             action.accept(cluster);
-            return "";
+            return sentence;
         };
     }
 
     /** Wraps an action as a fault, so that the next change of leader is attributed to it. */
-    private static LessonAction fault(Consumer<LessonCluster> action) {
-        return once(cluster -> {
+    private static LessonAction fault(String sentence, Consumer<LessonCluster> action) {
+        return once(sentence, cluster -> {
             cluster.faulted();
             action.accept(cluster);
         });
@@ -218,7 +222,9 @@ final class LessonActions {
 
     // ---------------------------------------------------------------- actions
 
+    /** Acts on some nodes. The student reads their names, followed by the predicate. */
     private static LessonAction toNodes(
+            String predicate,
             Function<LessonCluster, List<SimulatedNode>> selector,
             BiConsumer<LessonCluster, List<SimulatedNode>> action) {
         return cluster -> {
@@ -226,13 +232,14 @@ final class LessonActions {
             cluster.faulted();
             cluster.choose(nodes);
             action.accept(cluster, nodes);
-            return SimulatedNode.names(nodes);
+            return (nodes.isEmpty() ? "No node" : SimulatedNode.names(nodes)) + predicate;
         };
     }
 
-    private static LessonAction toEach(String text, Consumer<SimulatedNode> action) {
+    private static LessonAction toEach(String text, String predicate, Consumer<SimulatedNode> action) {
         NodeSelector selector = selector(text);
         return toNodes(
+                predicate,
                 cluster -> selector.in(cluster).stream()
                         .filter(SimulatedNode::isAlive)
                         .toList(),
@@ -246,6 +253,7 @@ final class LessonActions {
         NodeSelector selector = counted ? null : selector(text);
         long count = !counted || some.group(1).equalsIgnoreCase("all") ? Long.MAX_VALUE : Long.parseLong(some.group(1));
         return toNodes(
+                " started again.",
                 cluster -> (counted ? cluster.world().nodes() : selector.in(cluster))
                         .stream().filter(node -> !node.isAlive()).limit(count).toList(),
                 (cluster, nodes) -> nodes.forEach(node -> cluster.world().restart(node, false, true)));
@@ -257,7 +265,8 @@ final class LessonActions {
      * @param bidder a bidder on the isolated side, or null; all other bidders reach both sides
      */
     private static LessonAction cutOff(String text, String bidder) {
-        return toNodes(selector(text)::in, (cluster, side) -> {
+        String predicate = " lost the connection to the other nodes" + (bidder == null ? "." : ", and so did " + bidder + ".");
+        return toNodes(predicate, selector(text)::in, (cluster, side) -> {
             cluster.cutOff(side);
             List<SimulatedHost> here =
                     new ArrayList<>(side.stream().map(SimulatedNode::host).toList());
@@ -282,6 +291,7 @@ final class LessonActions {
     private static LessonAction pause(String text, long ms) {
         NodeSelector selector = selector(text);
         return toNodes(
+                " froze for " + ms / MS + " s.",
                 cluster -> selector.in(cluster).stream()
                         .filter(SimulatedNode::isAlive)
                         .toList(),
@@ -289,16 +299,20 @@ final class LessonActions {
     }
 
     private static LessonAction addNode(String digits) {
-        return toNodes(cluster -> List.of(cluster.world().startNode(LessonReader.uid(digits))), (cluster, nodes) -> {});
+        return toNodes(" started, with the ID " + digits + ".", cluster -> List.of(cluster.world().startNode(LessonReader.uid(digits))), (cluster, nodes) -> {});
+    }
+
+    private static LessonAction addNodes(int count) {
+        return fault(count + (count == 1 ? " new node" : " new nodes") + " started.", cluster -> cluster.startNodes(count));
     }
 
     private static LessonAction loseNextBid(String client) {
-        return once(cluster -> cluster.loseNextBidTo(client));
+        return once("", cluster -> cluster.loseNextBidTo(client));
     }
 
     /** The candidates are an auction's followers if the lesson has an auction, and otherwise the idle nodes. */
     private static LessonAction together() {
-        return once(cluster ->
+        return once("", cluster ->
                 cluster.startTogether(selector(cluster.auctionId().isEmpty() ? "all idle nodes" : "all followers")
                         .in(cluster)
                         .size()));
@@ -321,18 +335,7 @@ final class LessonActions {
     }
 
     private static LessonAction show(Function<LessonCluster, DiagramSource> source) {
-        return new LessonAction() {
-            @Override
-            public String begin(LessonCluster cluster) {
-                cluster.diagrams().show(source.apply(cluster));
-                return "";
-            }
-
-            @Override
-            public boolean isListed() {
-                return false;
-            }
-        };
+        return once("", cluster -> cluster.diagrams().show(source.apply(cluster)));
     }
 
     private static LessonAction tokenCount(String name) {
@@ -353,13 +356,18 @@ final class LessonActions {
 
     private static LessonAction delay(long ms) {
         long ns = (long) (ms * NS_PER_MS);
-        return faults(faults ->
+        return faults("From now on, messages take up to " + ms + " ms.", faults ->
                 faults.withDelayNs(Math.max(Faults.NONE.minDelayNs(), ns / 2), Math.max(Faults.NONE.maxDelayNs(), ns)));
     }
 
+    private static LessonAction lose(int percent) {
+        return faults("From now on, the network loses " + percent + " % of the messages.", faults -> faults.withLoss(percent));
+    }
+
     /** Changes the network's faults for the rest of the run. */
-    private static LessonAction faults(UnaryOperator<Faults> change) {
+    private static LessonAction faults(String sentence, UnaryOperator<Faults> change) {
         return once(
+                sentence,
                 cluster -> cluster.world().faults(change.apply(cluster.world().faults())));
     }
 
@@ -373,7 +381,7 @@ final class LessonActions {
             public String begin(LessonCluster cluster) {
                 cluster.start(cluster.bidder(SELLER)
                         .start(cluster.world().settings().items().get(0).id(), AUCTION_MS));
-                return "";
+                return "An auction started.";
             }
 
             @Override
@@ -402,9 +410,7 @@ final class LessonActions {
 
     private static LessonAction bid(String amount, String name) {
         long cents = Amounts.parse(amount, Money.AMOUNT_CENTS_MAX);
-        return once(cluster -> {
-            SimulatedClient bidder = cluster.bidder(Optional.ofNullable(name).orElse(BIDDER));
-            cluster.bid(bidder, cents);
-        });
+        String bidder = Optional.ofNullable(name).orElse(BIDDER);
+        return once(bidder + " bid " + Money.format(cents) + ".", cluster -> cluster.bid(cluster.bidder(bidder), cents));
     }
 }

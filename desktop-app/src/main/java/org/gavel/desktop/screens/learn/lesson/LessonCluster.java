@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -161,6 +163,10 @@ final class LessonCluster implements ElectionAccount.Names {
                                 && (!node.inside().isManager() || node.inside().isRingPaused()));
     }
 
+    Set<Uid> cutOffUids() {
+        return cutOff.stream().map(SimulatedNode::uid).collect(Collectors.toUnmodifiableSet());
+    }
+
     boolean isCutOff(SimulatedNode node) {
         return cutOff.contains(node);
     }
@@ -226,14 +232,6 @@ final class LessonCluster implements ElectionAccount.Names {
     /** Returns the bidder with this name, who is created on first use. */
     SimulatedClient bidder(String name) {
         return bidders.computeIfAbsent(name, world::newClient);
-    }
-
-    String bidderName(Uid uid) {
-        return bidders.values().stream()
-                .filter(bidder -> bidder.uid().equals(uid))
-                .map(SimulatedClient::name)
-                .findFirst()
-                .orElse(uid.shortForm());
     }
 
     void start(CompletableFuture<StartResult> answer) {

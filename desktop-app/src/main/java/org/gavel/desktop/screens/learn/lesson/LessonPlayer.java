@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.screens.learn.lesson.Lesson.Page;
 import org.gavel.desktop.screens.learn.lesson.Lesson.Part;
@@ -25,8 +27,8 @@ import org.gavel.protocol.monitor.TraceEvent;
 
 /**
  * Plays one lesson on a simulated cluster. Simulated time is paused while the student reads or thinks, so the seed
- * alone determines the run. All methods except {@link #view} and {@link #auction} must be called on the simulation's
- * thread.
+ * alone determines the run. The methods that return a snapshot may be called on any thread, and all others only on
+ * the simulation's.
  */
 public final class LessonPlayer {
     /** A waiting step gives up after this much simulated time. */
@@ -57,6 +59,8 @@ public final class LessonPlayer {
     private final List<Line> lines = new ArrayList<>();
     private volatile LessonView view = LessonView.PREPARING;
     private volatile LessonAuction auction;
+    private volatile Set<Uid> cutOff = Set.of();
+    private volatile List<Prediction> predictions = List.of();
     private LessonCluster cluster;
     private State state = State.PREPARING;
     private int page;
@@ -67,6 +71,7 @@ public final class LessonPlayer {
     private long doneMs;
 
     private Question question;
+    private String questionText;
     private List<Choice> choices = List.of();
     private Choice prediction;
     private Boolean right;
@@ -111,6 +116,16 @@ public final class LessonPlayer {
     /** Returns the lesson's auction, if it has one. */
     public Optional<LessonAuction> auction() {
         return Optional.ofNullable(auction);
+    }
+
+    /** Returns the nodes that are cut off from the others. */
+    public Set<Uid> cutOff() {
+        return cutOff;
+    }
+
+    /** Returns the predictions whose outcomes are known. */
+    public List<Prediction> predictions() {
+        return predictions;
     }
 
     // ---------------------------------------------------------------- the student's input
@@ -221,14 +236,15 @@ public final class LessonPlayer {
             choices = asked.measure().kind() == Measure.Kind.NODE
                     ? asked.measure().nodes(cluster)
                     : asked.choices();
-            lines.add(new Line(Kind.QUESTION, Placeholder.fill(asked.text(), cluster)));
+            questionText = Placeholder.fill(asked.text(), cluster);
+            lines.add(new Line(Kind.QUESTION, questionText));
             state = State.ASKING;
         } else if (next instanceof Step begun) {
             step = begun;
             stepMs = cluster.world().nowMs();
-            String targets = begun.action().begin(cluster);
-            if (begun.action().isListed()) {
-                lines.add(new Line(Kind.STEP, begun.text() + (targets.isEmpty() ? "" : ": " + targets)));
+            String sentence = begun.action().begin(cluster);
+            if (!sentence.isEmpty()) {
+                lines.add(new Line(Kind.STEP, sentence));
             }
             diagrams.record();
             doneMs = -1;
@@ -259,7 +275,18 @@ public final class LessonPlayer {
                         : new Line(
                                 Kind.WRONG,
                                 "You predicted: " + prediction.text() + ". The outcome was different." + found));
+        Prediction made = new Prediction(lesson.pages().get(page).title(), questionText, prediction.text(), outcome(measured), right);
+        predictions = Stream.concat(predictions.stream(), Stream.of(made)).toList();
         prediction = null;
+    }
+
+    /** A yes or no is given in the words of its choice, because the question may be phrased the other way round. */
+    private String outcome(Measured measured) {
+        return question.choices().stream()
+                .filter(choice -> question.measure().kind() == Measure.Kind.TRUTH && choice.matches(measured.value()))
+                .map(Choice::text)
+                .findFirst()
+                .orElse(measured.text());
     }
 
     private void quote(Quote quote) {
@@ -282,6 +309,7 @@ public final class LessonPlayer {
     }
 
     private void publish() {
+        cutOff = cluster.cutOffUids();
         view = new LessonView(
                 page,
                 lesson.pages().size(),

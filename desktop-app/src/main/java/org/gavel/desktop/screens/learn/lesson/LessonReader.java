@@ -196,7 +196,7 @@ public final class LessonReader {
             case TERM -> parts.add(new Lesson.Term(filled(block, block.text())));
             case "Ask" -> currentQuestion = block;
             case "Answer" -> answer(block);
-            case "Do" -> parts.add(new Step(block.text(), parse(block, LessonActions::parse)));
+            case "Do" -> parts.add(new Step(parse(block, LessonActions::parse)));
             case "Events" -> parts.add(events(block));
             case "-" -> listed(block);
             default -> parts.add(text(block));

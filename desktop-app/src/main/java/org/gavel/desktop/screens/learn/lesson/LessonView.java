@@ -83,10 +83,13 @@ public record LessonView(
                 : new LessonView(page, pages, title, lines.subList(0, count), List.of(), State.PLAYING, diagrams);
     }
 
-    /** Steps, and whatever precedes the page's first step, cannot give a result away. */
+    /** Steps, and the text that precedes the page's first step, cannot give a result away. */
     private boolean isHarmless(int line) {
-        return lines.get(line).kind() == Kind.STEP
-                || lines.subList(0, line).stream().noneMatch(earlier -> earlier.kind() == Kind.STEP);
+        return switch (lines.get(line).kind()) {
+            case STEP -> true;
+            case RIGHT, WRONG -> false;
+            default -> lines.subList(0, line).stream().noneMatch(earlier -> earlier.kind() == Kind.STEP);
+        };
     }
 
     /** Returns whether the other view, which may be null, differs in nothing but its diagrams. */

@@ -10,11 +10,8 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Table;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
+import org.gavel.node.verification.simulation.LoggedBid;
 import org.gavel.node.verification.simulation.SimulatedNode;
-import org.gavel.protocol.auction.AuctionCommand;
-import org.gavel.protocol.auction.Money;
-import org.gavel.protocol.wire.LogEntry;
-import org.gavel.protocol.wire.MalformedException;
 
 /** Draws the bids in the log of each node that serves the auction when the diagram is opened. */
 final class LogsDiagram implements DiagramSource {
@@ -36,22 +33,11 @@ final class LogsDiagram implements DiagramSource {
         }
     }
 
-    /** A bid in a log. Its checksum identifies it across replicas. */
-    private record Logged(long checksum, String bidder, long cents) {
-        String label() {
-            return bidder + " " + Money.format(cents);
-        }
-
-        String phrase() {
-            return bidder + "'s bid";
-        }
-    }
-
-    private record Replica(Role role, List<Logged> bids) {}
+    private record Replica(Role role, List<LoggedBid> bids) {}
 
     private final LessonCluster cluster;
     private final Map<String, Replica> replicas = new LinkedHashMap<>();
-    private final Set<Logged> committed = new LinkedHashSet<>();
+    private final Set<LoggedBid> committed = new LinkedHashSet<>();
     private String caption = "Each row shows the bids in one node's log.";
 
     LogsDiagram(LessonCluster cluster) {
@@ -64,7 +50,7 @@ final class LogsDiagram implements DiagramSource {
 
     @Override
     public Diagram draw() {
-        Set<Logged> before = Set.copyOf(committed);
+        Set<LoggedBid> before = Set.copyOf(committed);
         List<String> news = new ArrayList<>();
         replicas.replaceAll((name, old) -> update(cluster.world().node(name), old, news));
         committed.stream()
@@ -89,7 +75,7 @@ final class LogsDiagram implements DiagramSource {
                         .forEach(bid -> news.add("Its own log lacks " + bid.phrase() + "."));
             }
         }
-        for (Logged bid : now.bids()) {
+        for (LoggedBid bid : now.bids()) {
             if (!old.bids().contains(bid)) {
                 news.add(
                         now.role() == Role.NOMINATED
@@ -102,7 +88,7 @@ final class LogsDiagram implements DiagramSource {
 
     private List<Cell> cells(Replica replica) {
         List<Cell> cells = new ArrayList<>();
-        for (Logged bid : replica.bids()) {
+        for (LoggedBid bid : replica.bids()) {
             cells.add(new Cell(bid.label(), committed.contains(bid) ? Tone.DONE : Tone.WAITING));
         }
         committed.stream()
@@ -130,31 +116,11 @@ final class LogsDiagram implements DiagramSource {
     }
 
     /** Returns the bids in the node's log, and notes those that it knows to be committed. */
-    private List<Logged> read(SimulatedNode node) {
-        var group = node.inside().auctionGroup();
-        List<Logged> bids = new ArrayList<>();
-        if (group == null) {
-            return bids;
-        }
-        for (long index = Math.max(1, group.firstIndex()); index <= group.lastIndex(); index++) {
-            LogEntry entry = group.entry(index);
-            AuctionCommand command = entry.kind() == LogEntry.Kind.COMMAND ? parse(entry) : null;
-            if (command != null && command.type().equals("bid")) {
-                Logged bid = new Logged(entry.checksum(), cluster.bidderName(entry.client()), command.amountCents());
-                bids.add(bid);
-                if (index <= group.committedIndex()) {
-                    committed.add(bid);
-                }
-            }
-        }
+    private List<LoggedBid> read(SimulatedNode node) {
+        List<LoggedBid> bids = LoggedBid.in(cluster.world(), node);
+        bids.stream()
+                .filter(bid -> bid.index() <= node.inside().auctionGroup().committedIndex())
+                .forEach(committed::add);
         return bids;
-    }
-
-    private static AuctionCommand parse(LogEntry entry) {
-        try {
-            return AuctionCommand.parse(entry.body());
-        } catch (MalformedException e) {
-            throw new IllegalStateException("the auction's log holds a malformed command: " + entry, e);
-        }
     }
 }

@@ -14,7 +14,7 @@ import org.gavel.node.verification.simulation.World;
 /** Selects nodes by a phrase in a lesson, such as 'the manager', 'the largest follower', '2 idle nodes' or 'them'. */
 final class NodeSelector {
     static final String USAGE =
-            "the manager, the auctioneer, a follower, 2 followers, the largest follower, the smallest idle node, all nodes, 'it' or 'them' for the previous nodes, "
+            "the manager, the manager's successor, the auctioneer, a follower, 2 followers, the largest follower, the smallest idle node, all nodes, 'it' or 'them' for the previous nodes, "
                     + "or several of these joined by 'and'";
     private static final Pattern PHRASE =
             Pattern.compile("(?i)(?<one>the|an?|\\d{1,3}|all)(?:\\s+(?<size>largest|smallest))?\\s+"
@@ -56,6 +56,9 @@ final class NodeSelector {
         if (text.equalsIgnoreCase("them") || text.equalsIgnoreCase("it")) {
             return Optional.of(new NodeSelector(LessonCluster::chosen, text.equalsIgnoreCase("it"), false));
         }
+        if (text.equalsIgnoreCase("the manager's successor")) {
+            return Optional.of(new NodeSelector(NodeSelector::managersSuccessor, true, false));
+        }
         Matcher phrase = PHRASE.matcher(text);
         return phrase.matches() ? of(phrase) : Optional.empty();
     }
@@ -83,6 +86,13 @@ final class NodeSelector {
                 },
                 !many,
                 kind.equals("auctioneer") || kind.startsWith("follower")));
+    }
+
+    private static List<SimulatedNode> managersSuccessor(LessonCluster cluster) {
+        SimulatedNode manager = cluster.world().manager();
+        return cluster.world().livingNodes().stream()
+                .filter(node -> manager != null && node.status().uid().equals(manager.status().successor()))
+                .toList();
     }
 
     private static List<SimulatedNode> all(String kind, LessonCluster cluster) {

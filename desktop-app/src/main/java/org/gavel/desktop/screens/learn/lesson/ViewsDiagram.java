@@ -1,6 +1,9 @@
 package org.gavel.desktop.screens.learn.lesson;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Table;
@@ -9,24 +12,34 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.NodeRef;
 
-/** Draws each node's view of the ring, and whom it takes for the manager. */
+/** Draws each node's view of the ring, and whom it takes for the manager, with one table for each side. */
 final class ViewsDiagram implements DiagramSource {
-    private final World world;
+    private final LessonCluster cluster;
 
-    ViewsDiagram(World world) {
-        this.world = world;
+    ViewsDiagram(LessonCluster cluster) {
+        this.cluster = cluster;
     }
 
     @Override
     public Diagram draw() {
-        List<Row> rows = world.livingNodes().stream()
-                .map(node -> new Row(node.name(), role(node), members(node, "")))
-                .toList();
+        World world = cluster.world();
+        List<Table> tables = new ArrayList<>();
+        Map<Boolean, List<SimulatedNode>> sides =
+                world.livingNodes().stream().collect(Collectors.partitioningBy(cluster::isCutOff));
+        for (List<SimulatedNode> side : List.of(sides.get(false), sides.get(true))) {
+            List<Row> rows = side.stream()
+                    .map(node -> new Row(node.name(), role(node), members(node, "")))
+                    .toList();
+            boolean whole = side.size() == world.livingNodes().size();
+            if (!side.isEmpty()) {
+                tables.add(new Table("Members in each view" + (whole ? "" : ", on the side of " + side.size()), rows));
+            }
+        }
         SimulatedNode manager = world.manager();
         String caption = manager == null
                 ? "No manager has a quorum."
                 : manager.name() + " has a quorum, so it can change the view.";
-        return new Diagram("Views", caption, List.of(), List.of(), List.of(new Table("Members in each view", rows)));
+        return new Diagram("Views", caption, List.of(), List.of(), tables);
     }
 
     /** Returns the members of the node's view, and highlights the one with this name. */

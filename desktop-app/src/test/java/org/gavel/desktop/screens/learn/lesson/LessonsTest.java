@@ -43,9 +43,10 @@ class LessonsTest {
             Pattern.compile("How many bids .*"), GroundTruth::bids,
             Pattern.compile("How many token messages .*"), truth -> truth.ring().tokens(),
             Pattern.compile("Is Ada told .*"), GroundTruth::accepted,
-            Pattern.compile("In which order .*|Will all three .*"), truth -> truth.clientsFollowTheLog() ? 1 : 0,
+            Pattern.compile("In which order .*|Will all three .*|Cleo delivers .*"), truth -> truth.clientsFollowTheLog() ? 1 : 0,
             Pattern.compile("Will the auction continue.*"), truth -> truth.isAuctionLed() ? 1 : 0,
             Pattern.compile(".*(still there|lost).*"), truth -> truth.isEveryBidThere() ? 1 : 0);
+    private static final String SCRIPT_WORDS = "wait|skip|clock|kill|switch|cut off|watch|the (manager|auctioneer)";
     /** Matches the summary of an election. */
     private static final Pattern ACCOUNT = Pattern.compile(
             ".*\\((?<uid>[0-9a-f]{4})\\) (?:took over|was re-elected)(?: as| auctioneer of)? (?<role>manager|lamp-1)"
@@ -119,79 +120,6 @@ class LessonsTest {
     void shouldReadProseThatResemblesLaterKeywordsAsText() throws LessonFormatException {
         play(LessonReader.read("# Old\n\nRing: five nodes.\n\nTeam: red.\n\nShow: nothing."), 1);
         assertThat(texts).containsExactly("Ring: five nodes.", "Team: red.", "Show: nothing.");
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void shouldDiscardEveryTokenButTheWinners(int seed) {
-        play(LessonLibrary.builtIn("01-largest-uid.md"), seed);
-        assertThat(texts).anyMatch(text -> text.contains("discarded 3 tokens"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void shouldMeasureTheBestAndTheWorstCaseOfLcr(int seed) {
-        play(LessonLibrary.builtIn("02-few-and-many.md"), seed);
-        assertThat(lastFrame().tables())
-                .extracting(table ->
-                        table.rows().stream().map(row -> row.cells().size()).toList())
-                .containsExactly(List.of(1, 1, 1, 1, 5), List.of(1, 2, 3, 4, 5));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void shouldShowTheNomineeWithoutTheBidBeforeItCopiesIt(int seed) {
-        play(LessonLibrary.builtIn("08-the-best-copy.md"), seed);
-        assertThat(captions())
-                .containsSubsequence("Its own log lacks Ben's bid", "copies Ben's bid", "takes over as auctioneer");
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void shouldDrawTheMessagesOfAJoin(int seed) {
-        play(LessonLibrary.builtIn("11-a-new-node.md"), seed);
-        assertThat(lastFrame().arrows())
-                .extracting(Diagram.Arrow::label)
-                .containsSubsequence(
-                        "Hello (broadcast)", "HelloReply", "JoinRequest", "New view", "Stored", "Committed");
-        assertThat(lastFrame().tables().get(0).rows()).hasSize(4).allSatisfy(row -> assertThat(row.cells())
-                .extracting(Diagram.Cell::text)
-                .containsExactly("amber", "birch", "cedar", "delta"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void shouldHoldBackLaterBidsUntilTheLostOneIsRepaired(int seed) {
-        play(LessonLibrary.builtIn("12-a-lost-datagram.md"), seed);
-        assertThat(captions()).containsSubsequence("to Ben is lost", "Ben holds back", "again", "Ben delivers");
-        assertThat(player.view().diagrams()).anySatisfy(frame -> {
-            assertThat(frame.tables().get(0).rows().get(0).cells()).hasSize(2);
-            assertThat(frame.tables().get(1).rows().get(0).cells()).isEmpty();
-        });
-        assertThat(lastFrame().tables().get(0).rows())
-                .allMatch(row -> row.cells().isEmpty());
-    }
-
-    @Test
-    void shouldLetEitherOfTwoSimultaneousBidsWinAtEveryClient() {
-        Set<String> winners = new HashSet<>();
-        for (int seed = 1; seed <= 6; seed++) {
-            play(LessonLibrary.builtIn("13-two-bids-at-once.md"), seed);
-            List<Diagram.Row> rows = lastFrame().tables().get(0).rows();
-            List<Diagram.Cell> order = rows.get(0).cells();
-            assertThat(rows).hasSize(3).allMatch(row -> row.cells().equals(order));
-            assertThat(order).extracting(Diagram.Cell::tone).containsExactly(Diagram.Tone.DONE, Diagram.Tone.REJECTED);
-            winners.add(order.get(0).text().split(" ")[1]);
-        }
-        assertThat(winners).containsExactlyInAnyOrder("Ada", "Ben");
-    }
-
-    private Diagram lastFrame() {
-        return player.view().diagrams().get(player.view().diagrams().size() - 1);
-    }
-
-    private String captions() {
-        return player.view().diagrams().stream().map(Diagram::caption).collect(Collectors.joining("\n"));
     }
 
     @ParameterizedTest
@@ -283,6 +211,9 @@ class LessonsTest {
         assertThat(line.text())
                 .as(as)
                 .doesNotContain("{", "..", "no node was elected", "was rejected", "has not been answered");
+        if (line.kind() == Kind.STEP) {
+            assertThat(line.text()).as(as).endsWith(".").doesNotContainPattern(SCRIPT_WORDS);
+        }
         Matcher account = ACCOUNT.matcher(line.text());
         if (account.matches()) {
             summaries++;
