@@ -57,7 +57,7 @@ record Partition(Set<Uid> cutOff) {
                 && view.nodes().stream()
                         .filter(witness -> !separates(witness.uid(), node.uid()))
                         .map(witness -> witness.status().suspicions())
-                        .noneMatch(suspects ->
-                                suspects != null && suspects.contains(node.status().uid()));
+                        .noneMatch(suspects -> suspects != null
+                                && suspects.contains(node.status().uid()));
     }
 }

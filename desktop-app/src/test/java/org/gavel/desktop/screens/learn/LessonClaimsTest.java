@@ -84,16 +84,17 @@ class LessonClaimsTest {
         Page page = lesson.page(2);
         highestSurvivorWins(page, 1);
         assertThat(page.text())
-                .contains("discarded 3 tokens", "token of " + only(page, Kind.MANAGER).name());
+                .contains(
+                        "discarded 3 tokens",
+                        "token of " + only(page, Kind.MANAGER).name());
     }
 
     private static void highestSurvivorWins(Page page, int crashes) {
         NodeView manager = only(page, Kind.MANAGER);
         assertThat(page.text()).contains(verdict(manager));
         assertThat(page.drawnAs(Kind.IDLE)).isNotEmpty().allMatch(node -> isBelow(node, manager));
-        assertThat(page.drawnAs(Kind.CRASHED))
-                .hasSize(crashes)
-                .allMatch(node -> page.text().contains(node.name() + " crashed."));
+        assertThat(page.drawnAs(Kind.CRASHED)).hasSize(crashes).allMatch(node -> page.text()
+                .contains(node.name() + " crashed."));
     }
 
     private static void bestAndWorstCase(PlayedLesson lesson) {
@@ -263,7 +264,8 @@ class LessonClaimsTest {
         String first = page.diagram().arrows().get(0).from().get(0);
         assertThat(page.text()).contains("The bid from " + first + " reached the auctioneer first");
         List<Cell> order = rows(page.diagram(), 0).get(0).cells();
-        assertThat(rows(page.diagram(), 0)).hasSize(3).allMatch(row -> row.cells().equals(order));
+        assertThat(rows(page.diagram(), 0)).hasSize(3).allMatch(row -> row.cells()
+                .equals(order));
         assertThat(order).extracting(Cell::tone).containsExactly(Tone.DONE, Tone.REJECTED);
         assertThat(order.get(0).text()).contains(first);
         outcomes.add(first);
@@ -274,7 +276,10 @@ class LessonClaimsTest {
     }
 
     private static NodeView only(Page page, Kind kind) {
-        assertThat(page.drawnAs(kind)).as(kind.word()).extracting(NodeView::name).hasSize(1);
+        assertThat(page.drawnAs(kind))
+                .as(kind.word())
+                .extracting(NodeView::name)
+                .hasSize(1);
         return page.drawnAs(kind).get(0);
     }
 

@@ -59,9 +59,12 @@ class RuleRunTest {
 
     @Test
     void shouldDrawWhyAVoteLosesTheBid() {
-        Finding found = new RuleSearch(BrokenRule.named("vote-by-most-common-value").orElseThrow(), seed -> {}).repeat(VOTE_SEED);
+        Finding found = new RuleSearch(
+                        BrokenRule.named("vote-by-most-common-value").orElseThrow(), seed -> {})
+                .repeat(VOTE_SEED);
         String number = "#" + found.broken().bid().index();
-        List<Diagram> frames = found.broken().logs().stream().map(RuleLogs::draw).toList();
+        List<Diagram> frames =
+                found.broken().logs().stream().map(RuleLogs::draw).toList();
         int vote = IntStream.range(0, frames.size())
                 .filter(i -> frames.get(i).caption().endsWith("It adopts a log without the bid."))
                 .findFirst()

@@ -117,8 +117,8 @@ final class LogRecorder {
             }
         });
         log.bids()
-                .forEach(bid -> entries.add(
-                        new Entry(bid.index(), bid.label(), accepted.containsKey(bid) ? State.ACCEPTED : State.STORED)));
+                .forEach(bid -> entries.add(new Entry(
+                        bid.index(), bid.label(), accepted.containsKey(bid) ? State.ACCEPTED : State.STORED)));
         entries.sort(Comparator.comparingLong(Entry::index));
         return entries;
     }
@@ -136,7 +136,9 @@ final class LogRecorder {
             case "fetch-sent" -> fetching.add(event.node());
             case "promise-received" -> {
                 if (fetching.contains(event.node())) {
-                    lateForChoice.computeIfAbsent(event.node(), node -> new HashSet<>()).add(event.peer());
+                    lateForChoice
+                            .computeIfAbsent(event.node(), node -> new HashSet<>())
+                            .add(event.peer());
                 }
             }
             case "promised" -> {

@@ -15,7 +15,13 @@ import java.util.Locale;
  * @param recording the lines of a recording for the desktop app's replay; empty unless requested
  */
 public record ScenarioResult(
-        String wrong, Bid bid, long atMs, List<Line> steps, List<Integer> bids, List<LogFrame> logs, List<String> recording) {
+        String wrong,
+        Bid bid,
+        long atMs,
+        List<Line> steps,
+        List<Integer> bids,
+        List<LogFrame> logs,
+        List<String> recording) {
     /**
      * One bid.
      *

@@ -14,7 +14,8 @@ final class Arrows {
         Arrow last = arrows.isEmpty() ? null : arrows.get(arrows.size() - 1);
         if (last != null
                 && last.label().equals(label)
-                && (last.from().equals(arrow.from()) || last.to().equals(arrow.to()) && last.lostFor().equals(arrow.lostFor()))) {
+                && (last.from().equals(arrow.from())
+                        || last.to().equals(arrow.to()) && last.lostFor().equals(arrow.lostFor()))) {
             arrows.remove(arrows.size() - 1);
             arrow = new Arrow(
                     union(last.from(), arrow.from()),

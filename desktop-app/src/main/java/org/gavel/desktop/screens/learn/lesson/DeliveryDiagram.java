@@ -62,7 +62,10 @@ final class DeliveryDiagram implements DiagramSource {
             arrived = node.inside().auctionGroup().lastIndex();
         });
         Deliveries deliveries = cluster.deliveries();
-        deliveries.clients().forEach(client -> receiver(client).delivered = deliveries.of(client).size());
+        deliveries
+                .clients()
+                .forEach(client ->
+                        receiver(client).delivered = deliveries.of(client).size());
     }
 
     /** Makes this node the sender. Each sender numbers its datagrams anew. */
@@ -217,7 +220,9 @@ final class DeliveryDiagram implements DiagramSource {
     @Override
     public Diagram draw() {
         cluster.auctioneer().ifPresent(this::observe);
-        if (!sequencerCrashed && !sequencers.isEmpty() && !cluster.world().node(sequencer).isAlive()) {
+        if (!sequencerCrashed
+                && !sequencers.isEmpty()
+                && !cluster.world().node(sequencer).isAlive()) {
             sequencerCrashed = true;
             caption = sequencer + " crashes, and can send nothing again.";
         }
@@ -248,7 +253,8 @@ final class DeliveryDiagram implements DiagramSource {
                             .map(bid -> new Cell(bid.label(), bid.accepted() ? Tone.DONE : Tone.REJECTED))
                             .toList()));
         }
-        lanes.addAll(Math.min(1, lanes.size()), sequencers.stream().map(this::lane).toList());
+        lanes.addAll(
+                Math.min(1, lanes.size()), sequencers.stream().map(this::lane).toList());
         List<Table> tables = new ArrayList<>();
         if (cluster.losesDatagrams()) {
             tables.add(new Table("Hold-back queue", queues));

@@ -46,7 +46,10 @@ final class LessonActions {
 
     private static final List<Form> FORMS = List.of(
             form("kill WHO", "kill (.+)", found -> toEach(found.group(1), " crashed.", SimulatedNode::kill)),
-            form("switch off WHO", "switch off (.+)", found -> toEach(found.group(1), " lost power.", SimulatedNode::powerOff)),
+            form(
+                    "switch off WHO",
+                    "switch off (.+)",
+                    found -> toEach(found.group(1), " lost power.", SimulatedNode::powerOff)),
             form("switch on WHO", "switch on (.+)", found -> switchOn(found.group(1))),
             form(
                     "pause WHO for 10 s",
@@ -58,18 +61,14 @@ final class LessonActions {
                     found -> cutOff(found.group(1), found.group(2))),
             form("heal", "heal", found -> fault("The network healed.", LessonActions::heal)),
             form("add node 7000", "add node (?!0000)([0-9a-f]{4})", found -> addNode(found.group(1))),
-            form(
-                    "add 3 nodes",
-                    "add (\\d{1,2}) nodes?",
-                    found -> addNodes(Integer.parseInt(found.group(1)))),
+            form("add 3 nodes", "add (\\d{1,2}) nodes?", found -> addNodes(Integer.parseInt(found.group(1)))),
             form(
                     "delay messages by 30 ms",
                     "delay messages by (\\d{1,3}) ms",
                     found -> delay(Long.parseLong(found.group(1)))),
             form(
                     "lose 20 % of messages",
-                    "lose (\\d{1,2}) ?% of messages",
-                    found -> lose(Integer.parseInt(found.group(1)))),
+                    "lose (\\d{1,2}) ?% of messages", found -> lose(Integer.parseInt(found.group(1)))),
             form(
                     "lose the next bid sent to Ben",
                     "lose the next bid sent to (\\p{Lu}\\p{L}*)",
@@ -265,7 +264,8 @@ final class LessonActions {
      * @param bidder a bidder on the isolated side, or null; all other bidders reach both sides
      */
     private static LessonAction cutOff(String text, String bidder) {
-        String predicate = " lost the connection to the other nodes" + (bidder == null ? "." : ", and so did " + bidder + ".");
+        String predicate =
+                " lost the connection to the other nodes" + (bidder == null ? "." : ", and so did " + bidder + ".");
         return toNodes(predicate, selector(text)::in, (cluster, side) -> {
             cluster.cutOff(side);
             List<SimulatedHost> here =
@@ -299,11 +299,15 @@ final class LessonActions {
     }
 
     private static LessonAction addNode(String digits) {
-        return toNodes(" started, with the ID " + digits + ".", cluster -> List.of(cluster.world().startNode(LessonReader.uid(digits))), (cluster, nodes) -> {});
+        return toNodes(
+                " started, with the ID " + digits + ".",
+                cluster -> List.of(cluster.world().startNode(LessonReader.uid(digits))),
+                (cluster, nodes) -> {});
     }
 
     private static LessonAction addNodes(int count) {
-        return fault(count + (count == 1 ? " new node" : " new nodes") + " started.", cluster -> cluster.startNodes(count));
+        return fault(
+                count + (count == 1 ? " new node" : " new nodes") + " started.", cluster -> cluster.startNodes(count));
     }
 
     private static LessonAction loseNextBid(String client) {
@@ -312,10 +316,12 @@ final class LessonActions {
 
     /** The candidates are an auction's followers if the lesson has an auction, and otherwise the idle nodes. */
     private static LessonAction together() {
-        return once("", cluster ->
-                cluster.startTogether(selector(cluster.auctionId().isEmpty() ? "all idle nodes" : "all followers")
-                        .in(cluster)
-                        .size()));
+        return once(
+                "",
+                cluster -> cluster.startTogether(
+                        selector(cluster.auctionId().isEmpty() ? "all idle nodes" : "all followers")
+                                .in(cluster)
+                                .size()));
     }
 
     private static LessonAction watch(String name) {
@@ -356,19 +362,22 @@ final class LessonActions {
 
     private static LessonAction delay(long ms) {
         long ns = (long) (ms * NS_PER_MS);
-        return faults("From now on, messages take up to " + ms + " ms.", faults ->
-                faults.withDelayNs(Math.max(Faults.NONE.minDelayNs(), ns / 2), Math.max(Faults.NONE.maxDelayNs(), ns)));
+        return faults(
+                "From now on, messages take up to " + ms + " ms.",
+                faults -> faults.withDelayNs(
+                        Math.max(Faults.NONE.minDelayNs(), ns / 2), Math.max(Faults.NONE.maxDelayNs(), ns)));
     }
 
     private static LessonAction lose(int percent) {
-        return faults("From now on, the network loses " + percent + " % of the messages.", faults -> faults.withLoss(percent));
+        return faults(
+                "From now on, the network loses " + percent + " % of the messages.",
+                faults -> faults.withLoss(percent));
     }
 
     /** Changes the network's faults for the rest of the run. */
     private static LessonAction faults(String sentence, UnaryOperator<Faults> change) {
-        return once(
-                sentence,
-                cluster -> cluster.world().faults(change.apply(cluster.world().faults())));
+        return once(sentence, cluster -> cluster.world()
+                .faults(change.apply(cluster.world().faults())));
     }
 
     private static LessonAction forMs(boolean fastForward, long ms) {
@@ -411,6 +420,7 @@ final class LessonActions {
     private static LessonAction bid(String amount, String name) {
         long cents = Amounts.parse(amount, Money.AMOUNT_CENTS_MAX);
         String bidder = Optional.ofNullable(name).orElse(BIDDER);
-        return once(bidder + " bid " + Money.format(cents) + ".", cluster -> cluster.bid(cluster.bidder(bidder), cents));
+        return once(
+                bidder + " bid " + Money.format(cents) + ".", cluster -> cluster.bid(cluster.bidder(bidder), cents));
     }
 }

@@ -27,8 +27,8 @@ import org.gavel.protocol.monitor.TraceEvent;
 
 /**
  * Plays one lesson on a simulated cluster. Simulated time is paused while the student reads or thinks, so the seed
- * alone determines the run. The methods that return a snapshot may be called on any thread, and all others only on
- * the simulation's.
+ * alone determines the run. The methods that return a snapshot may be called on any thread, and all others only on the
+ * simulation's.
  */
 public final class LessonPlayer {
     /** A waiting step gives up after this much simulated time. */
@@ -275,7 +275,8 @@ public final class LessonPlayer {
                         : new Line(
                                 Kind.WRONG,
                                 "You predicted: " + prediction.text() + ". The outcome was different." + found));
-        Prediction made = new Prediction(lesson.pages().get(page).title(), questionText, prediction.text(), outcome(measured), right);
+        Prediction made = new Prediction(
+                lesson.pages().get(page).title(), questionText, prediction.text(), outcome(measured), right);
         predictions = Stream.concat(predictions.stream(), Stream.of(made)).toList();
         prediction = null;
     }

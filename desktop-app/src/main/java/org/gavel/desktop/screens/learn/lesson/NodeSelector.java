@@ -91,7 +91,8 @@ final class NodeSelector {
     private static List<SimulatedNode> managersSuccessor(LessonCluster cluster) {
         SimulatedNode manager = cluster.world().manager();
         return cluster.world().livingNodes().stream()
-                .filter(node -> manager != null && node.status().uid().equals(manager.status().successor()))
+                .filter(node -> manager != null
+                        && node.status().uid().equals(manager.status().successor()))
                 .toList();
     }
 

@@ -43,9 +43,11 @@ class LessonsTest {
             Pattern.compile("How many bids .*"), GroundTruth::bids,
             Pattern.compile("How many token messages .*"), truth -> truth.ring().tokens(),
             Pattern.compile("Is Ada told .*"), GroundTruth::accepted,
-            Pattern.compile("In which order .*|Will all three .*|Cleo delivers .*"), truth -> truth.clientsFollowTheLog() ? 1 : 0,
+            Pattern.compile("In which order .*|Will all three .*|Cleo delivers .*"),
+                    truth -> truth.clientsFollowTheLog() ? 1 : 0,
             Pattern.compile("Will the auction continue.*"), truth -> truth.isAuctionLed() ? 1 : 0,
             Pattern.compile(".*(still there|lost).*"), truth -> truth.isEveryBidThere() ? 1 : 0);
+
     private static final String SCRIPT_WORDS = "wait|skip|clock|kill|switch|cut off|watch|the (manager|auctioneer)";
     /** Matches the summary of an election. */
     private static final Pattern ACCOUNT = Pattern.compile(
