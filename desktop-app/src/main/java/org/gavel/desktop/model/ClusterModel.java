@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.election.ElectionTracker;
@@ -45,6 +47,7 @@ public final class ClusterModel {
     private final ElectionSource elections;
     private long heardMs = -1;
     private TraceEvent lastEvent;
+    private Predicate<Uid> restartable = uid -> false;
 
     public ClusterModel() {
         this(new ElectionHistory());
@@ -61,6 +64,11 @@ public final class ClusterModel {
         ringOrder = new RingOrder(seats);
     }
 
+    /** Keeps the dead nodes that the user can restart in the picture until they are dismissed. */
+    public void keepRestartable(NodeCommands commands) {
+        restartable = uid -> commands.whyNoRestart(uid).isEmpty();
+    }
+
     /** Takes in a frame, and gives the picture of its moment. */
     public ClusterView absorb(FeedFrame frame) {
         if (frame.reset()) {
@@ -68,7 +76,8 @@ public final class ClusterModel {
         }
         long now = frame.nowMs();
         Map<String, NodeReport> reports = new TreeMap<>();
-        AbsentMachines.addTo(frame).stream().filter(report -> !isGhost(report, frame)).forEach(report -> reports.put(report.status().uid(), report));
+        AbsentMachines.addTo(frame).stream().filter(report -> !isGhost(report, frame) || restartable.test(Uid.parseHex(report.status().uid())))
+            .forEach(report -> reports.put(report.status().uid(), report));
         frame.nodes().forEach(report -> heardMs = Math.max(heardMs, report.heardMs()));
         rate.add(now, frame.events().size());
         Map<Uid, String> names = names(reports);

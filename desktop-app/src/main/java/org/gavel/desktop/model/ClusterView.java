@@ -52,6 +52,12 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
         tokens = List.copyOf(tokens);
     }
 
+    /** Returns this view with other nodes and elections. */
+    public ClusterView with(List<NodeView> newNodes, ElectionsView newElections) {
+        return new ClusterView(nowMs, connection, newNodes, groups, leaders, viewId, alive, sides, banners, tokens, newElections, lastEvent, lastSentence, feedAgeMs,
+            eventsPerS, eventsDropped, market, power);
+    }
+
     public Optional<NodeView> node(Uid uid) {
         return nodes.stream().filter(node -> node.uid().equals(uid)).findFirst();
     }

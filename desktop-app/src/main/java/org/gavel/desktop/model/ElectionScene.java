@@ -10,13 +10,14 @@ import org.gavel.protocol.identity.Uid;
  * @param auctionId the auction whose auctioneer is elected; empty for a manager's election
  * @param notes a few words to put after a node's role, such as "not in this auction" or "nominated"
  * @param suspect the previous leader in the step in which it is suspected; otherwise NOBODY
+ * @param past whether the picture is held at an earlier instant
  */
-public record ElectionScene(String headline, String auctionId, Map<Uid, String> notes, Uid suspect) {
+public record ElectionScene(String headline, String auctionId, Map<Uid, String> notes, Uid suspect, boolean past) {
     public static final ElectionScene NONE = new ElectionScene("", "", Map.of());
 
     /** Creates a scene in which nobody is suspected. */
     public ElectionScene(String headline, String auctionId, Map<Uid, String> notes) {
-        this(headline, auctionId, notes, Uid.NOBODY);
+        this(headline, auctionId, notes, Uid.NOBODY, false);
     }
 
     public boolean isShown() {

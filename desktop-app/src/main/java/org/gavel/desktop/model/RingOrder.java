@@ -1,20 +1,23 @@
 package org.gavel.desktop.model;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.node.tools.recording.Moment;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
- * Assigns the seats on the drawn ring. Nodes are seated in successor order, with the manager at the top. A seat is
- * final once its node has been seen with a complete ring. A node that restarts rejoins the protocol's ring at its end
- * but keeps its seat, so the order of the seats can differ from the order of the successors.
+ * Assigns the seats on the drawn ring. Members sit in successor order, and each side of a partition sits together. A
+ * node that is in no ring keeps its place between the others. The first manager sits at the top. When the order
+ * changes, the ring is turned so that the nodes move as little as possible.
  */
 public final class RingOrder {
     /** The most seats that are kept, including those of nodes that have left the picture and may return. */
@@ -23,13 +26,15 @@ public final class RingOrder {
     private final List<String> given;
     private final List<String> seats = new ArrayList<>();
     private final Set<String> taken = new HashSet<>();
-    private final Set<String> provisional = new HashSet<>();
+
+    /** Whether a complete ring has been seen. Until then, the manager is kept at the top. */
+    private boolean settled;
 
     public RingOrder() {
         this(List.of());
     }
 
-    /** @param given the final seats of a ring that was seen before, as node IDs in clockwise order */
+    /** @param given the seats of a ring that was seen before, as node IDs in clockwise order */
     public RingOrder(List<String> given) {
         this.given = List.copyOf(given);
         clear();
@@ -83,7 +88,7 @@ public final class RingOrder {
         seats.addAll(given);
         taken.clear();
         taken.addAll(given);
-        provisional.clear();
+        settled = !given.isEmpty();
     }
 
     /**
@@ -98,76 +103,83 @@ public final class RingOrder {
     }
 
     private void seat(Map<String, NodeStatus> known, Map<String, NodeStatus> living) {
-        boolean first = seats.isEmpty();
-        for (String uid : known.keySet()) {
-            if (taken.add(uid)) {
-                seats.add(uid);
-                provisional.add(uid);
-            }
-        }
+        known.values().forEach(status -> admit(status, known));
         dropAbsent(known.keySet());
-        if (provisional.isEmpty()) {
-            return;
+        List<List<String>> rings = new Successors(known, living.keySet()).rings(seats);
+        if (!isSeated(rings)) {
+            arrange(rings);
         }
-        Map<String, NodeStatus> members = new HashMap<>(living);
-        members.values().removeIf(status -> !"member".equals(status.phase()));
-        // While a new view spreads, two nodes can name the same successor. Nobody moves for such a moment.
-        long successors =
-                members.values().stream().map(NodeStatus::successor).distinct().count();
-        if (!first && successors < members.size()) {
-            return;
-        }
-        if (provisional.size() == seats.size()) {
-            putManagerFirst(members);
-        }
-        arrange(known, members);
-        if (isOneRing(known, members)) {
-            provisional.removeIf(uid -> members.containsKey(uid) || !living.containsKey(uid));
+        if (!settled) {
+            seats.stream()
+                    .filter(uid ->
+                            living.containsKey(uid) && Role.of(living.get(uid).role()) == Role.INM)
+                    .findFirst()
+                    .ifPresent(manager -> {
+                        Collections.rotate(seats, -seats.indexOf(manager));
+                        settled = rings.size() == 1 && rings.get(0).size() == living.size();
+                    });
         }
     }
 
-    private void putManagerFirst(Map<String, NodeStatus> members) {
-        seats.stream()
-                .filter(uid ->
-                        members.containsKey(uid) && Role.of(members.get(uid).role()) == Role.INM)
-                .findFirst()
-                .ifPresent(manager -> {
-                    seats.remove(manager);
-                    seats.add(0, manager);
-                });
+    /** Seats a new node behind its predecessor or else at the end, and the new nodes that follow it behind it. */
+    private void admit(NodeStatus first, Map<String, NodeStatus> known) {
+        NodeStatus node = first;
+        while (node != null && taken.add(node.uid())) {
+            int predecessor = seats.indexOf(node.predecessor());
+            seats.add(predecessor < 0 ? seats.size() : predecessor + 1, node.uid());
+            node = node.successor() == null ? null : known.get(node.successor());
+        }
     }
 
-    /** Moves each node that has no final seat directly behind its predecessor. */
-    private void arrange(Map<String, NodeStatus> known, Map<String, NodeStatus> members) {
-        List<String> starts = new ArrayList<>(seats);
-        starts.retainAll(members.keySet());
-        starts.sort((one, other) -> Boolean.compare(provisional.contains(one), provisional.contains(other)));
-        Set<String> visited = new HashSet<>();
-        for (String start : starts) {
-            String at = start;
-            while (visited.add(at) && known.containsKey(known.get(at).successor())) {
-                String next = known.get(at).successor();
-                if (provisional.contains(next) && !visited.contains(next)) {
-                    seats.remove(next);
-                    seats.add(seats.indexOf(at) + 1, next);
-                }
-                at = next;
+    /** Returns whether the members of each ring sit together and in order. */
+    private boolean isSeated(List<List<String>> rings) {
+        List<String> members = new ArrayList<>(seats);
+        members.retainAll(rings.stream().flatMap(List::stream).collect(Collectors.toSet()));
+        for (List<String> ring : rings) {
+            int gaps = 0;
+            int steps = 0;
+            for (int i = 0; i < ring.size(); i++) {
+                int step = Math.floorMod(
+                        members.indexOf(ring.get((i + 1) % ring.size())) - members.indexOf(ring.get(i)),
+                        members.size());
+                gaps += step == 1 ? 0 : 1;
+                steps += step;
+            }
+            if (gaps > 1 || steps != members.size()) {
+                return false;
             }
         }
+        return true;
     }
 
-    /** Returns whether the successors lead through all members and back to the first. */
-    private static boolean isOneRing(Map<String, NodeStatus> known, Map<String, NodeStatus> members) {
-        if (members.isEmpty()) {
-            return false;
+    private void arrange(List<List<String>> rings) {
+        List<String> order = new ArrayList<>();
+        rings.forEach(order::addAll);
+        int start = seats.indexOf(order.get(0));
+        for (int i = 1; i < seats.size(); i++) {
+            String uid = seats.get((start + i) % seats.size());
+            if (!order.contains(uid)) {
+                order.add(order.indexOf(seats.get((start + i - 1) % seats.size())) + 1, uid);
+            }
         }
-        String start = members.keySet().iterator().next();
-        Set<String> visited = new HashSet<>();
-        String at = start;
-        while (known.containsKey(at) && visited.add(at)) {
-            at = known.get(at).successor();
-        }
-        return start.equals(at) && visited.containsAll(members.keySet());
+        int[] moves = IntStream.range(0, order.size())
+                .map(seat -> seat - seats.indexOf(order.get(seat)))
+                .toArray();
+        int turn = IntStream.range(0, order.size())
+                .boxed()
+                .min(Comparator.comparingInt(by -> distance(moves, by)))
+                .orElseThrow();
+        Collections.rotate(order, turn);
+        seats.clear();
+        seats.addAll(order);
+    }
+
+    /** Returns how many seats all nodes travel together if the ring is also turned by this many. */
+    private static int distance(int[] moves, int turn) {
+        return IntStream.of(moves)
+                .map(move -> Math.floorMod(move + turn, moves.length))
+                .map(clockwise -> Math.min(clockwise, moves.length - clockwise))
+                .sum();
     }
 
     /** Frees the seats of absent nodes once there are too many. */
@@ -175,7 +187,6 @@ public final class RingOrder {
         if (seats.size() > SEATS_MAX) {
             seats.retainAll(present);
             taken.retainAll(present);
-            provisional.retainAll(present);
         }
     }
 }

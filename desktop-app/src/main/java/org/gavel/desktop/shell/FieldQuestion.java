@@ -1,5 +1,6 @@
 package org.gavel.desktop.shell;
 
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextField;
@@ -14,13 +15,14 @@ import org.gavel.protocol.seal.Phrase;
 final class FieldQuestion {
     private FieldQuestion() {}
 
-    /** Asks for the bidder's name before the first bid. */
+    /** Asks for the bidder's name before the first bid, and offers one so that nothing has to be typed. */
     static void name(Desk desk, Consumer<String> chosen) {
         name(
                 desk,
                 "What is your name?",
                 "Other bidders see this name beside your bids. You can change it later in Preferences without losing"
                         + " your bids or the items that you have won.",
+                "Bidder " + ThreadLocalRandom.current().nextInt(1_000, 10_000),
                 chosen);
     }
 
@@ -31,11 +33,13 @@ final class FieldQuestion {
                 "Who is the clerk at this computer?",
                 "Enter your own name, not a guest's. Gavel asks once, and records it with your corrections and"
                         + " payments. You can change it in Preferences.",
+                "",
                 chosen);
     }
 
-    private static void name(Desk desk, String title, String explanation, Consumer<String> chosen) {
-        TextField name = new TextField();
+    private static void name(Desk desk, String title, String explanation, String offered, Consumer<String> chosen) {
+        TextField name = new TextField(offered);
+        name.selectAll();
         name.setId(Ids.NAME_FIELD);
         name.setPromptText("Your name");
         name.setAccessibleText("Your name, as others see it");

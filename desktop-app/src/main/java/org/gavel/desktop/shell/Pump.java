@@ -90,6 +90,7 @@ public final class Pump implements Executor, AutoCloseable {
         if (other) {
             modelled = now;
             model = ReplayControls.of(now).map(replay -> new ClusterModel(ElectionSource.recorded(replay.elections()), replay.seats())).orElseGet(ClusterModel::new);
+            model.keepRestartable(now.nodes());
         }
         FeedFrame frame = now.take();
         ClusterView view = model.absorb(frame);

@@ -73,7 +73,7 @@ abstract class ScreenHost implements Desk {
 
     private void updateBars() {
         if (inFront != null) {
-            bars.show(inFront.id(), inFront.presented(view.get()));
+            bars.show(inFront.id(), view.get());
         }
     }
 

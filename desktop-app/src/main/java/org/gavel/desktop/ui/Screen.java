@@ -3,7 +3,6 @@ package org.gavel.desktop.ui;
 import java.nio.file.Path;
 import javafx.scene.Parent;
 import javafx.scene.input.KeyEvent;
-import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 
 /**
@@ -23,14 +22,6 @@ public interface Screen {
 
     /** Up to 20 times a second, shown or not, so that no event is missed; what is not shown should not be drawn. */
     default void onTick(Tick tick) { }
-
-    /**
-     * Returns the cluster as this screen draws it after the latest tick, so that the header and the banners agree with
-     * it. That differs from the live view while an election is played in steps.
-     */
-    default ClusterView presented(ClusterView live) {
-        return live;
-    }
 
     /** Another screen is in front still. If this one has much to show, its controls are filled now, so that what comes into the window is laid out once; false if it has not. */
     default boolean prepare() {

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;
 import org.gavel.desktop.testing.FakeFeed;
@@ -344,6 +345,20 @@ class ClusterModelTest {
             feed.say(Statuses.member(i, RING));
         }
         assertThat(view().nodes()).hasSize(5);
+    }
+
+    @Test
+    void shouldKeepADeadNodeThatCanBeRestartedUntilItIsDismissed() {
+        try (SimulatedFeed restartable = SimulatedFeed.open(1, 0, Statuses.uid(9), "mika")) {
+            model.keepRestartable(restartable.nodes());
+            view();
+            feed.lose(Statuses.member(5, RING), "its process has exited");
+            feed.pass(ClusterModel.GHOST_MS + 1);
+            feed.say(Statuses.member(0, RING));
+            assertThat(view().nodes()).hasSize(6);
+            feed.dismiss(Statuses.uid(5).toString());
+            assertThat(view().nodes()).hasSize(5);
+        }
     }
 
     @Test

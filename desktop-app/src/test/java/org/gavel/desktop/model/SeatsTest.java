@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks every tick of simulated elections, restarts and power cuts, and their replays, for a seat that moves. */
+/** Checks every tick of simulated elections, restarts and power cuts, and their replays, for the order of the seats. */
 class SeatsTest {
     private static final int JUMPS = 12;
 
@@ -39,14 +39,14 @@ class SeatsTest {
     }
 
     @Test
-    void shouldMoveNoSeat() throws IOException {
+    void shouldFollowTheRing() throws IOException {
         play(1);
     }
 
     @Tag("full")
     @ParameterizedTest
     @MethodSource("manySeeds")
-    void shouldMoveNoSeatWithManySeeds(long seed) throws IOException {
+    void shouldFollowTheRingWithManySeeds(long seed) throws IOException {
         play(seed);
     }
 
@@ -72,7 +72,7 @@ class SeatsTest {
         cutPower(random);
         assertThat(watched.view().alive()).isEqualTo(count);
         assertThat(watched.view().elections().all()).hasSizeGreaterThanOrEqualTo(4);
-        assertThat(reordered).as("the restarts changed the successors").isTrue();
+        assertThat(reordered).as("the restarts changed the seats").isTrue();
 
         replay(recorder.replay("lab", watched.view().elections().all()).orElseThrow(), settledMs, random);
         Path file = folder.resolve("recording.jsonl");
@@ -85,6 +85,7 @@ class SeatsTest {
         run(1_000 + random.nextInt(9_000));
         world.restart(node, random.nextBoolean(), true);
         run(12_000);
+        assertThat(followsTheSuccessors(watched.view())).as("after a restart").isTrue();
     }
 
     private void cutPower(Random random) {
@@ -97,25 +98,28 @@ class SeatsTest {
             run(random.nextInt(600));
         }
         run(15_000);
+        assertThat(followsTheSuccessors(watched.view())).as("after a power cut").isTrue();
     }
 
     private void run(long ms) {
         watched.run(ms, tick -> {
             recorder.record(tick);
-            assertThat(order(tick.view())).isEqualTo(seats);
-            reordered |= tick.view().alive() == seats.size() && !followsTheSuccessors(tick.view());
+            assertThat(order(tick.view())).containsExactlyInAnyOrderElementsOf(seats);
+            reordered |= !order(tick.view()).equals(seats);
         });
     }
 
-    /** Starts at the end, where the successors differ most from the seats, and jumps back and forth. */
+    /** Jumps back and forth between the first ring and the last one. */
     private void replay(ReplayFeed replay, long settledMs, Random random) {
         ClusterModel model = new ClusterModel(ElectionSource.recorded(replay.elections()), replay.seats());
         replay.play(false);
         long atMs = replay.endMs();
         for (int jump = 0; jump < JUMPS; jump++) {
             replay.seek(atMs);
-            assertThat(order(model.absorb(replay.take()))).as("the replay").isEqualTo(seats);
-            atMs = settledMs + random.nextLong(replay.endMs() - settledMs);
+            assertThat(followsTheSuccessors(model.absorb(replay.take())))
+                    .as("the replay")
+                    .isTrue();
+            atMs = random.nextBoolean() ? settledMs : replay.endMs();
         }
     }
 

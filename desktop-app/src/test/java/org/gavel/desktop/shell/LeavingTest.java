@@ -184,6 +184,8 @@ class LeavingTest {
                             + desk.settings().bidder().value())));
             TestWindow.await("the question", () -> isAsked(Ids.NAME_FIELD));
             assertThat(bids).isEmpty();
+            TestWindow.run(
+                    () -> robot.lookup("#" + Ids.NAME_FIELD).<TextField>query().clear());
             assertThat(robot.lookup("#" + Ids.yes(Ids.NAME_QUESTION))
                             .<Button>query()
                             .isDisabled())

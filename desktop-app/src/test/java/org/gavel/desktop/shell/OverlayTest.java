@@ -129,13 +129,21 @@ class OverlayTest {
     @Test
     void shouldReturnToTheOverlayBelowWithWhatWasTyped() {
         TestWindow.run(() -> FieldQuestion.name(desk, answers::add));
-        robot.push(KeyCode.ENTER).write("Anna");
+        robot.write("Anna");
         confirm();
         robot.push(KeyCode.ESCAPE);
         assertThat(focus()).isEqualTo(Ids.NAME_FIELD);
         robot.push(KeyCode.ENTER);
         TestWindow.await("the name is accepted", () -> answers.equals(List.of("Anna")));
         assertThat(focus()).isEqualTo(NODE);
+    }
+
+    @Test
+    void shouldOfferANameThatOneClickAccepts() {
+        TestWindow.run(() -> FieldQuestion.name(desk, answers::add));
+        TestWindow.run(window.find(Ids.yes(Ids.NAME_QUESTION), Button.class)::fire);
+        TestWindow.await("the name is accepted", () -> answers.size() == 1);
+        assertThat(answers.get(0)).matches("Bidder \\d{4}");
     }
 
     @Test

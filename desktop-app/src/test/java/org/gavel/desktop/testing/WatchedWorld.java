@@ -7,6 +7,7 @@ import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
@@ -52,6 +53,20 @@ public final class WatchedWorld {
     /** Returns the view of the last tick. */
     public ClusterView view() {
         return view;
+    }
+
+    /** Cuts the power of all nodes, as the app's button does. */
+    public void cutPower() {
+        for (SimulatedNode node : world.livingNodes()) {
+            buffer.poweredOff(node.uid().toString(), host.wallClockMs());
+            node.powerOff();
+        }
+    }
+
+    /** Starts a node again from its disk, as the app's button does. */
+    public void restart(SimulatedNode node) {
+        buffer.starting(node.uid().toString(), host.wallClockMs());
+        world.restart(node, false, true);
     }
 
     /** Lets time pass, and hands over every tick. */

@@ -188,7 +188,10 @@ final class Captions {
 
     Caption leader() {
         return new Caption(
-                name(evidence.leader()) + " is the " + (evidence.former().isNobody() ? "" : "new ") + office,
+                evidence.leader().equals(evidence.former())
+                        ? name(evidence.leader()) + " is the " + office + " again"
+                        : name(evidence.leader()) + " is the "
+                                + (evidence.former().isNobody() ? "" : "new ") + office,
                 evidence.isOfRing()
                         ? "It admits new nodes and assigns idle ones to auctions."
                         : "It accepts bids and copies each one to its followers.");

@@ -37,6 +37,11 @@ public record ElectionScript(
         return !leader.isNobody();
     }
 
+    /** Returns whether the previous leader has won again. */
+    public boolean isReElection() {
+        return isFinished() && leader.equals(former);
+    }
+
     public boolean isOfRing() {
         return group == Links.RING_GROUP;
     }

@@ -13,6 +13,7 @@ public final class ClusterIds {
     public static final String REPLAY_LAST = "replay-last-election";
     public static final String SIDE = "cluster-side";
     public static final String AUCTION_CHOOSER = "auction-chooser";
+    public static final String MACHINES = "machines";
     public static final String ACTIVITY = "activity";
     public static final String OPEN_TIMELINE = "open-timeline";
     public static final String CLOSE_INSPECTOR = "close-inspector";

@@ -140,13 +140,9 @@ public final class ClusterScreen implements Screen {
             ring.absorb(tick);
             present(tick.view());
         } else {
+            election.observe(tick.view());
             guide.update(tick.view());
         }
-    }
-
-    @Override
-    public ClusterView presented(ClusterView live) {
-        return visible ? presented : live;
     }
 
     private void present(ClusterView live) {

@@ -121,6 +121,7 @@ final class GuideModel {
 
     private boolean isFailover(Election election) {
         return !election.account().isOfRing()
+                && !election.account().leader().equals(election.account().former())
                 && (election.account().cause() == ElectionAccount.Cause.ENDED
                         || killed.contains(election.account().former()))
                 && election.atMs() >= sinceMs;

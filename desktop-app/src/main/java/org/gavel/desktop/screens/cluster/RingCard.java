@@ -61,6 +61,7 @@ final class RingCard {
         ring.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::onMenu);
         ring.onRestart(this::canRestart, uid -> actions.perform(NodeAction.RESTART, uid));
         ring.keepClear(left, right);
+        ring.showMachines();
         stage.getChildren().add(0, ring);
         legend = new RingLegend(ring);
         root.getChildren().add(legend);

@@ -14,7 +14,7 @@ import org.gavel.protocol.identity.Uid;
 
 /**
  * The column beside the ring. The bid panel is at the top. Below it is the inspector or an election's tokens, whichever
- * was asked for last, or else the Activity list.
+ * was asked for last, or else the machines and the Activity list.
  */
 final class SidePanel extends VBox {
     private final Desk desk;
@@ -25,6 +25,8 @@ final class SidePanel extends VBox {
     private final AuctionChooser chooser;
     private final ActivityModel activityModel = new ActivityModel();
     private final ActivityCard activity;
+    private final MachinesCard machines = new MachinesCard();
+    private final VBox overview = new VBox(machines);
     private final Deck lower = new Deck();
     private Inspector inspector;
     private boolean hadTokens;
@@ -46,6 +48,9 @@ final class SidePanel extends VBox {
         setMinHeight(0);
         chooser = new AuctionChooser(desk);
         activity = new ActivityCard(desk);
+        overview.getStyleClass().add("side-overview");
+        overview.getChildren().add(activity.node());
+        VBox.setVgrow(activity.node(), Priority.ALWAYS);
         Node card = bids.build(desk);
         if (card instanceof Region region) {
             region.setMinHeight(USE_PREF_SIZE);
@@ -74,7 +79,8 @@ final class SidePanel extends VBox {
             lower.show(inspector.node(), home);
         } else {
             activity.show(activityModel.entries(presented, desk.board().get(), bids.bids(bids.auctionId())));
-            lower.show(activity.node(), home);
+            machines.show(presented);
+            lower.show(overview, home);
         }
     }
 

@@ -57,6 +57,7 @@ public final class ElectionPanel {
     public ClusterView present(ClusterView view) {
         Optional<ReplayControls> recording = inLesson ? Optional.empty() : ReplayControls.of(desk.feed());
         player.inRecording(recording.isPresent());
+        player.keepUp(!inLesson && recording.isEmpty());
         player.focusOn(recording.flatMap(ReplayControls::wanted).orElse(null));
         player.reduceMotion(desk.preferences().get().reducedMotion());
         ClusterView presented = player.present(view);
@@ -65,6 +66,11 @@ public final class ElectionPanel {
             draw(view);
         }
         return presented;
+    }
+
+    /** Takes in a view while the ring is not on show. */
+    public void observe(ClusterView view) {
+        player.observe(view);
     }
 
     /** Tells the panel the font size that its cards inherit, which decides how much fits into them. */

@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * Plays the elections of one ring, one after the other, and returns the view as it is presented. It only decides what
@@ -27,7 +29,11 @@ final class ElectionPlayer {
     /** A recording at its highest speed advances less than this in one frame, so a longer stride is a jump. */
     static final long JUMP_MS = 3_000;
 
+    /** An election that has waited for its turn this long after its end gets only its result card. */
+    static final long WAIT_MAX_MS = 15_000;
+
     private final LongSupplier clockMs;
+    private final Instants instants = new Instants();
     private final List<Playback> queue = new ArrayList<>();
     /** For each election that has been seen, whether it has been dealt with; otherwise its result is still due. */
     private final Map<Long, Boolean> settled = new HashMap<>();
@@ -36,6 +42,13 @@ final class ElectionPlayer {
     private boolean playing = true;
     private boolean still;
     private boolean inRecording;
+    private boolean keepsUp = true;
+
+    /** The seats that the nodes keep while the current election is played. */
+    private List<Uid> seats = List.of();
+
+    private Playback seated;
+
     private Pace pace = Pace.NORMAL;
     private long lastMs;
     private ClusterView latest = ClusterView.EMPTY;
@@ -48,7 +61,7 @@ final class ElectionPlayer {
     /**
      * A finished election.
      *
-     * @param view the cluster when the last step had been shown
+     * @param view the cluster at the last step
      */
     record Outcome(ElectionScript script, ClusterView view) {}
 
@@ -65,6 +78,7 @@ final class ElectionPlayer {
         boolean jumped = inRecording && view.nowMs() - latest.nowMs() > JUMP_MS;
         lastMs = nowMs;
         latest = view;
+        observe(view);
         if (absentMs > FRESH_MS && playing || jumped) {
             skipAll();
         }
@@ -79,7 +93,7 @@ final class ElectionPlayer {
             dismissOutcome();
         }
         if (current != null) {
-            current.advance(passedMs * pace.factor(), playing);
+            current.advance(passedMs * speed(), playing);
             if (current.isOver()) {
                 skip();
             }
@@ -88,12 +102,39 @@ final class ElectionPlayer {
         return presented();
     }
 
+    /** Takes in a view without playing, so that an election that happens out of sight can be played afterwards. */
+    void observe(ClusterView view) {
+        instants.observe(view);
+    }
+
+    /** Returns the pace, which rises while the steps hide another election or another failure. */
+    private double speed() {
+        boolean behind = keepsUp && repeated == null && (queue.stream().anyMatch(this::isWaiting) || hidesFailure());
+        return behind ? Math.min(Pace.FAST.factor(), pace.factor() * Pace.FAST.factor()) : pace.factor();
+    }
+
+    private boolean isWaiting(Playback playback) {
+        return playback != current && playback.script().isFinished();
+    }
+
+    private boolean hidesFailure() {
+        return instant().nodes().stream()
+                .filter(node -> node.health().isLiving()
+                        && !node.uid().equals(current.script().former()))
+                .anyMatch(node -> latest.node(node.uid())
+                        .filter(now -> !now.health().isLiving())
+                        .isPresent());
+    }
+
     private void admit(ClusterView view) {
         Map<Long, ElectionScript> scripts = new HashMap<>();
         view.elections().scripts().forEach(script -> scripts.put(script.id(), script));
         settled.keySet().retainAll(scripts.keySet());
         queue.removeIf(playback -> !scripts.containsKey(playback.script().id()));
         queue.forEach(playback -> playback.update(scripts.get(playback.script().id())));
+        queue.removeIf(playback -> keepsUp
+                && isWaiting(playback)
+                && view.nowMs() - playback.script().endedMs() > WAIT_MAX_MS);
         for (ElectionScript script : view.elections().scripts()) {
             // A leader that has only begun a new epoch leaves no change to show.
             if (script.cause() == Cause.ITSELF || isInTheWay(script, view)) {
@@ -134,7 +175,7 @@ final class ElectionPlayer {
     private void conclude(ElectionScript script) {
         settled.put(script.id(), true);
         if (outcome == null || script.endedMs() >= outcome.script().endedMs()) {
-            outcome = new Outcome(script, latest);
+            outcome = new Outcome(script, instants.atEnd(script).orElse(latest));
         }
     }
 
@@ -155,16 +196,33 @@ final class ElectionPlayer {
         }
     }
 
-    /** Returns the latest view, held back to the current step. */
+    /** Returns the cluster at the instant of the current step. A stalled election has caught up with the present. */
+    private ClusterView instant() {
+        return current.isStalled()
+                ? latest
+                : instants.at(current.script(), current.index()).orElse(repeated == null ? latest : repeated.view());
+    }
+
+    /** Returns the latest view, or the cluster as it was at the current step. */
     ClusterView presented() {
-        ClusterView view = repeated == null ? latest : repeated.view();
+        if (current == null) {
+            return latest;
+        }
+        ClusterView instant = instant();
+        if (seated != current || current.isStalled()) {
+            seated = current;
+            seats = instant.nodes().stream().map(NodeView::uid).toList();
+        }
+        ClusterView view = Projection.held(instant, seats, latest.elections(), current.script());
         // The earliest election comes last, because its previous leader is the one to show.
         for (int i = queue.size() - 1; i >= 0 && repeated == null; i--) {
-            if (queue.get(i) != current) {
-                view = Projection.before(view, queue.get(i).script());
+            ElectionScript other = queue.get(i).script();
+            boolean begun = instants.at(other, 0).orElse(latest).nowMs() <= instant.nowMs();
+            if (queue.get(i) != current && begun && other.isFinished()) {
+                view = Projection.before(view, other);
             }
         }
-        return current == null ? view : Projection.at(view, current, still ? 1 : current.motion());
+        return Projection.at(view, current, still ? 1 : current.motion());
     }
 
     Optional<Playback> current() {
@@ -207,6 +265,11 @@ final class ElectionPlayer {
      */
     void inRecording(boolean on) {
         inRecording = on;
+    }
+
+    /** Sets whether the steps hurry, and waiting elections are skipped, to get back to the present. */
+    void keepUp(boolean on) {
+        keepsUp = on;
     }
 
     /** Leaves out the elections of other groups that begin before this one ends. With null, all are shown. */
@@ -284,6 +347,7 @@ final class ElectionPlayer {
 
     /** Forgets all elections. The pace stays. */
     void reset() {
+        instants.clear();
         queue.clear();
         settled.clear();
         current = null;

@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.election;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.ElectionsView;
 import org.gavel.desktop.model.GroupView;
@@ -23,8 +25,8 @@ import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * Takes the consequences of one election out of a view, so that nothing runs ahead of the step on show. Everything else
- * stays live: heartbeats, prices, other auctions, and nodes that fail meanwhile.
+ * Takes the consequences of one election out of a view, so that nothing runs ahead of the step on show. The view is
+ * that of the step's own instant, but a whole election can happen between two views.
  */
 final class Projection {
     private final ClusterView view;
@@ -40,6 +42,22 @@ final class Projection {
         this.stage = stage;
         this.cast = cast;
         this.caughtUp = caughtUp;
+    }
+
+    /**
+     * Returns an earlier view with its nodes in the given seats.
+     *
+     * @param known the elections as they are known now, since a summary follows its election
+     */
+    static ClusterView held(ClusterView instant, List<Uid> seats, ElectionsView known, ElectionScript script) {
+        List<NodeView> nodes = instant.nodes().stream()
+                .sorted(Comparator.comparingInt(
+                        node -> seats.contains(node.uid()) ? seats.indexOf(node.uid()) : seats.size()))
+                .toList();
+        List<Election> past = known.all().stream()
+                .filter(election -> election.atMs() <= instant.nowMs() || election.isOf(script))
+                .toList();
+        return instant.with(nodes, new ElectionsView(past, known.scripts(), ElectionScene.NONE));
     }
 
     /** Returns the view as it is before an election that waits for its turn. */
@@ -131,7 +149,7 @@ final class Projection {
         if (isDecided() && uid.equals(script.leader()) && inGroup) {
             // Its status may lag behind its events.
             return node.with(leaderRole(), node.auctionId(), node.health(), false);
-        } else if (uid.equals(script.former()) && isBeforeTokens()) {
+        } else if (uid.equals(script.former()) && isBeforeTokens() && !caughtUp) {
             return former(node);
         } else if (script.nominees().contains(uid) && !isDecided() && node.role() == leaderRole()) {
             return node.with(roleBefore(node), node.auctionId(), node.health(), candidate);
@@ -251,11 +269,16 @@ final class Projection {
             notes.values().removeIf(String::isEmpty);
         }
         notes.putAll(cast.notes());
+        nodes.stream().filter(node -> !node.health().isLiving()).forEach(node -> notes.remove(node.uid()));
         String headline = isDecided()
-                ? "New " + script.office()
+                ? (script.isReElection() ? "Re-elected " : "New ") + script.office()
                 : script.isOfRing() ? "Electing a manager" : "Electing an auctioneer";
         return new ElectionScene(
-                headline, script.auctionId(), notes, stage == Stage.SUSPECTED ? script.former() : Uid.NOBODY);
+                headline,
+                script.auctionId(),
+                notes,
+                stage == Stage.SUSPECTED ? script.former() : Uid.NOBODY,
+                !caughtUp);
     }
 
     /** Returns the reason from the protocol's rule (protocol.md section 6), or nothing if it is not known. */

@@ -43,7 +43,7 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
         String leader = view.nameOf(script.leader());
         String tookOver = leader + " took over.";
         String headline =
-                switch (script.cause()) {
+                switch (script.isReElection() ? Cause.ITSELF : script.cause()) {
                     case FIRST -> leader + " is the " + script.office() + ".";
                     case ITSELF -> leader + " was re-elected.";
                     case ENDED -> former + (shutDown ? " shut down. " : " crashed. ") + tookOver;
@@ -102,8 +102,10 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
         ElectionAccount account = election.account();
         List<Figure> figures = new ArrayList<>();
         duration(election)
-                .ifPresent(time -> figures.add(
-                        new Figure(time, account.cause() == Cause.FIRST ? "to elect" : "to take over", "")));
+                .ifPresent(time -> figures.add(new Figure(
+                        time,
+                        account.cause() == Cause.FIRST || account.cause() == Cause.ITSELF ? "to elect" : "to take over",
+                        "")));
         if (account.messages() > 0) {
             figures.add(new Figure(
                     (account.isWhole() ? "" : "at least ") + account.messages(),

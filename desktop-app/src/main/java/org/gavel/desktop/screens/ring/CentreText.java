@@ -53,7 +53,7 @@ record CentreText(String title, String price, String clock, boolean paused, Stri
         String more = others == 0 ? "" : "and " + others + (others == 1 ? " more auction" : " more auctions");
         String price = line.price().equals("–") ? "" : line.price();
         // While a past election is played, the running clock would contradict it.
-        String clock = group.electing() && !line.paused() ? "" : clock(line);
+        String clock = scene.past() || group.electing() && !line.paused() ? "" : clock(line);
         if (scene.isShown() || trouble.isEmpty() && !election.isEmpty()) {
             return new CentreText(line.title(), price, clock, line.paused(), election, ELECTING, more);
         }

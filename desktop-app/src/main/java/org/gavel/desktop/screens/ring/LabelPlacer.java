@@ -80,7 +80,8 @@ final class LabelPlacer {
     }
 
     private boolean isUpright(int seat) {
-        return seat == 0 || 2 * seat == layout.count();
+        // A node outside the circle takes the room above or below its seat, so its label is beside it.
+        return (seat == 0 || 2 * seat == layout.count()) && !layout.isOutside(seat);
     }
 
     private Bounds box(NodeLabel label, int seat, Form form) {
@@ -94,23 +95,26 @@ final class LabelPlacer {
             double top = sin < 0 ? y - reach - label.getHeight() : y + reach;
             return new BoundingBox(x - label.getWidth() / 2, top, label.getWidth(), label.getHeight());
         }
-        HPos alignment = cos > 0 ? HPos.LEFT : HPos.RIGHT;
+        boolean right = cos > -0.001;
+        boolean outside = layout.isOutside(seat);
+        HPos alignment = right ? HPos.LEFT : HPos.RIGHT;
         label.shape(form, alignment, NAME_MAX_EM * layout.em());
         double height = label.getHeight();
-        double top = y + sin * Math.abs(sin) * (layout.nodeRadius() * 0.7 + height * 0.3) - height / 2;
+        double top = y - height / 2 + (outside ? 0 : sin * Math.abs(sin) * (layout.nodeRadius() * 0.7 + height * 0.3));
         top = Math.max(0, Math.min(layout.height() - height, top));
         // The label starts where it is clear of both its own node and the band.
         double nearestY = Math.max(top, Math.min(top + height, layout.centreY())) - layout.centreY();
-        double outer = layout.radius() + reach;
+        double outer = layout.radius() + (outside ? EDGE : reach);
         double offset = layout.em() / 2
                 + Math.max(
-                        Math.abs(cos) * layout.radius() + reach * 0.9,
+                        Math.abs(cos) * layout.distance(seat)
+                                + (outside ? layout.nodeRadius(seat) + EDGE : reach * 0.9),
                         Math.sqrt(Math.max(0, outer * outer - nearestY * nearestY)));
         double room = layout.centreX() - offset - EDGE;
         if (label.getWidth() > room) {
             label.shape(form, alignment, Math.max(layout.em(), room));
         }
-        double left = cos > 0 ? layout.centreX() + offset : layout.centreX() - offset - label.getWidth();
+        double left = right ? layout.centreX() + offset : layout.centreX() - offset - label.getWidth();
         return new BoundingBox(left, top, label.getWidth(), height);
     }
 
@@ -137,7 +141,7 @@ final class LabelPlacer {
         double gap = layout.haloRadius() + EDGE;
         double upOrDown = Math.sin(angle) < 0 ? layout.centreY() : layout.height() - layout.centreY();
         double toEdge = Math.min(layout.centreX() / Math.abs(Math.cos(angle)), upOrDown / Math.abs(Math.sin(angle)));
-        double room = Math.min(NAME_MAX_EM * layout.em(), toEdge - layout.radius() - gap - layout.em());
+        double room = Math.min(NAME_MAX_EM * layout.em(), toEdge - layout.distance(seat) - gap - layout.em());
         label.shape(Form.NAME, left ? HPos.RIGHT : HPos.LEFT, Math.max(layout.em(), room));
         label.relocate(left ? -gap - label.getWidth() : gap, -label.getHeight() / 2);
         double pivotX = left ? gap + label.getWidth() : -gap;

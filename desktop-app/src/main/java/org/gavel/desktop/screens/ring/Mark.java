@@ -6,10 +6,9 @@ import java.util.Locale;
 enum Mark {
     BAND("In this auction", ""),
     SUCCESSOR("Next node (successor)", "successor"),
-    /** An arrow that passes a living node. */
-    CROSSING("A restarted node rejoins at the ring's end", "ring"),
+    MACHINE("Machine", ""),
     HEARTBEAT("Heartbeat", "heartbeat"),
-    OLD_LINK("Old link", ""),
+
     SIDE_A("Side A of the partition", "network partition"),
     SIDE_B("Other side", "network partition"),
     COMMITTED("Committed entry", "committed"),

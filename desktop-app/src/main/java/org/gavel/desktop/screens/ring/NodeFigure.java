@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.ring;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
+import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Group;
 import javafx.scene.control.Tooltip;
@@ -24,6 +25,7 @@ public final class NodeFigure extends Group {
     private final NodeShape shape;
     private final NodeLabel label;
     private Tooltip tooltip;
+    private Glide glide;
     private NodeView shown;
     private Kind kind;
     private boolean level;
@@ -69,11 +71,29 @@ public final class NodeFigure extends Group {
         pseudoClassStateChanged(SELECTED, selected);
     }
 
-    void seat(RingLayout layout, int seat) {
-        setLayoutX(Math.rint(layout.seatX(seat)));
-        setLayoutY(Math.rint(layout.seatY(seat)));
-        shape.setRadius(layout.nodeRadius());
+    /** Takes a seat, either at once or by gliding round the ring from where the figure is now. */
+    void seat(RingLayout layout, int seat, boolean gliding) {
+        Point2D from = new Point2D(getLayoutX() + getTranslateX(), getLayoutY() + getTranslateY());
+        Point2D to = new Point2D(Math.rint(layout.seatX(seat)), Math.rint(layout.seatY(seat)));
+        rest();
+        setLayoutX(to.getX());
+        setLayoutY(to.getY());
+        if (gliding && shown != null && !from.equals(to)) {
+            glide = new Glide(this, new Point2D(layout.centreX(), layout.centreY()), from, to);
+            glide.play();
+        }
+        shape.setRadius(layout.nodeRadius(), layout.nodeRadius(seat) / layout.nodeRadius());
         level = layout.levelLabels();
+    }
+
+    /** Ends a glide at its destination. */
+    void rest() {
+        if (glide != null) {
+            glide.stop();
+            glide = null;
+            setTranslateX(0);
+            setTranslateY(0);
+        }
     }
 
     /**
@@ -81,7 +101,13 @@ public final class NodeFigure extends Group {
      *
      * @param auction the title of its auction if there are several; otherwise empty
      */
-    boolean show(NodeView node, ClusterView view, String auction, List<LogCell.State> cells, boolean restartable) {
+    boolean show(
+            NodeView node,
+            ClusterView view,
+            String auction,
+            List<LogCell.State> cells,
+            boolean restartable,
+            MachineTag.Content machine) {
         Kind now = Kind.of(node, view);
         if (now != kind || shown.status() != node.status() || shown.health() != node.health()) {
             setAccessibleText(NodeWords.spoken(node, now, view));
@@ -104,8 +130,9 @@ public final class NodeFigure extends Group {
         String name = level && compared && !shape.showsId() ? node.shortUid() + " " + node.name() : node.name();
         boolean reworded = label.show(
                 level
-                        ? new NodeLabel.Content(name, NodeNote.of(node, kind, view, auction), cells, restartable)
-                        : new NodeLabel.Content(name, NO_NOTE, List.of(), false));
+                        ? new NodeLabel.Content(
+                                name, NodeNote.of(node, kind, view, auction), cells, restartable, machine)
+                        : new NodeLabel.Content(name, NO_NOTE, List.of(), false, MachineTag.Content.NONE));
         return reworded || restyled;
     }
 }

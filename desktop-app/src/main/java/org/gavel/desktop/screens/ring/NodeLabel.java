@@ -16,7 +16,7 @@ import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The name, the note, the log cells and the Restart button beside a node. */
+/** The name, the machine, the note, the log cells and the Restart button beside a node. */
 final class NodeLabel extends GridPane {
     /** The forms of a label, from the one that says most to the one that needs least room. */
     enum Form {
@@ -31,17 +31,22 @@ final class NodeLabel extends GridPane {
     }
 
     /** What a label shows. */
-    record Content(String name, NodeNote note, List<LogCell.State> cells, boolean restartable) {}
+    record Content(
+            String name, NodeNote note, List<LogCell.State> cells, boolean restartable, MachineTag.Content machine) {}
 
     private final Label name = Labels.of("", "name");
     private final Label note = Labels.untruncated("", "note");
+    private final HBox heading = new HBox(name);
     private final HBox cells = new HBox();
     private final String restartId;
     private final Runnable onRestart;
     /** The button is created when it is first needed, because most nodes never need one. */
     private Button restart;
 
-    private Content content = new Content("", new NodeNote("", ""), List.of(), false);
+    private Content content = new Content("", new NodeNote("", ""), List.of(), false, MachineTag.Content.NONE);
+
+    /** The tag is created when it is first needed, because a cluster on one machine has none. */
+    private MachineTag machine;
 
     NodeLabel(String restartId, Runnable onRestart) {
         this.restartId = restartId;
@@ -50,8 +55,9 @@ final class NodeLabel extends GridPane {
         setManaged(false);
         cells.getStyleClass().add("cells");
         cells.setMaxWidth(Region.USE_PREF_SIZE);
-        addColumn(1, name, note, cells);
-        setFillWidth(name, false);
+        heading.getStyleClass().add("heading");
+        addColumn(1, heading, note, cells);
+        setFillWidth(heading, false);
     }
 
     /** Shows this content, and returns whether the label must be placed again. */
@@ -74,6 +80,12 @@ final class NodeLabel extends GridPane {
         }
         if (restart != null) {
             restart.setAccessibleText("Restart " + now.name());
+        }
+        if (machine != null) {
+            machine.show(now.machine());
+        } else if (!now.machine().text().isEmpty()) {
+            machine = new MachineTag(now.machine());
+            heading.getChildren().add(machine);
         }
         content = now;
         name.setText(now.name());
@@ -98,6 +110,11 @@ final class NodeLabel extends GridPane {
      */
     void shape(Form form, HPos alignment, double nameWidth) {
         name.setMaxWidth(nameWidth);
+        if (machine != null) {
+            Visibility.show(form != Form.NAME && !content.machine().text().isEmpty(), machine);
+            // The name is next to its node, and the tag is on the far side.
+            (alignment == HPos.RIGHT ? name : machine).toFront();
+        }
         setConstraints(note, form == Form.ONE_LINE ? 2 : 1, form == Form.ONE_LINE ? 0 : 1);
         setMargin(note, form == Form.ONE_LINE ? new Insets(0, 0, 0, 6) : Insets.EMPTY);
         note.setText(

@@ -45,6 +45,7 @@ final class NodeShape extends Group {
     private Group badge;
     private Kind kind = Kind.IDLE;
     private double radius = RADIUS;
+    private double share = 1;
 
     NodeShape(String shortId) {
         id = new Text(shortId);
@@ -87,8 +88,10 @@ final class NodeShape extends Group {
         arrange();
     }
 
-    void setRadius(double pixels) {
+    /** Sets the radius that decides what the shape holds, and the share of it at which the shape is drawn. */
+    void setRadius(double pixels, double newShare) {
         radius = pixels;
+        share = newShare;
         arrange();
     }
 
@@ -112,7 +115,7 @@ final class NodeShape extends Group {
     }
 
     private void arrange() {
-        double factor = radius / RADIUS * (radius < ENLARGED_BELOW && kind != Kind.IDLE ? ENLARGEMENT : 1);
+        double factor = share * radius / RADIUS * (radius < ENLARGED_BELOW && kind != Kind.IDLE ? ENLARGEMENT : 1);
         scale.setX(factor);
         scale.setY(factor);
         boolean both = radius >= BOTH_FROM;

@@ -39,7 +39,7 @@ public final class NodeWords {
     }
 
     /** Returns a duration in whole seconds or minutes. */
-    static String roughTime(long ms) {
+    public static String roughTime(long ms) {
         return ms < SECONDS_BELOW_MS ? ms / 1_000 + " s" : ms / 60_000 + " min";
     }
 }

@@ -1,8 +1,11 @@
 package org.gavel.desktop.screens.ring;
 
+import java.util.Set;
+import java.util.stream.IntStream;
+
 /**
- * The geometry of the ring, in pixels. The first seat is at the top, and the others follow clockwise. It depends only
- * on the room and on the number of seats, so nothing that a node does can move a seat.
+ * The geometry of the ring, in pixels. The first seat is at the top, and the others follow clockwise. The circle
+ * depends only on the room and on the number of seats. The seat of a failed node is outside it.
  */
 public final class RingLayout {
     /** Up to this many nodes have horizontal labels. More have names that point outwards like rays. */
@@ -40,6 +43,12 @@ public final class RingLayout {
 
     private static final double AUDIENCE_NODE_SHARE = 0.265;
 
+    /** How far a failed node steps outwards, and its size, in node radii. */
+    private static final double OUTSIDE_STEP = 1.15;
+
+    private static final double OUTSIDE_SIZE = 0.88;
+
+    private final Set<Integer> outside;
     private final int count;
     private final double width;
     private final double height;
@@ -56,6 +65,12 @@ public final class RingLayout {
      * @param logs whether labels include log cells
      */
     RingLayout(int count, double width, double height, double top, double fontPx, boolean logs) {
+        this(count, width, height, top, fontPx, logs, Set.of());
+    }
+
+    /** Fits a ring into a pane, with these seats outside the circle. */
+    RingLayout(int count, double width, double height, double top, double fontPx, boolean logs, Set<Integer> outside) {
+        this.outside = outside;
         this.count = Math.max(1, count);
         this.width = width;
         this.height = height;
@@ -157,12 +172,32 @@ public final class RingLayout {
         return centreY + atRadius * Math.sin(angle);
     }
 
+    boolean isOutside(int seat) {
+        return outside.contains(seat);
+    }
+
+    /** Returns the radius of the node in this seat. */
+    double nodeRadius(int seat) {
+        return isOutside(seat) ? nodeRadius * OUTSIDE_SIZE : nodeRadius;
+    }
+
+    /** Returns the distance of a seat from the centre. */
+    double distance(int seat) {
+        return isOutside(seat) ? radius + nodeRadius * OUTSIDE_STEP : radius;
+    }
+
     double seatX(int seat) {
-        return x(angle(seat), radius);
+        return x(angle(seat), distance(seat));
     }
 
     double seatY(int seat) {
-        return y(angle(seat), radius);
+        double y = y(angle(seat), distance(seat));
+        return isOutside(seat) ? Math.min(height - nodeRadius(seat) - 1, y) : y;
+    }
+
+    /** Returns whether no node is on the circle between two seats, clockwise. */
+    boolean areNeighbours(int from, int to) {
+        return from != to && IntStream.range(1, clockwise(from, to)).allMatch(step -> isOutside((from + step) % count));
     }
 
     /** Returns the number of clockwise steps from one seat to another. */

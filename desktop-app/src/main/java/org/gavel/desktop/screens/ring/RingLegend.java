@@ -92,8 +92,7 @@ public final class RingLegend extends FlowPane {
     private static Node sample(Mark mark) {
         return switch (mark) {
             case SUCCESSOR -> Glyphs.shape("M 0 0 H 12 M 8 -4 L 12 0 L 8 4", "arrow-sample");
-            case CROSSING -> Glyphs.shape("M 0 4 Q 3 -4 13 -2 M 10 -5.5 L 13 -2 L 9 0.5", "arrow-sample");
-            case OLD_LINK -> styled(new Line(0, 0, 15, 0), "old-link");
+            case MACHINE -> MachineTag.sign();
             case HEARTBEAT ->
                 new Group(styled(new Line(-8, 0, 8, 0), "heartbeat-line"), styled(new Circle(3), "pulse"));
             case SIDE_A, SIDE_B -> styled(new Line(0, 0, 15, 0), "side", mark.styleClass());

@@ -9,6 +9,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.animation.AnimationTimer;
+import javafx.animation.KeyFrame;
+import javafx.animation.KeyValue;
+import javafx.animation.Timeline;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -21,6 +24,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.LogCell;
+import org.gavel.desktop.model.Machine;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -48,7 +52,13 @@ public final class RingPane extends Pane {
 
     /** Everything that the geometry depends on. */
     private record Room(
-            List<Uid> order, double width, double height, double fontPx, boolean logs, List<Bounds> obstacles) {}
+            List<Uid> order,
+            Set<Integer> outside,
+            double width,
+            double height,
+            double fontPx,
+            boolean logs,
+            List<Bounds> obstacles) {}
 
     private final Consumer<Uid> select;
     private final BandLayer bands = new BandLayer();
@@ -62,6 +72,10 @@ public final class RingPane extends Pane {
     private final Map<Uid, NodeFigure> figures = new HashMap<>();
     private final List<Node> controls = new ArrayList<>();
     private final ObjectProperty<OnShow> onShow = new SimpleObjectProperty<>(new OnShow(Set.of(), Set.of()));
+    /** The arrows and bands appear while the nodes glide to the places that they join. */
+    private final Timeline fade = new Timeline(new KeyFrame(
+            Glide.DURATION, new KeyValue(links.opacityProperty(), 1), new KeyValue(bands.opacityProperty(), 1)));
+
     private final AnimationTimer timer = new AnimationTimer() {
         @Override
         public void handle(long nowNs) {
@@ -77,6 +91,7 @@ public final class RingPane extends Pane {
     private double fontPx = Preferences.FONT_PX;
     private boolean still;
     private boolean logs;
+    private boolean machines;
     private Room room;
     private Seating seating;
     private boolean labelsStale;
@@ -124,6 +139,11 @@ public final class RingPane extends Pane {
         draw();
     }
 
+    /** Names each node's machine beside it, if there are several machines. */
+    public void showMachines() {
+        machines = true;
+    }
+
     /** Keeps the ring clear of controls that lie over its upper corners. */
     public void keepClear(Node... overlaid) {
         controls.addAll(List.of(overlaid));
@@ -145,14 +165,18 @@ public final class RingPane extends Pane {
      * @param lines the titles, prices and clocks of the auctions
      */
     public void show(ClusterView newView, String auctionId, List<BoardLine> lines) {
+        // The prices stand still with the rest of the picture while a past election is played.
+        if (!view.elections().scene().past() || !newView.elections().scene().past()) {
+            board = lines;
+        }
         view = newView;
         chosen = auctionId;
-        board = lines;
         draw();
     }
 
     /** Ends everything that moves. The next view starts the animation again. */
     public void rest() {
+        figures.values().forEach(NodeFigure::rest);
         pulses.clear();
         bids.clear();
         setAnimating(false);
@@ -214,17 +238,35 @@ public final class RingPane extends Pane {
 
     private void draw() {
         List<Uid> order = view.nodes().stream().map(NodeView::uid).toList();
-        Room now = new Room(order, getWidth(), getHeight(), fontPx, logs, obstacles());
+        Room now = new Room(order, Arrows.outside(view), getWidth(), getHeight(), fontPx, logs, obstacles());
         if (!now.equals(room)) {
+            boolean gliding = room != null
+                    && room.width() == now.width()
+                    && room.height() == now.height()
+                    && !still
+                    && getScene() != null
+                    && Visibility.isVisible(this);
+            if (gliding && !room.order().isEmpty() && !room.order().equals(order)) {
+                links.setOpacity(0);
+                bands.setOpacity(0);
+                fade.playFromStart();
+            }
             room = now;
-            seat();
+            seat(gliding);
         }
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         Set<Mark> marks = EnumSet.noneOf(Mark.class);
+        Map<Uid, MachineTag.Content> tags = tags(marks);
         for (NodeView node : view.nodes()) {
             NodeFigure figure = figures.get(node.uid());
             boolean offered = Kind.of(node, view) == Kind.CRASHED && restartable.test(node.uid());
-            labelsStale |= figure.show(node, view, title(node), cells(node, marks), offered);
+            labelsStale |= figure.show(
+                    node,
+                    view,
+                    title(node),
+                    cells(node, marks),
+                    offered,
+                    tags.getOrDefault(node.uid(), MachineTag.Content.NONE));
             kinds.add(figure.kind());
         }
         if (seating.has(view.elections().scene().suspect())) {
@@ -244,6 +286,17 @@ public final class RingPane extends Pane {
         if (labelsStale || newText) {
             requestLayout();
         }
+    }
+
+    private Map<Uid, MachineTag.Content> tags(Set<Mark> marks) {
+        Map<Uid, MachineTag.Content> tags = new HashMap<>();
+        if (machines && seating.layout().levelLabels()) {
+            for (Machine machine : Machine.several(view)) {
+                machine.nodes().forEach(node -> tags.put(node.uid(), MachineTag.Content.of(machine)));
+                marks.add(Mark.MACHINE);
+            }
+        }
+        return tags;
     }
 
     /** Returns the title of a node's auction, if there are several auctions to tell apart. */
@@ -287,7 +340,7 @@ public final class RingPane extends Pane {
                 whole.getHeight() - padding.getTop() - padding.getBottom());
     }
 
-    private void seat() {
+    private void seat(boolean gliding) {
         RingLayout layout = layoutBelow(0);
         double top = 0;
         for (Bounds obstacle : room.obstacles()) {
@@ -312,7 +365,7 @@ public final class RingPane extends Pane {
                 figures.put(uid, new NodeFigure(uid, select, node -> restart.accept(node)));
                 figureLayer.getChildren().add(seating.seat(uid), figures.get(uid));
             }
-            figures.get(uid).seat(seating.layout(), seating.seat(uid));
+            figures.get(uid).seat(seating.layout(), seating.seat(uid), gliding);
         }
         select(selected);
         pseudoClassStateChanged(CROWDED, !seating.layout().levelLabels());
@@ -324,7 +377,7 @@ public final class RingPane extends Pane {
     }
 
     private RingLayout layoutBelow(double top) {
-        return new RingLayout(room.order().size(), room.width(), room.height(), top, fontPx, logs);
+        return new RingLayout(room.order().size(), room.width(), room.height(), top, fontPx, logs, room.outside());
     }
 
     private void move() {

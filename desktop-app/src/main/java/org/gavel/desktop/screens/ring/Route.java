@@ -54,15 +54,17 @@ final class Route {
         return new Route(new double[] {fromX, toX}, new double[] {fromY, toY});
     }
 
-    /** Returns the route of a link of the ring: the circle to the next seat, and a curve inside it to any other. */
+    /** Returns the route of a link of the ring: the circle to a neighbour, and a curve inside it to any other. */
     static Route link(RingLayout layout, int from, int to) {
-        return layout.clockwise(from, to) == 1 ? polar(layout, from, 1, t -> 0) : direct(layout, from, to);
+        return layout.areNeighbours(from, to)
+                ? polar(layout, from, layout.clockwise(from, to), t -> 0)
+                : direct(layout, from, to);
     }
 
     /** Returns a route that goes clockwise however far that is, and passes other seats on the inside. */
     static Route around(RingLayout layout, int from, int to) {
         int steps = from == to ? layout.count() : layout.clockwise(from, to);
-        if (steps == 1 || 2 * steps < layout.count()) {
+        if (layout.areNeighbours(from, to) || 2 * steps < layout.count()) {
             return link(layout, from, to);
         }
         double seat = 2 * Math.PI * layout.radius() / layout.count();

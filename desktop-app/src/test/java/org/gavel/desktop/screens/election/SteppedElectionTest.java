@@ -9,8 +9,8 @@ import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Role;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
@@ -28,8 +28,14 @@ class SteppedElectionTest {
         return ((Labeled) window.window().scene().lookup("#" + id)).getText();
     }
 
-    private static ClusterView presented(TestWindow window) {
-        return window.window().front().presented(window.window().view().get());
+    private static ClusterView live(TestWindow window) {
+        return window.window().view().get();
+    }
+
+    private static List<String> crowned(TestWindow window) {
+        return TestWindow.call(() -> window.window().scene().getRoot().lookupAll(".node-figure.manager").stream()
+                .map(figure -> figure.getAccessibleText().split(",")[0])
+                .toList());
     }
 
     private String press(TestWindow window, KeyCode key) {
@@ -46,10 +52,10 @@ class SteppedElectionTest {
             feed.speed(SimulatedFeed.SPEED_MAX);
             TestWindow.await(
                     "there is a manager",
-                    () -> presented(window).elections().latest().isPresent());
+                    () -> live(window).elections().latest().isPresent());
             Uid highest = new Uid(-2);
             feed.stage(world -> world.startNode(highest));
-            TestWindow.await("the highest ID has taken over", () -> presented(window).elections().latest().stream()
+            TestWindow.await("the highest ID has taken over", () -> live(window).elections().latest().stream()
                     .anyMatch(election -> election.account().leader().equals(highest)));
             assertThat(TestWindow.call(
                             () -> isShown(window, "election-steps") || isShown(window, "election-result-headline")))
@@ -64,9 +70,9 @@ class SteppedElectionTest {
             feed.speed(SimulatedFeed.SPEED_MAX);
             TestWindow.await(
                     "three nodes agree",
-                    () -> presented(window).alive() == 3
-                            && presented(window).leaders().agreed()
-                            && presented(window).elections().latest().isPresent());
+                    () -> live(window).alive() == 3
+                            && live(window).leaders().agreed()
+                            && live(window).elections().latest().isPresent());
             assertThat(TestWindow.call(() -> isShown(window, "election-steps")))
                     .as("the first election is not played")
                     .isFalse();
@@ -86,16 +92,14 @@ class SteppedElectionTest {
 
             List<String> captions = new ArrayList<>();
             while (!captions.contains("birch is the new manager")) {
-                ClusterView view = TestWindow.call(() -> presented(window));
-                assertThat(view.nodes())
-                        .noneMatch(
-                                node -> node.role() == Role.INM && node.name().equals("birch"));
-                assertThat(view.leaders().sentence()).doesNotContain("birch");
+                assertThat(crowned(window)).doesNotContain("birch");
+                assertThat(TestWindow.call(() -> text(window, Ids.LEADER_BADGE)))
+                        .as("the header is live")
+                        .isEqualTo("Manager: birch");
                 captions.add(press(window, KeyCode.PERIOD));
             }
             assertThat(captions).containsSubsequence("birch asks for promises", "amber promises to follow birch");
-            assertThat(TestWindow.call(() -> presented(window).leaders().sentence()))
-                    .startsWith("Manager: birch");
+            assertThat(crowned(window)).containsExactly("birch");
             assertThat(press(window, KeyCode.COMMA)).isEqualTo("amber promises to follow birch");
 
             robot.clickOn("#election-skip");

@@ -117,7 +117,6 @@ class RingPicturesTest {
                             "Suspected",
                             "In this auction",
                             "Next node (successor)",
-                            "Old link",
                             "Committed entry",
                             "Stored, not committed",
                             "Discarded token");

@@ -132,15 +132,11 @@ class RingTrafficTest {
     }
 
     @Test
-    void shouldBypassADeadNodeAndKeepItsOldLinks() {
+    void shouldBypassADeadNodeThatHasSteppedOutside() {
         Uid victim = watched.view().nodes().get(3).uid();
         world.node(world.nameOf(victim)).kill();
         run(12_000);
-        assertThat(LinkLayer.linksOf(watched.view()))
-                .hasSize(8)
-                .contains(
-                        new LinkLayer.Link(2, 4, false, ""),
-                        new LinkLayer.Link(2, 3, true, ""),
-                        new LinkLayer.Link(3, 4, true, ""));
+        assertThat(Arrows.of(watched.view())).hasSize(6).contains(new Arrows.Arrow(2, 4, world.nameOf(victim)));
+        assertThat(Arrows.outside(watched.view())).containsExactly(3);
     }
 }

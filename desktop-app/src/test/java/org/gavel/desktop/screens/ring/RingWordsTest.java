@@ -100,7 +100,7 @@ class RingWordsTest {
                 null));
         assertThat(note(1)).isEqualTo("Starting · waiting for its ring");
         assertThat(new Heartbeats().advance(view())).isEmpty();
-        assertThat(LinkLayer.linksOf(view())).noneMatch(link -> link.from() == 1);
+        assertThat(Arrows.of(view())).noneMatch(link -> link.from() == 1);
     }
 
     @Test
