@@ -29,7 +29,7 @@ final class ElectionPlayer {
     /** A recording at its highest speed advances less than this in one frame, so a longer stride is a jump. */
     static final long JUMP_MS = 3_000;
 
-    /** An election that has waited for its turn this long after its end gets only its result card. */
+    /** A finished election that has waited this long for its turn gets only its result card. */
     static final long WAIT_MAX_MS = 15_000;
 
     private final LongSupplier clockMs;
@@ -85,7 +85,8 @@ final class ElectionPlayer {
         if (jumped) {
             dismissOutcome();
         }
-        admit(view);
+        queue.removeIf(playback -> keepsUp && isWaiting(playback) && playback.waitFor(passedMs) > WAIT_MAX_MS);
+admit(view);
         if (view.power().isCut() && view.alive() == 0) {
             // No election matters while no node runs, and the nodes elect again when they start.
             choose();
@@ -132,9 +133,7 @@ final class ElectionPlayer {
         settled.keySet().retainAll(scripts.keySet());
         queue.removeIf(playback -> !scripts.containsKey(playback.script().id()));
         queue.forEach(playback -> playback.update(scripts.get(playback.script().id())));
-        queue.removeIf(playback -> keepsUp
-                && isWaiting(playback)
-                && view.nowMs() - playback.script().endedMs() > WAIT_MAX_MS);
+        
         for (ElectionScript script : view.elections().scripts()) {
             // A leader that has only begun a new epoch leaves no change to show.
             if (script.cause() == Cause.ITSELF || isInTheWay(script, view)) {

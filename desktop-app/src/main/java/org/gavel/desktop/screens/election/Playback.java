@@ -14,6 +14,7 @@ final class Playback {
     private ElectionScript script;
     private int index;
     private double elapsedMs;
+private long waitedMs;
 
     Playback(ElectionScript script) {
         this.script = script;
@@ -61,7 +62,10 @@ final class Playback {
         }
     }
 
-    /** Goes to the beginning of a step. */
+    /** Adds to the time for which this election has waited for its turn, and returns the total. */
+long waitFor(long ms) { waitedMs += ms; return waitedMs; }
+
+/** Goes to the beginning of a step. */
     void goTo(int stepIndex) {
         index = stepIndex;
         elapsedMs = 0;

@@ -6,10 +6,12 @@ import java.util.Optional;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.PowerView;
+import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.screens.power.PowerReport.Figure;
 import org.gavel.desktop.screens.power.PowerReport.Stage;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
 
 /** Follows a power cut from the moment at which the nodes stop to its result. It knows no control. */
 final class PowerCutModel {
@@ -18,6 +20,9 @@ final class PowerCutModel {
     private PowerReport report;
     /** The most nodes that have responded at once since the result was shown. */
     private long healthy;
+
+/** The newest election that a failure had caused at the last update. */
+private long lastFailover;
 
     void update(ClusterView view, List<BoardLine> board) {
         boolean newlyCut = view.power().nodes().keySet().stream()
@@ -31,12 +36,16 @@ final class PowerCutModel {
             }
         }
         long responding = view.alive();
+// After a partition all nodes still respond, so only its election shows that something has failed.
+long failover = view.elections().scripts().stream().filter(script -> script.cause() == Cause.SILENT || script.cause() == Cause.ENDED).mapToLong(ElectionScript::id).max().orElse(0);
+boolean failed = responding < healthy || failover > lastFailover;
+lastFailover = failover;
         if (cut != null) {
             cut.update(view, board);
             report = cut.isMeasured() ? result(view) : power.isCut() ? off(view) : starting(view);
             cut = cut.isMeasured() ? null : cut;
             healthy = responding;
-        } else if (responding < healthy) {
+        } else if (failed) {
             report = null; // The next failure needs the card's place.
         } else {
             healthy = responding;
