@@ -140,7 +140,7 @@ final class StartController {
                                 awaited = null;
                                 form.failed(Failures.message(failure));
                             } else {
-                                desk.notify(Notice.warning("Could not start the auction", Failures.message(failure)));
+                                report(failure);
                             }
                             if (atTheForm && failure == null) {
                                 onStarted.accept(started.auctionId());
@@ -148,6 +148,16 @@ final class StartController {
                             }
                         },
                         desk.ui());
+    }
+
+    /** A start without an answer may still take effect, so it is not reported as a failure. */
+    private void report(Throwable failure) {
+        desk.notify(
+                Failures.cause(failure) instanceof NoAnswerException
+                        ? Notice.of(
+                                "The start is not confirmed yet",
+                                "The auction appears here as soon as its nodes have elected an auctioneer.")
+                        : Notice.warning("Could not start the auction", Failures.message(failure)));
     }
 
     /** Returns whether an auction was started from this app on the current feed. */
@@ -190,17 +200,21 @@ final class StartController {
         }
         String itemId = item.get().id();
         sampleStarting = true;
+        auctions.startAsked(itemId);
         desk.house()
                 .start(new StartRequest(itemId, SAMPLE_MS, null, null, null, true))
                 .whenCompleteAsync(
                         (started, failure) -> {
                             sampleStarting = false;
+                            if (!(Failures.cause(failure) instanceof NoAnswerException)) {
+                                auctions.startAnswered(itemId);
+                            }
                             if (failure == null) {
                                 hasStarted = true;
                                 auctions.started(started, itemId);
                                 onOpen.accept(started.auctionId());
                             } else {
-                                desk.notify(Notice.warning("Could not start the auction", Failures.message(failure)));
+                                report(failure);
                             }
                         },
                         desk.ui());

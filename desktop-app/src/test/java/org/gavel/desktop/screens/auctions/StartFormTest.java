@@ -14,6 +14,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
@@ -81,6 +82,26 @@ class StartFormTest extends AuctionsWindow {
             assertThat(window.find(Ids.Auctions.AMOUNT, TextField.class).isFocused())
                     .isTrue();
         }
+    }
+
+    @Test
+    void shouldNotReportAnUnansweredStartAsAFailure() {
+        openOnLamp();
+        robot.type(KeyCode.N);
+        TestWindow.await("the form", () -> isThere(Ids.Auctions.START_FORM));
+        TestWindow.run(() -> {
+            items().getSelectionModel().selectFirst();
+            window.find(Ids.Auctions.START_BUTTON, Button.class).fire();
+            cards().requestFocus();
+        });
+        robot.type(KeyCode.B);
+
+        house.starts.get(0).answer().completeExceptionally(new NoAnswerException("No node answered."));
+
+        TestWindow.await(
+                "the notice",
+                () -> robot.lookup("The start is not confirmed yet").tryQuery().isPresent());
+        assertThat(robot.lookup("Could not start the auction").tryQuery()).isEmpty();
     }
 
     private ListView<?> items() {
