@@ -30,7 +30,7 @@ class DesktopArchitectureTest {
         "screens.bidform", "screens.ledger", "screens.phones", "screens.sale", "screens.auctions", "screens.checkout",
         "screens.ring", "screens.election",
         "screens.power", "screens.cluster", "screens.timeline", "screens.charts",
-        "screens.settings", "screens.learn.lesson", "screens.learn",
+        "screens.settings", "screens.start", "screens.learn.lesson", "screens.learn",
         "shell.bars", "shell.help", "shell.snapshot", "shell", "launch", "");
     /** The sale and the bid form are parts of the Auctions screen. */
     private static final List<String> SCREENS = List.of("cluster", "auctions", "timeline", "charts", "settings", "learn", "checkout");

@@ -62,7 +62,9 @@ class LaunchTest {
         // A file in the folder's place blocks writing even for root, who ignores permissions.
         Path blocked = Files.createFile(folder.resolve("blocked"));
         TestWindow.open(FakeFeed.ringOf(1)).close();
-        Start start = new Start(new DesktopOptions(), Map.of("XDG_CONFIG_HOME", blocked.toString()), "Linux");
+        DesktopOptions options =
+                CommandLine.populateCommand(new DesktopOptions(), "--bind", "loopback", "--port", "46597");
+        Start start = new Start(options, Map.of("XDG_CONFIG_HOME", blocked.toString()), "Linux");
         Stage stage = TestWindow.call(() -> start.open(FakeFeed.ringOf(1)));
         try {
             TestWindow.run(stage::show);
@@ -75,21 +77,15 @@ class LaunchTest {
     }
 
     @Test
-    void shouldOfferTheLocalNetworkWhileListeningToThisComputerOnly() {
+    void shouldOfferTheListOfClustersWhileListeningToThisComputerOnly() {
         try (TestWindow window = TestWindow.open(new FakeFeed())) {
             Label listening = window.find(Ids.Cluster.LISTENING, Label.class);
-            Button lan = window.find(Ids.Cluster.SEARCH_LAN, Button.class);
             assertThat(TestWindow.call(listening::getText)).contains("listening to this computer only");
 
             // The test's feed stands in for the network, so no socket is opened.
-            TestWindow.run(lan::fire);
+            TestWindow.run(window.find(Ids.Cluster.FIND_CLUSTERS, Button.class)::fire);
 
-            TestWindow.await(
-                    "the app looks at the local network",
-                    () -> window.window().settings().bind().equals("lan"));
-            TestWindow.await(
-                    "the offer is gone",
-                    () -> !lan.isVisible() && !listening.getText().contains("only"));
+            assertThat(TestWindow.call(window.window()::isAtStart)).isTrue();
         }
     }
 }

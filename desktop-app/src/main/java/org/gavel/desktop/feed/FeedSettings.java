@@ -20,6 +20,9 @@ public record FeedSettings(String cluster, int port, String bind, List<Address> 
     /** Where no other is given. */
     public static final String CLUSTER = "gavel";
 
+    /** The network that reaches only this computer. */
+    public static final String LOOPBACK = "loopback";
+
     public FeedSettings {
         peers = List.copyOf(peers);
     }
@@ -31,6 +34,10 @@ public record FeedSettings(String cluster, int port, String bind, List<Address> 
     /** Another cluster has other words, or none. */
     public FeedSettings withCluster(String newCluster) {
         return new FeedSettings(newCluster, port, bind, peers, bidder, name, newCluster.equals(cluster) ? words : null);
+    }
+
+    public FeedSettings withPeers(List<Address> newPeers) {
+        return new FeedSettings(cluster, port, bind, newPeers, bidder, name, words);
     }
 
     public FeedSettings withBind(String newBind) {

@@ -26,6 +26,11 @@ public record Market(AuctionList list, ClusterStatus status, long atMs, String t
         return status == null ? heard : Math.max(heard, status.nodes().size());
     }
 
+    /** Returns true if the cluster has or had a sale of many lots. */
+    public boolean hasSale() {
+        return status != null && status.auctions().stream().anyMatch(AuctionInfo::isSale);
+    }
+
     /** The same, with a question since that had no answer. */
     public Market withTrouble(String sentence) {
         return new Market(list, status, atMs, sentence);

@@ -40,12 +40,15 @@ public final class DesktopOptions {
     public boolean demo;
 
     String cluster = "gavel";
+    /** Whether an option or a setting has named the cluster. */
+    private boolean clusterNamed;
     Integer port;
     public List<Address> peers = new ArrayList<>();
 
-    @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "gavel", description = "name of the cluster (default: ${DEFAULT-VALUE})")
+    @Option(names = "--cluster", paramLabel = "NAME", description = "name of the cluster (default: choose from a list, or gavel)")
     void cluster(String name) {
-        cluster = name("--cluster", name, CLUSTER_CHARS_MAX);
+        clusterNamed = name != null;
+        cluster = clusterNamed ? name("--cluster", name, CLUSTER_CHARS_MAX) : cluster;
     }
 
     @Option(names = "--port", paramLabel = "PORT", description = "UDP port for discovery (default: from the preferences, initially 45454)")
@@ -113,6 +116,11 @@ public final class DesktopOptions {
 
     @Option(names = "--size", paramLabel = "WIDTHxHEIGHT", converter = SizeConverter.class, description = "size of the window (default: its last size, initially 1440x900)")
     Size size;
+
+    /** Returns true if the options do not say what to show, so that the user chooses on the start screen. */
+    boolean startsWithChoice() {
+        return !demo && !clusterNamed && replay == null && lesson == null && screen == ScreenId.CLUSTER;
+    }
 
     /** What no option can say by itself. */
     public void check() {

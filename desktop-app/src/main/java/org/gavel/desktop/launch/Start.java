@@ -175,6 +175,12 @@ public final class Start {
         Stage stage = new Stage();
         MainWindow window = new MainWindow(stage, feed, settings, source, store, options.readOnly);
         openScreen(window);
+        if (options.bind != null) {
+            window.searchOnly(options.bind);
+        }
+        if (options.startsWithChoice()) {
+            window.findClusters();
+        }
         warnings.showIn(window);
         if (options.demo) {
             window.phones().map(status -> status.links().map(WebLinks::event).orElse("")).addListener((property, before, link) -> {

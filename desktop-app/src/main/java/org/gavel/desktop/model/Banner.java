@@ -1,7 +1,7 @@
 package org.gavel.desktop.model;
 
 /**
- * One line across the top of the screens.
+ * One line that floats over the screens.
  *
  * @param kind what the line is about, which decides its look
  * @param sentence the text for bidders and sellers
@@ -14,6 +14,8 @@ public record Banner(Kind kind, String sentence, String details) {
         NOTICE,
         /** Something does not work as it should. */
         WARNING,
+        /** The nodes that the app can reach are too few for a quorum. */
+        NO_QUORUM,
         /** The user cut the power, and can restore it. */
         POWER_OFF
     }

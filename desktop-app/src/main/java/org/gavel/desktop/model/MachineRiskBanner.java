@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.gavel.desktop.feed.Market;
 import org.gavel.protocol.client.MachineRisk;
 
-/** Warns that the loss of one machine would stop the ring or an auction. */
+/** Warns that the loss of one machine would stop the ring or a sale. A lab without a sale loses machines on purpose. */
 final class MachineRiskBanner {
     /** Every replacement of a node is such a risk for a moment, so only one that lasts this long is shown. */
     static final long LASTING_MS = 5_000;
@@ -13,7 +13,7 @@ final class MachineRiskBanner {
     private long sinceMs = -1;
 
     Optional<Banner> update(Market market, long nowMs) {
-        boolean known = market.status() != null && market.trouble().isEmpty();
+        boolean known = market.hasSale() && market.trouble().isEmpty();
         List<MachineRisk> risks = known ? market.status().machineRisks() : List.of();
         if (risks.isEmpty()) {
             clear();

@@ -35,7 +35,7 @@ final class Sides {
         } else if (starting) {
             banners.add(new Banner(Banner.Kind.NOTICE, "Nodes are starting. Auctions resume when a quorum is back."));
         } else if (!all.isEmpty() && all.stream().noneMatch(node -> node.health() == Health.ALIVE || node.health() == Health.SUSPECTED)) {
-            banners.add(new Banner(Banner.Kind.WARNING, "Connection lost: no machine is responding. Showing the last known state."));
+            banners.add(new Banner(Banner.Kind.WARNING, "Connection lost: no node is responding. Showing the last known state."));
         }
         if (frame.market().list() != null && frame.market().list().warning() != null) {
             banners.add(new Banner(Banner.Kind.WARNING, frame.market().list().warning()));
@@ -57,11 +57,11 @@ final class Sides {
         // A new manager is read-only until its promises arrive. With a majority running, only a lasting state is news.
         boolean stands = 2 * living.size() <= machines ? readOnly || told.startsWith("read-only") : readOnly && now - readOnlySinceMs >= LASTING_MS;
         if (stands) {
-            banners.add(new Banner(Banner.Kind.WARNING, standstill(living.size(), machines, groups) + wayOut(frame.market()), details));
+            banners.add(new Banner(Banner.Kind.NO_QUORUM, standstill(living.size(), machines, groups) + wayOut(frame.market()), details));
         } else if (lasting) {
             String sizes = String.join(" and ", sides.values().stream().map(side -> Integer.toString(side.size())).toList());
-            banners.add(new Banner(Banner.Kind.WARNING, "The network is split into groups of " + sizes + " machines that cannot reach each other. An auction takes bids only in the group that has a majority of its machines.", details));
-        } else if (!told.isEmpty() && !power.isStarting()) {
+            banners.add(new Banner(Banner.Kind.WARNING, "The network is split into groups of " + sizes + " nodes that cannot reach each other. An auction takes bids only in the group that has a majority of its replicas.", details));
+        } else if (!told.isEmpty() && !told.startsWith("read-only") && !power.isStarting()) {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
         }
         banners.addAll(CatalogueBanner.of(frame.market()));
@@ -71,15 +71,15 @@ final class Sides {
     }
 
     private static String powerOff(PowerView power, int living, int all) {
-        return living == 0 ? "The power is off." : "The power is off on " + power.count(NodePower.OFF) + " of " + all + " machines.";
+        return living == 0 ? "The power is off." : "The power is off on " + power.count(NodePower.OFF) + " of " + all + " nodes.";
     }
 
     /** Too few are left to manage the ring. An auction of which enough machines are left goes on nevertheless. */
     private static String standstill(int living, int all, List<GroupView> groups) {
-        String answer = living + " of " + all + " machines are responding";
+        String answer = living + " of " + all + (living == 1 ? " nodes is" : " nodes are") + " responding" + (2 * living > all ? ", but they have no manager" : "");
         long still = groups.stream().filter(group -> group.electing() || !group.notice().isEmpty()).count();
         if (still == 0) {
-            return answer + ". No auction can be started until more are back." + (groups.isEmpty() ? "" : " Running auctions continue.");
+            return answer + ". No auction can be started until " + (2 * living > all ? "they elect one." : "more are back.") + (groups.isEmpty() ? "" : " Running auctions continue.");
         }
         return (still == 1 ? "The auction is paused: " : still + " auctions are paused: ") + answer + ". Your bid is safe.";
     }

@@ -1,5 +1,6 @@
 package org.gavel.desktop.shell;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -8,6 +9,7 @@ import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Feeds;
 import org.gavel.desktop.ui.Notice;
@@ -171,6 +173,12 @@ final class Connection implements Feeds {
             settings = newSettings;
             onConnected.run();
         });
+    }
+
+    @Override
+    public CompletableFuture<List<FoundCluster>> search(String bind, FeedSettings where) {
+        return CompletableFuture.supplyAsync(() -> source.search(bind, where), this::onThread)
+                .handleAsync((found, failure) -> failure == null ? found : List.of(), pump);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package org.gavel.desktop.shell;
 
+import java.util.List;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.feed.RivalBidder;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.protocol.identity.Uid;
@@ -13,6 +15,11 @@ public interface FeedSource {
 
     /** A live one on a cluster of its own on this machine. */
     ClusterFeed demo(FeedSettings settings);
+
+    /** Searches one network for clusters of any name. */
+    default List<FoundCluster> search(String bind, FeedSettings settings) {
+        return List.of();
+    }
 
     /** The lasting identity of a bidder of this name on this machine. */
     Uid uidOf(String name);

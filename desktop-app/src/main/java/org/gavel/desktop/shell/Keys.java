@@ -32,6 +32,11 @@ final class Keys {
 
         void help();
 
+        /** Returns true while the start screen hides the others. */
+        default boolean isAtStart() {
+            return false;
+        }
+
         Rewind past();
 
         Overlays overlays();
@@ -121,7 +126,7 @@ final class Keys {
     }
 
     private boolean onPlain(KeyEvent event) {
-        if (event.isAltDown() || event.isMetaDown() || event.isControlDown()) {
+        if (event.isAltDown() || event.isMetaDown() || event.isControlDown() || window.isAtStart()) {
             return false;
         }
         boolean typing = isTyping();

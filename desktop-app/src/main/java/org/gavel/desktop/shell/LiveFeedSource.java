@@ -1,10 +1,12 @@
 package org.gavel.desktop.shell;
 
 import java.io.IOException;
+import java.util.List;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.DemoCluster;
 import org.gavel.desktop.feed.FailedFeed;
 import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.feed.Identities;
 import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.feed.LocalNodes;
@@ -44,6 +46,11 @@ public final class LiveFeedSource implements FeedSource {
     @Override
     public ClusterFeed live(FeedSettings settings) {
         return open(settings, new LocalNodes(program, settings.cluster(), settings.port(), settings.bind().equals("loopback"), settings.words()));
+    }
+
+    @Override
+    public List<FoundCluster> search(String bind, FeedSettings settings) {
+        return FoundCluster.search(bind, settings);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.gavel.desktop.shell;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntUnaryOperator;
 import javafx.application.Platform;
@@ -13,6 +14,7 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -23,6 +25,7 @@ import org.gavel.desktop.model.PhoneWatcher;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.preferences.PreferencesStore;
+import org.gavel.desktop.screens.start.StartScreen;
 import org.gavel.desktop.shell.bars.Bars;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.desktop.shell.bars.ReplayBar;
@@ -54,6 +57,14 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     private final Overlays overlays;
     private final FontSize letters;
     private final ReadOnlyObjectWrapper<PhoneStatus> phones = new ReadOnlyObjectWrapper<>(PhoneStatus.SEARCHING);
+    private final BorderPane content;
+    private final StackPane root;
+    /** Null unless the start screen is in front. */
+    private StartScreen start;
+    /** The networks that the start screen searches; null: this computer, and the local network or the one in use. */
+    private List<String> searched;
+    /** Where the notifications return to after the start screen. */
+    private Pane toastsHome;
     private PhoneWatcher phoneWatcher;
     private Runnable afterTick = () -> { };
     private boolean closed;
@@ -71,10 +82,11 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         connection = new Connection(this, source, pump, departure, feed, settings);
         Bars bars = new Bars(this, new TopBar(this, this::help), new ReplayBar(election -> past().show(election), null));
         StackPane.setAlignment(toasts, Pos.BOTTOM_LEFT);
-        BorderPane content = new BorderPane(frame(bars, toasts), null, null, null, rail);
+        bars.keepAboveBanners(toasts);
+        content = new BorderPane(frame(bars, toasts), null, null, null, rail);
         content.setMinSize(0, 0);
         lookBack.attachTo(content);
-        StackPane root = new StackPane(content);
+        root = new StackPane(content);
         root.getStyleClass().add("gavel");
         scene = new Scene(root, 1_440, 900);
         stage.setScene(scene);
@@ -103,7 +115,38 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     }
 
     private Node frontRoot() {
-        return lookBack.frontRoot().orElse(rootInFront());
+        return start != null ? start.root() : lookBack.frontRoot().orElse(rootInFront());
+    }
+
+    /** Makes the start screen search only this network. */
+    public void searchOnly(String bind) {
+        searched = List.of(bind);
+    }
+
+    @Override
+    public void findClusters() {
+        if (start == null) {
+            String network = settings().bind().equals(FeedSettings.LOOPBACK) ? "lan" : settings().bind();
+            List<String> binds = searched == null ? List.of(network, FeedSettings.LOOPBACK) : searched;
+            start = new StartScreen(this, binds, () -> open(ScreenId.CLUSTER), this::help);
+            content.setVisible(false);
+            toastsHome = (Pane) toasts.getParent();
+            root.getChildren().addAll(1, List.of(start.root(), toasts));
+        }
+    }
+
+    @Override
+    public boolean isAtStart() {
+        return start != null;
+    }
+
+    private void leaveStart() {
+        if (start != null) {
+            root.getChildren().remove(start.root());
+            toastsHome.getChildren().add(toasts);
+            content.setVisible(true);
+            start = null;
+        }
     }
 
     /** Ends pump, screens, feed and the processes that it started; waits for them. */
@@ -135,7 +178,12 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         lookBack.record(tick);
         showTitle();
         dispatch(tick);
-        connection.askForPassphrase();
+        rail.offerCheckout(settings().words() != null || tick.view().market().hasSale());
+        if (start == null) {
+            connection.askForPassphrase();
+        } else {
+            start.tick();
+        }
         afterTick.run();
     }
 
@@ -204,6 +252,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
 
     @Override
     public void open(ScreenId id) {
+        leaveStart();
         boolean past = lookBack.open(id);
         rail.select(id);
         if (!past) {

@@ -16,6 +16,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -56,6 +57,12 @@ final class Rail extends VBox {
     /** Marks the button of the screen in front. */
     void select(ScreenId screen) {
         buttons.get(screen).setSelected(true);
+    }
+
+    /** Shows the button for Checkout if there is something to check out, or if that screen is in front. */
+    void offerCheckout(boolean wanted) {
+        ToggleButton checkout = buttons.get(ScreenId.CHECKOUT);
+        Visibility.show(wanted || checkout.isSelected(), checkout);
     }
 
     private static Node icon(ScreenId screen) {

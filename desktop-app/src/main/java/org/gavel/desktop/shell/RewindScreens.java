@@ -159,6 +159,11 @@ final class RewindScreens extends ScreenHost {
     }
 
     @Override
+    public void findClusters() {
+        live.findClusters();
+    }
+
+    @Override
     public Feeds feeds() {
         return live.feeds();
     }

@@ -46,10 +46,12 @@ abstract class ScreenHost implements Desk {
         roots.put(screen.id(), root);
     }
 
-    /** Lays out the screens below the bars, which this host keeps up to date, and behind the notifications. */
+    /**
+     * Lays out the screens below the bars, which this host keeps up to date, and behind the banners and notifications.
+     */
     final BorderPane frame(Bars above, Node toasts) {
         bars = above;
-        return new BorderPane(new StackPane(area, toasts), bars, null, null, null);
+        return new BorderPane(new StackPane(area, bars.banners(), toasts), bars, null, null, null);
     }
 
     final List<String> sheets() {

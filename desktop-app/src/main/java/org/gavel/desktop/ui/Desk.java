@@ -66,6 +66,9 @@ public interface Desk {
 
     Feeds feeds();
 
+    /** Shows the start screen, which lists the clusters in reach. */
+    default void findClusters() { }
+
     /** Where to look when the feed is live. */
     default FeedSettings settings() {
         return feeds().settings();

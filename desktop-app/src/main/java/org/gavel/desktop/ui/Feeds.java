@@ -1,8 +1,11 @@
 package org.gavel.desktop.ui;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.feed.FoundCluster;
 
 /**
  * Changes the cluster that the app shows and the bidder that it acts as. Leaving a cluster ends any replay, and asks
@@ -42,6 +45,9 @@ public interface Feeds {
      *     cancels
      */
     void connect(FeedSettings settings, Runnable onConnected);
+
+    /** Searches one network for clusters of any name. The result arrives on the JavaFX thread, after about a second. */
+    CompletableFuture<List<FoundCluster>> search(String bind, FeedSettings settings);
 
     /** Starts a demo cluster on this machine and connects to it. */
     void startDemo();

@@ -80,7 +80,7 @@ public final class Ids {
         public static final String SIMULATE = "simulate";
         public static final String CHANGE_PORT = "change-port";
         public static final String LISTENING = "listening";
-        public static final String SEARCH_LAN = "search-lan";
+        public static final String FIND_CLUSTERS = "find-clusters";
         public static final String COPY_COMMAND = "copy-command";
         public static final String KILL = "kill";
         public static final String RESTART = "restart";

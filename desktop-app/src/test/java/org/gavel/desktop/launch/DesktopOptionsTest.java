@@ -37,6 +37,12 @@ class DesktopOptionsTest {
         assertThatThrownBy(() -> parse(line.split(" "))).isInstanceOf(ParameterException.class).hasMessageContaining(words);
     }
 
+    @ParameterizedTest
+    @CsvSource({"--read-only, true", "--bind lan, true", "--demo, false", "--cluster gavel, false", "--screen learn, false"})
+    void shouldListTheClustersUnlessAnOptionSaysWhatToShow(String line, boolean lists) {
+        assertThat(parse(line.split(" ")).startsWithChoice()).isEqualTo(lists);
+    }
+
     @Test
     void shouldRefuseAClustersNameThatNobodyCanRead() {
         assertThatThrownBy(() -> parse("--cluster", "a\u0007b")).isInstanceOf(ParameterException.class).hasMessageContaining("cannot be shown");

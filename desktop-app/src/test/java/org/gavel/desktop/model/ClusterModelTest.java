@@ -274,7 +274,7 @@ class ClusterModelTest {
         assertThat(view.sides()).containsExactly(List.of(Statuses.uid(0), Statuses.uid(1), Statuses.uid(2), Statuses.uid(3)),
             List.of(Statuses.uid(4), Statuses.uid(5)));
         Banner banner = view.banners().get(0);
-        assertThat(banner.sentence()).startsWith("The network is split into groups of 4 and 2 machines that cannot reach each other.");
+        assertThat(banner.sentence()).startsWith("The network is split into groups of 4 and 2 nodes that cannot reach each other.");
         assertThat(banner.details()).isEqualTo("Network partition with two sides: birch, cedar, amber, delta (with manager birch); ember, fjord (without a manager, read-only).");
         allSpeak();
         assertThat(view().sides()).isEmpty();
@@ -286,13 +286,19 @@ class ClusterModelTest {
         late.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), true));
         List<NodeInfo> members = IntStream.range(0, RING).mapToObj(i -> new NodeInfo(Statuses.uid(i).toString(), "n" + i, "", "idle", null, 1, 0)).toList();
         late.market(new Market(null, new ClusterStatus("gavel", "1.2", null, members, List.of(), null, null), late.nowMs(), ""));
-        assertThat(model.absorb(late.take()).banners()).extracting(Banner::sentence).containsExactly("1 of 6 machines are responding. No auction can be started until more are back.");
+        assertThat(model.absorb(late.take()).banners()).extracting(Banner::sentence).containsExactly("1 of 6 nodes is responding. No auction can be started until more are back.");
     }
 
     @Test
     void shouldWarnOfAMachineThatMustNotFailOnceTheRiskLasts() {
         List<MachineRisk> risks = Stream.of("a", "b").map(name -> new MachineRisk(name, List.of(), true, List.of(), "Losing " + name + " stops it.", "Add one.")).toList();
         feed.market(new Market(null, new ClusterStatus("gavel", "1.2", null, null, null, null, null, null, null, risks), feed.nowMs(), ""));
+        view();
+        feed.pass(MachineRiskBanner.LASTING_MS);
+        allSpeak();
+        assertThat(view().banners()).as("a lab without a sale").isEmpty();
+        List<AuctionInfo> sale = List.of(new AuctionInfo("fair-1", 1, "fair", "Fair", "running", "", List.of(), 0, null, 0, 0, "", null, null, "silent"));
+        feed.market(new Market(null, new ClusterStatus("gavel", "1.2", null, null, sale, null, null, null, null, risks), feed.nowMs(), ""));
         assertThat(view().banners()).isEmpty();
         feed.pass(MachineRiskBanner.LASTING_MS);
         allSpeak();
@@ -309,10 +315,10 @@ class ClusterModelTest {
         }
         feed.say(Statuses.with(Statuses.of(4, RING, "follower", "lamp-3", null), "follower", "", List.of(), true));
         feed.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), false));
-        assertThat(view().banners()).extracting(Banner::sentence).containsExactly("The auction is paused: 2 of 6 machines are responding. Your bid is safe.");
+        assertThat(view().banners()).extracting(Banner::sentence).containsExactly("The auction is paused: 2 of 6 nodes are responding. Your bid is safe.");
         feed.market(new Market(new AuctionList(List.of(), List.of(), "read-only: 2 of 6 members here; switch on 2 of amber, birch and cedar", "2 of amber, birch and cedar"), null, feed.nowMs(), ""));
         assertThat(view().banners()).extracting(Banner::sentence)
-            .containsExactly("The auction is paused: 2 of 6 machines are responding. Your bid is safe. Switch on 2 of amber, birch and cedar.");
+            .containsExactly("The auction is paused: 2 of 6 nodes are responding. Your bid is safe. Switch on 2 of amber, birch and cedar.");
     }
 
     @Test
@@ -322,7 +328,7 @@ class ClusterModelTest {
         feed.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), true));
         assertThat(view().banners()).isEmpty();
         feed.pass(Sides.LASTING_MS);
-        assertThat(view().banners()).extracting(Banner::sentence).anyMatch(sentence -> sentence.contains("5 of 6 machines are responding"));
+        assertThat(view().banners()).extracting(Banner::sentence).anyMatch(sentence -> sentence.contains("5 of 6 nodes are responding"));
     }
 
     @Test

@@ -51,7 +51,7 @@ class PowerViewTest {
         assertThat(view.nodes())
                 .extracting(node -> view.power().of(node.uid()))
                 .containsExactlyInAnyOrder(NodePower.ON, NodePower.STARTING, NodePower.OFF);
-        assertThat(view.banners().get(0).sentence()).isEqualTo("The power is off on 1 of 3 machines.");
+        assertThat(view.banners().get(0).sentence()).isEqualTo("The power is off on 1 of 3 nodes.");
         assertThat(at(60_000).power().isStarting()).isFalse();
     }
 

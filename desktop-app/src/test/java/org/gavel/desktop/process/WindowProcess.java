@@ -84,6 +84,7 @@ final class WindowProcess implements AutoCloseable {
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        builder.environment().put("GAVEL_BIND", "loopback"); // Otherwise the start screen would search the real network.
         builder.environment().remove("WAYLAND_DISPLAY");
         builder.environment().put("DISPLAY", display);
         builder.environment().put("JAVA_TOOL_OPTIONS", SURROUNDINGS);

@@ -2,11 +2,13 @@ package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.Statuses;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the header and the title say, without a window. */
@@ -33,6 +35,19 @@ class HeaderTest {
         assertThat(lost.status()).isEqualTo("No connection");
         assertThat(lost.nodes()).isEqualTo("0 of 3 nodes responding");
         assertThat(lost.manager().agreement()).isNotEqualTo(Header.Agreement.AGREED);
+    }
+
+    @Test
+    void shouldNotCallAMinorityLive() {
+        model.absorb(feed.take());
+        feed.lose(Statuses.member(0, 3), "it is silent");
+        feed.lose(Statuses.member(1, 3), "it is silent");
+        feed.say(Statuses.with(Statuses.member(2, 3), "idle", "", List.of(), true));
+
+        Header header = Header.of(feed, model.absorb(feed.take()));
+
+        assertThat(header.status()).isEqualTo("No quorum");
+        assertThat(header.nodes()).isEqualTo("1 of 3 nodes responding");
     }
 
     @Test

@@ -92,7 +92,7 @@ class MainWindowTest {
             feed.say(Statuses.with(Statuses.member(i, 6), "idle", "", List.of(), true));
         }
         feed.market(new Market(new AuctionList(List.of(), List.of(), "read-only: 2 of 6 members reachable"), null, feed.nowMs(), ""));
-        TestWindow.await("a bidder's words", () -> robot.lookup("2 of 6 machines are responding. No auction can be started until more are back.").tryQuery().isPresent());
+        TestWindow.await("a bidder's words", () -> robot.lookup("2 of 6 nodes are responding. No auction can be started until more are back.").tryQuery().isPresent());
         TestWindow.await("more is offered", () -> robot.lookup("#" + Ids.BANNER_DETAILS).match(Node::isVisible).tryQuery().isPresent());
         Node details = robot.lookup("read-only: 2 of 6 members reachable").query();
         assertThat(details.isVisible()).isFalse();

@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.List;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.node.tools.processes.OwnProgram;
@@ -8,8 +9,9 @@ import org.gavel.node.tools.processes.OwnProgram;
  * The view model of the Cluster screen while it has no node to show.
  *
  * @param starting the number of nodes that the app is starting
+ * @param others the names of the other clusters that have answered
  */
-record EmptyModel(FeedMode mode, int starting, FeedSettings settings) {
+record EmptyModel(FeedMode mode, int starting, FeedSettings settings, List<String> others) {
     /** Returns whether the app is looking for a live cluster, in which case it offers ways to get one. */
     boolean isSearching() {
         return mode == FeedMode.LIVE && starting == 0;
@@ -25,7 +27,7 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings) {
             case SIMULATION -> "Starting the simulated nodes";
             case LIVE ->
                 isSearching()
-                        ? "No cluster found on port " + settings.port()
+                        ? "No cluster named “" + settings.cluster() + "” was found"
                         : "Starting " + Wording.count(starting, "node") + " on this computer";
         };
     }
@@ -36,6 +38,10 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings) {
         }
         if (!isSearching()) {
             return "The nodes will appear in a few seconds.";
+        }
+        if (!others.isEmpty()) {
+            return (others.size() == 1 ? "Another cluster has answered: " : "Other clusters have answered: ")
+                    + Wording.list(others) + ".";
         }
         return isLoopback()
                 ? "The app is listening to this computer only. Nodes on other computers are not shown."

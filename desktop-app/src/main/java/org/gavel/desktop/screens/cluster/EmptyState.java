@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -9,6 +11,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.preferences.PreferencesModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
@@ -18,10 +21,14 @@ import org.gavel.desktop.ui.Visibility;
 
 /** Replaces the ring while there is no node, and offers ways to get a cluster. */
 final class EmptyState {
+    private static final long SEARCH_PERIOD_NS = TimeUnit.SECONDS.toNanos(3);
+
     private final Desk desk;
     private final Node root;
     private ClusterFeed shownFeed;
     private EmptyModel shown;
+    private List<String> others = List.of();
+    private long searchedAtNs = System.nanoTime() - SEARCH_PERIOD_NS;
 
     @FXML
     private Label title;
@@ -34,9 +41,6 @@ final class EmptyState {
 
     @FXML
     private Button demo;
-
-    @FXML
-    private Button lan;
 
     @FXML
     private Button startNode;
@@ -55,7 +59,10 @@ final class EmptyState {
     }
 
     void refresh() {
-        EmptyModel model = new EmptyModel(desk.feed().mode(), desk.feed().nodesOfItsOwn(), desk.settings());
+        EmptyModel model = new EmptyModel(desk.feed().mode(), desk.feed().nodesOfItsOwn(), desk.settings(), others);
+        if (model.isSearching() && System.nanoTime() - searchedAtNs >= SEARCH_PERIOD_NS) {
+            search(model.settings());
+        }
         if (model.equals(shown) && desk.feed() == shownFeed) {
             return;
         }
@@ -65,9 +72,19 @@ final class EmptyState {
         explanation.setText(model.explanation());
         command.setText(model.command());
         Visibility.show(model.isSearching(), ways);
-        Visibility.show(model.isLoopback(), lan);
         Visibility.show(!desk.readOnly() && desk.feed().nodes().whyNoStart().isEmpty(), startNode);
         demo.setDisable(desk.readOnly());
+    }
+
+    private void search(FeedSettings settings) {
+        searchedAtNs = System.nanoTime();
+        desk.feeds().search(settings.bind(), settings).thenAccept(found -> {
+            others = found.stream()
+                    .map(cluster -> cluster.listing().name())
+                    .filter(name -> !name.equals(settings.cluster()))
+                    .distinct()
+                    .toList();
+        });
     }
 
     @FXML
@@ -81,10 +98,9 @@ final class EmptyState {
         desk.feeds().startSimulation();
     }
 
-    /** The choice lasts for this run; the settings make it permanent. */
     @FXML
-    private void searchLan() {
-        desk.feeds().connect(desk.settings().withBind("lan"));
+    private void findClusters() {
+        desk.findClusters();
     }
 
     @FXML

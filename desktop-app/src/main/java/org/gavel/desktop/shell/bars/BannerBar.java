@@ -1,14 +1,18 @@
 package org.gavel.desktop.shell.bars;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.screens.power.PowerSwitch;
@@ -20,7 +24,7 @@ import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
- * Shows the lines across the window that nobody should miss. They are few and short, so that the screen stays in sight.
+ * Shows the lines at the bottom of the window that nobody should miss. They are few and short, so that the screen stays in sight.
  * Technical details appear on request.
  */
 final class BannerBar extends VBox {
@@ -32,16 +36,23 @@ final class BannerBar extends VBox {
     private final List<Line> lines = new ArrayList<>();
 
     private List<Banner> shown = List.of();
+    /** The sentences that the user has closed. One is shown again if it goes away and comes back. */
+    private final Set<String> closed = new HashSet<>();
 
     BannerBar(Desk desk) {
         power = new PowerSwitch(desk);
         setId(Ids.BANNERS);
         getStyleClass().add("banners");
         getStylesheets().add(BannerBar.class.getResource("banners.css").toExternalForm());
+        setMaxHeight(USE_PREF_SIZE);
+        setPickOnBounds(false);
+        StackPane.setAlignment(this, Pos.BOTTOM_LEFT);
         Visibility.show(false, this);
     }
 
-    void show(List<Banner> banners) {
+    void show(List<Banner> all) {
+        closed.retainAll(all.stream().map(Banner::sentence).toList());
+        List<Banner> banners = all.stream().filter(banner -> !closed.contains(banner.sentence())).toList();
         if (banners.equals(shown)) {
             return;
         }
@@ -81,7 +92,11 @@ final class BannerBar extends VBox {
             restore.getStyleClass().add("accent");
             restore.setMinWidth(Region.USE_PREF_SIZE);
             restore.setOnAction(event -> power.startStoppedNodes());
-            getChildren().addAll(icon, text, more, restore);
+            Button close = new Button(null, new FontIcon(Feather.X));
+            close.getStyleClass().addAll("flat", "button-icon");
+            close.setAccessibleText("Close this banner");
+            close.setOnAction(event -> closed.add(sentence.getText()));
+            getChildren().addAll(icon, text, more, restore, close);
         }
 
         void show(Banner banner) {
@@ -90,7 +105,7 @@ final class BannerBar extends VBox {
             icon.setIconCode(
                     switch (banner.kind()) {
                         case NOTICE -> Feather.INFO;
-                        case WARNING -> Feather.ALERT_TRIANGLE;
+                        case WARNING, NO_QUORUM -> Feather.ALERT_TRIANGLE;
                         case POWER_OFF -> Feather.POWER;
                     });
             boolean restorable = banner.kind() == Banner.Kind.POWER_OFF && power.isAvailable();

@@ -1,11 +1,16 @@
 package org.gavel.desktop.shell.bars;
 
+import javafx.beans.binding.Bindings;
+import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
 
-/** The bars above the screens. Presentation mode hides all of them except the important banners. */
+/**
+ * The bars above the screens, which presentation mode hides, and the banners. Those float over the bottom of a screen,
+ * so that nothing moves when one appears.
+ */
 public final class Bars extends VBox {
     private final Desk desk;
     private final TopBar top;
@@ -26,18 +31,27 @@ public final class Bars extends VBox {
         simulation = new SimulationBar(desk);
         VBox controls = new VBox(top.root(), simulation, replay);
         controls.getStyleClass().add("dials");
-        getChildren().addAll(controls, banners);
+        getChildren().add(controls);
     }
 
-    /**
-     * Updates the bars.
-     *
-     * @param presented the cluster as the screen in front draws it
-     */
-    public void show(ScreenId front, ClusterView presented) {
-        top.show(front, presented);
-        banners.show(presented.banners());
-        simulation.show(desk.feed(), desk.view().get());
+    /** Returns the banners, for a stack pane over the screens. */
+    public Node banners() {
+        return banners;
+    }
+
+    /** Lifts a part that is aligned with the bottom of the screens above the banners. */
+    public void keepAboveBanners(Node part) {
+        part.translateYProperty()
+                .bind(Bindings.when(banners.visibleProperty())
+                        .then(banners.heightProperty().negate())
+                        .otherwise(0));
+    }
+
+    /** Updates the bars. They show the present even while a screen plays an election in slow motion. */
+    public void show(ScreenId front, ClusterView view) {
+        top.show(front, view);
+        banners.show(view.banners());
+        simulation.show(desk.feed(), view);
         replay.show(desk.feed());
     }
 }

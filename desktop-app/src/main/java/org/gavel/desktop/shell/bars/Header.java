@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.LiveFeed;
+import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.LeaderView;
 import org.gavel.desktop.model.replay.ReplayControls;
@@ -32,6 +33,7 @@ public record Header(
         SIMULATION,
         REPLAY,
         PAUSED,
+        NO_QUORUM,
         POWER_OFF,
         STARTING,
         SEARCHING,
@@ -127,7 +129,10 @@ public record Header(
             case LIVE ->
                 switch (view.connection()) {
                     case SEARCHING -> State.SEARCHING;
-                    case HEARD -> State.LIVE;
+                    case HEARD ->
+                        view.banners().stream().anyMatch(banner -> banner.kind() == Banner.Kind.NO_QUORUM)
+                                ? State.NO_QUORUM
+                                : State.LIVE;
                     case LOST -> State.LOST;
                 };
         };
@@ -139,6 +144,7 @@ public record Header(
             case SIMULATION -> "Simulation";
             case REPLAY -> "Replay";
             case PAUSED -> "Paused at " + TimeOfDay.of(view.nowMs());
+            case NO_QUORUM -> "No quorum";
             case POWER_OFF -> "Power off";
             case STARTING -> "Starting";
             case SEARCHING -> "Searching";

@@ -48,6 +48,9 @@ public final class TopBar {
     private Label place;
 
     @FXML
+    private MenuItem find;
+
+    @FXML
     private MenuItem live;
 
     @FXML
@@ -108,6 +111,7 @@ public final class TopBar {
     public TopBar(Desk desk, Runnable onHelp) {
         this.desk = desk;
         Fxml.load(this, "top-bar.fxml");
+        find.setOnAction(event -> desk.findClusters());
         live.setOnAction(event -> desk.feeds().connect(desk.settings()));
         demo.setOnAction(event -> desk.feeds().startDemo());
         demo.setDisable(desk.readOnly());
@@ -149,7 +153,7 @@ public final class TopBar {
     }
 
     private void fillMenu(ClusterView view) {
-        live.setText("Connect to the cluster on port " + desk.settings().port());
+        live.setText("Connect to the cluster “" + desk.settings().cluster() + "”");
         details.setText(Header.details(desk.feed(), view));
     }
 
@@ -182,6 +186,7 @@ public final class TopBar {
             case SIMULATION -> styleStatus("follow", new FontIcon(Feather.CPU));
             case REPLAY -> styleStatus("elect", new FontIcon(Feather.ROTATE_CCW));
             case PAUSED -> styleStatus("warning", new FontIcon(Feather.PAUSE));
+            case NO_QUORUM -> styleStatus("warning", new FontIcon(Feather.ALERT_TRIANGLE));
             case POWER_OFF -> styleStatus("warning", new FontIcon(Feather.POWER));
             case STARTING -> styleStatus("follow", new FontIcon(Feather.LOADER));
             case SEARCHING -> styleStatus("stale", new FontIcon(Feather.SEARCH));

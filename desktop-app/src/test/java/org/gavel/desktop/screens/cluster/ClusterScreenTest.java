@@ -262,7 +262,7 @@ class ClusterScreenTest {
         assertThat(Visibility.isVisible(window.find(Ids.Cluster.START_DEMO, Button.class))).as("nothing else is offered meanwhile").isFalse();
         TestWindow.await("it may begin", starting::hasBegun);
         starting.nodesOfItsOwn(0);
-        TestWindow.await("all have ended", () -> robot.lookup("No cluster found on port 45454").tryQuery().isPresent());
+        TestWindow.await("all have ended", () -> robot.lookup("No cluster named “test” was found").tryQuery().isPresent());
     }
 
     @ParameterizedTest
@@ -325,7 +325,7 @@ class ClusterScreenTest {
         open(new FakeFeed(), TestWindow.preferences(), false, 0);
         Node empty = window.find(Ids.Cluster.EMPTY, Node.class);
         assertThat(TestWindow.call(empty::isVisible)).isTrue();
-        assertThat(robot.lookup("No cluster found on port 45454").tryQuery()).isPresent();
+        assertThat(robot.lookup("No cluster named “test” was found").tryQuery()).isPresent();
         for (String id : List.of(Ids.Cluster.START_DEMO, Ids.Cluster.SIMULATE, Ids.Cluster.CHANGE_PORT, Ids.Cluster.COPY_COMMAND)) {
             assertThat(window.find(id, Button.class).isDisabled()).as(id).isFalse();
         }
