@@ -247,7 +247,7 @@ class LessonClaimsTest {
     private static void successorCompletesTheMulticast(Page page) {
         String crashed = only(page, Kind.CRASHED).name();
         String successor = only(page, Kind.AUCTIONEER).name();
-        assertThat(page.text()).contains(crashed + " crashed.", "its successor, " + successor);
+        assertThat(page.text()).contains(crashed + " crashed.", "the next one, " + successor);
         assertThat(page.diagram().lanes()).contains(new Lane(crashed, "crashed"), new Lane(successor, "auctioneer"));
         assertThat(page.diagram().arrows())
                 .filteredOn(arrow -> arrow.to().contains("Ben"))

@@ -63,7 +63,7 @@ final class LogRecorder {
         caption = sentence;
     }
 
-    /** Notes that the bidder was told that this entry of the auctioneer's log is accepted. */
+    /** Notes that the bid at this index of the auctioneer's log has been reported as accepted. */
     void accepted(SimulatedNode auctioneer, long index) {
         LoggedBid.in(world, auctioneer).stream()
                 .filter(bid -> bid.index() == index)

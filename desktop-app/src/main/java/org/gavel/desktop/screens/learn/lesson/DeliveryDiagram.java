@@ -68,7 +68,7 @@ final class DeliveryDiagram implements DiagramSource {
                         receiver(client).delivered = deliveries.of(client).size());
     }
 
-    /** Makes this node the sender. Each sender numbers its datagrams anew. */
+    /** Makes this node the sender. Each sender has its own sequence numbers. */
     private void follow(String name) {
         if (name.equals(sequencer)) {
             return;
