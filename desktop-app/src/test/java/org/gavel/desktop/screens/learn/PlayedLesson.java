@@ -81,6 +81,8 @@ final class PlayedLesson implements LessonPlayer.Simulator {
     public void restart(Consumer<World> start) {
         watched = new WatchedWorld(seed);
         start.accept(watched.world());
+        // Like the screen, the model sees the ring as soon as it has formed.
+        watched.run(1, tick -> {});
     }
 
     @Override
