@@ -23,6 +23,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.verification.mutation.BrokenRule;
 import org.gavel.node.verification.mutation.Finding;
+import org.gavel.node.verification.mutation.LogFrame;
 import org.gavel.node.verification.mutation.RuleSearch;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -83,6 +84,20 @@ class RuleRunTest {
         assertThat(found.sound().logs())
                 .anyMatch(frame -> frame.caption().endsWith("It adopts a log with the bid."))
                 .noneMatch(frame -> frame.caption().contains("a log without"));
+    }
+
+    @Test
+    void shouldDrawTheAuctionsOfTwoSidesApart() {
+        List<LogFrame> frames = new RuleSearch(
+                        BrokenRule.named("half-is-enough").orElseThrow(), seed -> {})
+                .repeat(1)
+                .broken()
+                .logs();
+        Diagram last = RuleLogs.draw(frames.get(frames.size() - 1));
+        assertThat(last.caption()).startsWith("The lamp is sold twice");
+        assertThat(last.tables()).hasSize(2).allSatisfy(table -> assertThat(table.rows())
+                .isNotEmpty()
+                .allMatch(row -> row.cells().size() == 1 && row.cells().get(0).tone() == Tone.DONE));
     }
 
     /** Returns how the selected rows draw the bid with this number. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.gavel.node.verification.mutation.LogFrame.Entry;
 import org.gavel.node.verification.mutation.LogFrame.State;
 import org.gavel.node.verification.simulation.LoggedBid;
@@ -17,6 +18,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.LogEntry;
 
 /** Records a frame whenever a replica's log or role changes, and explains which log a new auctioneer adopts. */
 final class LogRecorder {
@@ -65,9 +67,10 @@ final class LogRecorder {
 
     /** Notes that the bid at this index of the auctioneer's log has been reported as accepted. */
     void accepted(SimulatedNode auctioneer, long index) {
+        read(auctioneer);
         LoggedBid.in(world, auctioneer).stream()
                 .filter(bid -> bid.index() == index)
-                .forEach(bid -> accepted.put(bid, auctioneer.inside().auctionNumber()));
+                .forEach(bid -> accepted.put(bid, logs.get(auctioneer.name()).group()));
     }
 
     /** Reads all logs, and adds a frame if anything has changed. */
@@ -96,13 +99,21 @@ final class LogRecorder {
         if (group == null || node.inside().auctionId() == null) {
             return;
         }
+        // Two sides of a partition give their auctions the same ID and number, but the opening commands differ.
+        Optional<LogEntry> opening = LongStream.rangeClosed(1, group.lastIndex())
+                .mapToObj(group::entry)
+                .filter(entry -> entry != null && entry.kind() == LogEntry.Kind.COMMAND)
+                .findFirst();
+        if (opening.isEmpty()) {
+            return;
+        }
         Role role =
                 switch (group.status().role()) {
                     case SERVING -> Role.AUCTIONEER;
                     case CANDIDATE, LEADER -> Role.NOMINATED;
                     default -> Role.FOLLOWER;
                 };
-        Log log = new Log(node.inside().auctionNumber(), node.inside().auctionId(), role, LoggedBid.in(world, node));
+        Log log = new Log(opening.get().checksum(), node.inside().auctionId(), role, LoggedBid.in(world, node));
         logs.put(node.name(), log);
         if (role != Role.NOMINATED) {
             beforeAdoption.put(node.name(), log);
@@ -160,7 +171,8 @@ final class LogRecorder {
                 .sorted()
                 .toList();
         return accepted.keySet().stream()
-                .filter(bid -> accepted.get(bid) == promised.group())
+                .filter(bid -> logs.containsKey(nominee)
+                        && accepted.get(bid) == logs.get(nominee).group())
                 .filter(bid -> promisers.stream().anyMatch(name -> !had(name, bid)))
                 .findFirst()
                 .map(bid -> nominee + " compares the logs of the first nodes to promise: " + holders(promisers, bid)

@@ -90,7 +90,9 @@ final class ScenarioRecorder {
 
     /** Records that a bidder was told this entry is accepted, so every later leader must have it. */
     void accepted(SimulatedNode auctioneer, long epoch, long index, String sentence) {
-        logs.accepted(auctioneer, index);
+        if (recorded) {
+            logs.accepted(auctioneer, index);
+        }
         trace(auctioneer, "committed", epoch, index, sentence);
     }
 
