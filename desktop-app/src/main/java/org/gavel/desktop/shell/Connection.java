@@ -30,6 +30,8 @@ final class Connection implements Feeds {
     private boolean begun;
     /** The feed for which the user has already been asked for a passphrase. */
     private ClusterFeed askedFor;
+    /** The number of feeds that are being opened to replace the current one. */
+    private int pending;
 
     private boolean closed;
 
@@ -78,7 +80,7 @@ final class Connection implements Feeds {
 
     /** Asks for the passphrase if a secured cluster has refused the app. It is called after each tick. */
     void askForPassphrase() {
-        if (begun && feed.isTurnedAway() && askedFor != feed) {
+        if (begun && pending == 0 && feed.isTurnedAway() && askedFor != feed) {
             askedFor = feed;
             FieldQuestion.passphrase(
                     desk,
@@ -162,7 +164,7 @@ final class Connection implements Feeds {
 
     @Override
     public void connect(FeedSettings newSettings, Runnable onConnected) {
-        if (feed.isAt(newSettings)) {
+        if (feed.isAt(newSettings) && !feed.isTurnedAway()) {
             onConnected.run();
             if (!desk.past().leave()) {
                 desk.notify(Notice.of("Nothing to change", "The app is already using these settings."));
@@ -207,9 +209,11 @@ final class Connection implements Feeds {
     }
 
     private void open(Supplier<ClusterFeed> opening) {
+        pending++;
         CompletableFuture.supplyAsync(opening, this::onThread)
                 .whenCompleteAsync(
                         (opened, failure) -> {
+                            pending--;
                             if (failure != null) {
                                 desk.notify(Notice.warning("Could not open the cluster", Failures.message(failure)));
                             } else {

@@ -40,6 +40,7 @@ import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Phrase;
 
 /** The window: rail, bars, and the screens of which one is in front. Lives on the FX thread. */
 public final class MainWindow extends ScreenHost implements Keys.Window {
@@ -59,6 +60,8 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     private final ReadOnlyObjectWrapper<PhoneStatus> phones = new ReadOnlyObjectWrapper<>(PhoneStatus.SEARCHING);
     private final BorderPane content;
     private final StackPane root;
+    /** The passphrase that the app was started with, or null. */
+    private final Phrase givenPassphrase;
     /** Null unless the start screen is in front. */
     private StartScreen start;
     /** The networks that the start screen searches; null: this computer, and the local network or the one in use. */
@@ -78,6 +81,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         this.stage = stage;
         this.store = store;
         this.readOnly = readOnly;
+        givenPassphrase = settings.words();
         preferences = new SimpleObjectProperty<>(store.load());
         connection = new Connection(this, source, pump, departure, feed, settings);
         Bars bars = new Bars(this, new TopBar(this, this::help), new ReplayBar(election -> past().show(election), null));
@@ -128,7 +132,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         if (start == null) {
             String network = settings().bind().equals(FeedSettings.LOOPBACK) ? "lan" : settings().bind();
             List<String> binds = searched == null ? List.of(network, FeedSettings.LOOPBACK) : searched;
-            start = new StartScreen(this, binds, () -> open(ScreenId.CLUSTER), this::help);
+            start = new StartScreen(this, binds, givenPassphrase, () -> open(ScreenId.CLUSTER), this::help);
             content.setVisible(false);
             toastsHome = (Pane) toasts.getParent();
             root.getChildren().addAll(1, List.of(start.root(), toasts));

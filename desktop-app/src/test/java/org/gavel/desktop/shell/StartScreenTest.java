@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import org.gavel.desktop.feed.ClusterFeed;
@@ -21,6 +22,8 @@ class StartScreenTest {
     private final List<FoundCluster> inReach = new CopyOnWriteArrayList<>();
     private final List<FeedSettings> opened = new CopyOnWriteArrayList<>();
 
+    private Supplier<FakeFeed> next = () -> FakeFeed.ringOf(3);
+
     private TestWindow open(ClusterFeed first) {
         FeedSource source = new FeedSource() {
             @Override
@@ -31,7 +34,7 @@ class StartScreenTest {
             @Override
             public ClusterFeed live(FeedSettings settings) {
                 opened.add(settings);
-                return FakeFeed.ringOf(3);
+                return next.get();
             }
 
             @Override
@@ -90,8 +93,8 @@ class StartScreenTest {
     void shouldNameTheClustersThatAnsweredWhenTheGivenOneDoesNot() {
         answers("spring", false, "loopback");
         try (TestWindow window = open(FakeFeed.ringOf(0))) {
-            TestWindow.await("the other cluster", () -> texts(window, "#listening")
-                    .contains("Another cluster has answered: spring."));
+            TestWindow.await("the other cluster", () -> texts(window, "#listening").stream()
+                    .anyMatch(text -> text.startsWith("Another cluster has answered: spring. The app is listening")));
         }
     }
 }

@@ -94,7 +94,7 @@ class SurveyTest {
         for (CompletableFuture<?> call : List.of(client.status(), client.bid("lamp-1", 100, ""))) {
             assertThat(cluster.refusal(call))
                     .isEqualTo("no node of cluster 'gavel' was found, but 'lab' (3 nodes on 3 machines) answered; "
-                            + "choose with --cluster");
+                            + "choose with --cluster, or check --port and --bind.");
         }
     }
 }

@@ -337,7 +337,7 @@ final class ServerCalls {
             String names = others.stream().limit(NAMED_MAX).map(other -> "'" + other.name() + "' (" + other.size() + (other.secured() ? ", secured)" : ")"))
                 .collect(Collectors.joining(", "));
             return new NoClusterException("no node of cluster '" + settings.cluster() + "' was found, but " + names + (others.size() > NAMED_MAX ? " and more" : "")
-                + " answered; choose with --cluster");
+                + " answered; choose with --cluster, or check --port and --bind." + host.outlook());
         }
         return new NoClusterException("no node of cluster '" + settings.cluster() + "' was found; is one running, and does it use the same --cluster, "
                 + "--port and --bind?" + host.outlook());

@@ -44,15 +44,21 @@ final class SurveyFilter implements Door {
     public void onDatagram(Address from, byte[] datagram, int length) {
         if (!SurveyCodec.isSurvey(datagram, length)) {
             inner.onDatagram(from, datagram, length);
-        } else if (SurveyCodec.isQuestion(datagram, length) && mayAnswer()) {
-            sides.listing().ifPresent(listing -> {
-                byte[] answer = SurveyCodec.answer(SurveyCodec.nonce(datagram), listing);
-                sides.toNetwork(from, answer, answer.length);
-            });
+        } else if (SurveyCodec.isQuestion(datagram, length)) {
+            answer(from, SurveyCodec.nonce(datagram));
         } else if (nonce != 0 && SurveyCodec.nonce(datagram) == nonce) {
             SurveyCodec.listing(datagram, length).ifPresent(this::note);
         } else {
             refused++;
+        }
+    }
+
+    private void answer(Address to, long asked) {
+        if (mayAnswer()) {
+            sides.listing().ifPresent(listing -> {
+                byte[] answer = SurveyCodec.answer(asked, listing);
+                sides.toNetwork(to, answer, answer.length);
+            });
         }
     }
 

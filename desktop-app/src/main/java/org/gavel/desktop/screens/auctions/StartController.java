@@ -138,7 +138,7 @@ final class StartController {
                                 desk.notify(Notice.of("Auction started", started.auctionId() + " is open"));
                             } else if (atTheForm) {
                                 awaited = null;
-                                form.failed(Failures.message(failure));
+                                form.failed(outcome(failure));
                             } else {
                                 report(failure);
                             }
@@ -154,10 +154,14 @@ final class StartController {
     private void report(Throwable failure) {
         desk.notify(
                 Failures.cause(failure) instanceof NoAnswerException
-                        ? Notice.of(
-                                "The start is not confirmed yet",
-                                "The auction appears here as soon as its nodes have elected an auctioneer.")
+                        ? Notice.of("The start is not confirmed yet", outcome(failure))
                         : Notice.warning("Could not start the auction", Failures.message(failure)));
+    }
+
+    private static String outcome(Throwable failure) {
+        return Failures.cause(failure) instanceof NoAnswerException
+                ? "The auction may still start: " + Failures.message(failure)
+                : Failures.message(failure);
     }
 
     /** Returns whether an auction was started from this app on the current feed. */

@@ -39,13 +39,14 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings, List<Strin
         if (!isSearching()) {
             return "The nodes will appear in a few seconds.";
         }
-        if (!others.isEmpty()) {
-            return (others.size() == 1 ? "Another cluster has answered: " : "Other clusters have answered: ")
-                    + Wording.list(others) + ".";
-        }
-        return isLoopback()
+        String scope = isLoopback()
                 ? "The app is listening to this computer only. Nodes on other computers are not shown."
                 : "Nodes announce themselves by broadcast and appear here as soon as they are found.";
+        if (others.isEmpty()) {
+            return scope;
+        }
+        return (others.size() == 1 ? "Another cluster has answered: " : "Other clusters have answered: ")
+                + Wording.list(others) + ". " + scope;
     }
 
     /** Returns the command that starts a node which this app would find. */

@@ -60,7 +60,7 @@ final class EmptyState {
 
     void refresh() {
         EmptyModel model = new EmptyModel(desk.feed().mode(), desk.feed().nodesOfItsOwn(), desk.settings(), others);
-        if (model.isSearching() && System.nanoTime() - searchedAtNs >= SEARCH_PERIOD_NS) {
+        if (model.isSearching() && Visibility.isVisible(root) && System.nanoTime() - searchedAtNs >= SEARCH_PERIOD_NS) {
             search(model.settings());
         }
         if (model.equals(shown) && desk.feed() == shownFeed) {

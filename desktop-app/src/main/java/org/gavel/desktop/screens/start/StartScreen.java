@@ -12,11 +12,14 @@ import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.ui.Desk;
@@ -28,6 +31,7 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.cli.options.PeerConverter;
 import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.ClusterListing;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -35,11 +39,12 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Lists the clusters that answer on this computer and its network, and connects to the one that the user chooses. */
 public final class StartScreen {
-    /** A search that ends at once, as without a network, is repeated after this time. */
-    private static final long SEARCH_PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A search asks three times, so a whole class stays below the rate at which a node answers. */
+    private static final long SEARCH_PERIOD_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final Desk desk;
     private final List<String> binds;
+    private final Phrase givenPassphrase;
     private final Runnable onLeave;
     private final Parent root;
     private final FoundClusters found = new FoundClusters();
@@ -66,19 +71,31 @@ public final class StartScreen {
     @FXML
     private Button help;
 
+    @FXML
+    private Button back;
+
     /**
      * Creates the screen.
      *
      * @param binds the networks to search, in the form of {@code --bind}
+     * @param givenPassphrase the passphrase that the app was started with, or null
      * @param onLeave runs when the user has chosen where to go
      */
-    public StartScreen(Desk desk, List<String> binds, Runnable onLeave, Runnable onHelp) {
+    public StartScreen(Desk desk, List<String> binds, Phrase givenPassphrase, Runnable onLeave, Runnable onHelp) {
         this.desk = desk;
         this.binds = List.copyOf(binds);
+        this.givenPassphrase = givenPassphrase;
         this.onLeave = onLeave;
         root = Fxml.load(this, "start.fxml");
         help.setOnAction(event -> onHelp.run());
         demo.setDisable(desk.readOnly());
+        back.setOnAction(event -> onLeave.run());
+        Visibility.show(desk.feed().mode() != FeedMode.LIVE || !desk.view().get().nodes().isEmpty(), back);
+        root.addEventHandler(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ESCAPE && back.isVisible()) {
+                back.fire();
+            }
+        });
         show();
     }
 
@@ -154,11 +171,10 @@ public final class StartScreen {
 
     /** A passphrase that was given as an option is tried first; the app asks if it is missing or wrong. */
     private void connect(FoundCluster cluster) {
-        FeedSettings chosen = settings()
-                .withCluster(cluster.listing().name())
-                .withBind(cluster.bind())
-                .withWords(cluster.listing().secured() ? desk.settings().words() : null);
-        if (!desk.feed().isAt(chosen)) {
+        FeedSettings named = settings().withCluster(cluster.listing().name()).withBind(cluster.bind());
+        Phrase known = named.words() == null ? givenPassphrase : named.words();
+        FeedSettings chosen = named.withWords(cluster.listing().secured() ? known : null);
+        if (!desk.feed().isAt(chosen) || desk.feed().isTurnedAway()) {
             desk.feeds().connect(chosen);
         }
         onLeave.run();
