@@ -28,7 +28,10 @@ public final class ElectionTracker {
     /** An older suspicion is not the cause of an election. */
     private static final long VERDICT_AGE_MAX_MS = 20_000;
 
-    private static final Set<String> OPENING = Set.of("started", "token-sent", "nominated");
+    /** The events and statuses that one failure causes reach the app within this time of each other. */
+private static final long SAME_FAILURE_MS = 1_000;
+
+private static final Set<String> OPENING = Set.of("started", "token-sent", "nominated");
     private static final Set<String> TAKE_OVER = Set.of("candidate", "promised", "take-over-failed");
     private static final Set<String> VERDICTS = Set.of("suspected", "dead");
 
@@ -68,7 +71,9 @@ public final class ElectionTracker {
                 // The crash is shown before the suspicion that it causes. Mere silence often clears up, so it waits.
                 offices.forEach((group, office) -> {
                     if (office.isHeldBy(event.subject()) && event.subject().equals(leaders.get(group))) {
-                        running(group, nowMs);
+// An attempt that began while the leader was still serving has nothing to do with its crash.
+last(group, false).filter(earlier -> nowMs - earlier.openedMs() > SAME_FAILURE_MS).ifPresent(elections::remove);
+running(group, nowMs);
                     }
                 });
             }
@@ -90,6 +95,8 @@ public final class ElectionTracker {
             }
         });
         leaders.put(event.group(), event.node());
+// It has come back, so what was said about its earlier failure explains no later election.
+verdicts.removeIf(old -> old.subject().equals(event.node()) && old.atMs() < event.atMs());
     }
 
     private Optional<TrackedElection> electionOf(TraceEvent event, boolean opens, long nowMs) {

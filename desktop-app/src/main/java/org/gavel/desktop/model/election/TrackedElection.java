@@ -15,6 +15,7 @@ final class TrackedElection {
     private final long id;
     private final long group;
     private final Uid former;
+private final long openedMs;
     private final List<TraceEvent> events = new ArrayList<>();
     private String auctionId = "";
     private Uid claimant = Uid.NOBODY;
@@ -29,6 +30,7 @@ final class TrackedElection {
         this.id = id;
         this.group = group;
         this.former = former;
+openedMs = nowMs;
         activeMs = nowMs;
     }
 
@@ -44,7 +46,9 @@ final class TrackedElection {
         return !leader.isNobody();
     }
 
-    /** Returns when the last event arrived. */
+    long openedMs() { return openedMs; }
+
+/** Returns when the last event arrived. */
     long activeMs() {
         return activeMs;
     }

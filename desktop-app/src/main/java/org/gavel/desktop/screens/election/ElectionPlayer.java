@@ -32,7 +32,10 @@ final class ElectionPlayer {
     /** A finished election that has waited this long for its turn gets only its result card. */
     static final long WAIT_MAX_MS = 15_000;
 
-    private final LongSupplier clockMs;
+    /** A waiting election's result is hidden only if it came this shortly before the instant on show. */
+private static final long SIMULTANEOUS_MS = 3_000;
+
+private final LongSupplier clockMs;
     private final Instants instants = new Instants();
     private final List<Playback> queue = new ArrayList<>();
     /** For each election that has been seen, whether it has been dealt with; otherwise its result is still due. */
@@ -217,7 +220,8 @@ admit(view);
         for (int i = queue.size() - 1; i >= 0 && repeated == null; i--) {
             ElectionScript other = queue.get(i).script();
             boolean begun = instants.at(other, 0).orElse(latest).nowMs() <= instant.nowMs();
-            if (queue.get(i) != current && begun && other.isFinished()) {
+            boolean simultaneous = begun && other.isFinished() && instant.nowMs() - other.endedMs() <= SIMULTANEOUS_MS;
+if (queue.get(i) != current && simultaneous) {
                 view = Projection.before(view, other);
             }
         }

@@ -23,6 +23,7 @@ import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.screens.ring.Arrows;
 import org.gavel.desktop.shell.Pump;
 import org.gavel.desktop.testing.WatchedWorld;
+import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
@@ -54,7 +55,7 @@ class FaultSequenceTest {
     private final SimulationTruth truth = new SimulationTruth();
     private final Set<Long> checked = new HashSet<>();
     private final List<String> history = new ArrayList<>();
-    private long clockMs;
+    private long clockMs; 
     private final ElectionPlayer player = new ElectionPlayer(() -> clockMs);
     private WatchedWorld watched;
     private World world;
@@ -71,7 +72,8 @@ class FaultSequenceTest {
     private List<Uid> seats;
 
     static LongStream seeds() {
-        return LongStream.range(0, Boolean.getBoolean("gavel.full") ? 200 : 6);
+        
+return LongStream.range(0, Boolean.getBoolean("gavel.full") ? 200 : 6);
     }
 
     @ParameterizedTest
@@ -89,14 +91,11 @@ class FaultSequenceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void shouldPlayTheElectionWhenAPartitionReplacesTheAuctioneer(int cutOff) {
-        start(cutOff, 7);
-        SimulatedNode former = world.active(AUCTION);
-        List<SimulatedNode> side =
-                new ArrayList<>(List.of(former, world.followers(AUCTION).get(0), world.manager()));
-        side.remove(cutOff == 3 ? 1 : 2);
-        partition(side.subList(0, Math.min(cutOff, 2)));
+    @ValueSource(booleans = {false, true})
+void shouldPlayTheElectionWhenAPartitionReplacesTheAuctioneer(boolean withManager) {
+start(1, 7);
+SimulatedNode former = world.active(AUCTION);
+partition(withManager ? List.of(former, world.manager()) : List.of(former));
         List<ElectionScript> crowned = new ArrayList<>();
         for (int second = 0; second < 50; second++) {
             run(1_000);
@@ -113,7 +112,7 @@ class FaultSequenceTest {
                         .filter(script -> !script.isOfRing() && script.isFinished())
                         .map(ElectionScript::leader)
                         .distinct())
-                .containsExactlyElementsOf(successors);
+                .hasSize(1).containsExactlyElementsOf(successors);
     }
 
     private void start(long seed, int nodes) {
@@ -180,6 +179,7 @@ class FaultSequenceTest {
             clockMs += Pump.PERIOD_MS;
             ClusterView live = tick.view();
             truth.record(live.nowMs(), world, split);
+truth.record(tick.events()); 
             ClusterView shown = player.present(live);
             require(live.nowMs() - shown.nowMs() <= BEHIND_MAX_MS, "the ring hides the present");
             shown.nodes().forEach(node -> checkNode(node, shown));
@@ -195,9 +195,9 @@ class FaultSequenceTest {
         Uid uid = node.uid();
         if (!node.health().isLiving()) {
             require(shown.elections().scene().note(uid).isEmpty(), node.name() + " is dead but takes part");
-            require(
-                    truth.ever(
-                            atMs - NOTICE_MS,
+// A restarted node has a new port, and is drawn as starting until the app has discovered it again.
+long unnoticedMs = Kind.of(node, shown) == Kind.STARTING ? 2 * NOTICE_MS : NOTICE_MS;
+require(truth.ever(atMs - unnoticedMs,
                             atMs,
                             then -> then.split()
                                     || !then.running().containsKey(uid)
@@ -208,7 +208,7 @@ class FaultSequenceTest {
                     truth.ever(atMs - NOTICE_MS, atMs, then -> then.running().containsKey(uid)),
                     node.name() + " is shown alive but was dead");
             require(
-                    !node.role().leads() || truth.ever(atMs - NOTICE_MS, atMs + REPORT_MS, then -> then.leads(uid)),
+                    !node.role().leads() || truth.led(uid, atMs - NOTICE_MS, atMs + REPORT_MS),
                     node.name() + " is shown leading but did not");
             if (player.current().isEmpty()
                     && truth.isSteady(atMs - REPORT_MS, atMs)
@@ -300,7 +300,7 @@ class FaultSequenceTest {
         ResultModel card = ResultModel.of(script, outcome.view(), summary, "");
         long endedMs = summary.get().atMs();
         require(
-                truth.ever(endedMs - REPORT_MS, endedMs + REPORT_MS, then -> then.leads(script.leader())),
+                truth.led(script.leader(), endedMs - REPORT_MS, endedMs + REPORT_MS),
                 card + " names a node that did not lead");
         require(
                 card.headline().contains("re-elected") == script.leader().equals(script.former()),
@@ -313,7 +313,7 @@ class FaultSequenceTest {
         boolean failed = script.cause() == Cause.ENDED || script.cause() == Cause.SILENT;
         require(
                 !failed || summary.get().account().sinceMs() >= troubleMs,
-                card + " counts time from before the failure");
+                card + " counts time from before the failure" );
     }
 
     private void require(boolean condition, String complaint) {

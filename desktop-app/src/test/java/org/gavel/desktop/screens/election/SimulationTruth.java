@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.election;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -9,6 +11,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.TraceEvent;
 
 /** Records what the simulated nodes really were at each frame. Times are those of the feed's clock. */
 final class SimulationTruth {
@@ -23,8 +26,19 @@ final class SimulationTruth {
     }
 
     private final TreeMap<Long, Instant> instants = new TreeMap<>();
+private final List<TraceEvent> servings = new ArrayList<>();
 
-    void record(long nowMs, World world, boolean split) {
+    /** Notes who began to serve, because a leadership can be shorter than a frame. */
+void record(List<TraceEvent> events) {
+events.stream().filter(event -> event.kind().equals("serving")).forEach(servings::add);
+}
+
+/** Returns whether the node led at any time in this period. */
+boolean led(Uid node, long fromMs, long toMs) {
+return ever(fromMs, toMs, then -> then.leads(node)) || servings.stream().anyMatch(event -> event.node().equals(node) && event.atMs() >= fromMs && event.atMs() <= toMs);
+}
+
+void record(long nowMs, World world, boolean split) {
         Map<Uid, State> running = new HashMap<>();
         for (SimulatedNode node : world.livingNodes()) {
             NodeStatus status = node.status();

@@ -10,12 +10,15 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.power.PowerReport.Figure;
 import org.gavel.desktop.screens.power.PowerReport.Stage;
+import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 class PowerCutModelTest {
@@ -83,6 +86,18 @@ class PowerCutModelTest {
     }
 
     @Test
+void shouldMakeRoomForAnElectionAlthoughAllNodesRespond() {
+cutAndRestore(lamp(4, 5_500));
+list(lamp(4, 5_500));
+assertThat(tick().stage()).isEqualTo(Stage.ALL_KEPT);
+assertThat(tick()).isNotNull();
+TraceEvent[] election = SampleElection.afterTheFirst(nowMs, NODES.size(), 2);
+TraceEvent suspicion = new TraceEvent(nowMs, Statuses.uid(1), "heartbeat", "suspected", Links.NODE_GROUP, Statuses.uid(0), "birch is silent");
+feed.events(List.of(suspicion, election[2]), 0);
+assertThat(tick()).isNull();
+}
+
+@Test
     void shouldReportBidsThatAreMissingAfterTheCut() {
         cutAndRestore(lamp(4, 5_500));
         list(lamp(2, 4_500));
