@@ -35,7 +35,7 @@ final class Sides {
         } else if (starting) {
             banners.add(new Banner(Banner.Kind.NOTICE, "Nodes are starting. Auctions resume when a quorum is back."));
         } else if (!all.isEmpty() && all.stream().noneMatch(node -> node.health() == Health.ALIVE || node.health() == Health.SUSPECTED)) {
-            banners.add(new Banner(Banner.Kind.WARNING, "Connection lost: no node is responding. Showing the last known state."));
+            banners.add(new Banner(Banner.Kind.WARNING, "Connection lost: no node is responding. Check this computer's network."));
         }
         if (frame.market().list() != null && frame.market().list().warning() != null) {
             banners.add(new Banner(Banner.Kind.WARNING, frame.market().list().warning()));

@@ -6,6 +6,7 @@ import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
@@ -46,7 +47,8 @@ public final class RoleMark extends StackPane {
             if (power != NodePower.ON) {
                 return power == NodePower.STARTING ? STARTING : OFF;
             }
-            if (node.health() == Health.DEAD) {
+            // If no node responds, silence proves nothing: this computer may be the one that is cut off.
+            if (node.health() == Health.DEAD && !(view.isStale() && Failure.of(node.why()) == Failure.SILENT)) {
                 return CRASHED;
             }
             if (view.isStale()) {

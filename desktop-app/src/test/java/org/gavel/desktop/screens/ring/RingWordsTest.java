@@ -66,6 +66,18 @@ class RingWordsTest {
     }
 
     @Test
+    void shouldDeclareNoNodeDeadWhenTheAppItselfMayBeUnplugged() {
+        view();
+        feed.pass(20_000);
+        feed.lose(Statuses.member(0, NODES), "its port is gone");
+        for (int number = 1; number < NODES; number++) {
+            feed.lose(Statuses.member(number, NODES), "it is silent");
+        }
+        assertThat(note(0)).startsWith("Crashed");
+        assertThat(note(1)).isEqualTo("Unknown · last seen 20 s ago");
+    }
+
+    @Test
     void shouldSayThatALeaderHasNoQuorum() {
         NodeStatus.LogStatus log = new NodeStatus.LogStatus("leader", 1, 3, 2, List.of(), "paused: 1 of 3 acceptors");
         feed.say(Statuses.of(1, NODES, "active", "lamp-3", log));
