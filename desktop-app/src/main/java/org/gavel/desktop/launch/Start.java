@@ -179,7 +179,7 @@ public final class Start {
             window.searchOnly(options.bind);
         }
         if (options.startsWithChoice()) {
-            window.findClusters();
+            window.startWithChoice();
         }
         warnings.showIn(window);
         if (options.demo) {

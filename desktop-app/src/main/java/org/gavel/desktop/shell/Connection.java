@@ -28,7 +28,7 @@ final class Connection implements Feeds {
     private ClusterFeed feed;
     private FeedSettings settings;
     private boolean begun;
-    /** The feed for which the user has already been asked for a passphrase. */
+    /** The feed whose passphrase is not asked for, because the user has been asked or has chosen another cluster. */
     private ClusterFeed askedFor;
     /** The number of feeds that are being opened to replace the current one. */
     private int pending;
@@ -210,6 +210,8 @@ final class Connection implements Feeds {
 
     private void open(Supplier<ClusterFeed> opening) {
         pending++;
+        // Even if the opening fails, the settings may no longer be those of the current feed.
+        askedFor = feed;
         CompletableFuture.supplyAsync(opening, this::onThread)
                 .whenCompleteAsync(
                         (opened, failure) -> {

@@ -3,6 +3,7 @@ package org.gavel.desktop.shell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import javafx.application.Platform;
 import javafx.beans.property.ObjectProperty;
@@ -60,8 +61,8 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     private final ReadOnlyObjectWrapper<PhoneStatus> phones = new ReadOnlyObjectWrapper<>(PhoneStatus.SEARCHING);
     private final BorderPane content;
     private final StackPane root;
-    /** The passphrase that the app was started with, or null. */
-    private final Phrase givenPassphrase;
+    /** Maps a cluster's name to the passphrase that the app was started with, or to null if that is not meant for it. */
+    private Function<String, Phrase> givenPassphrase;
     /** Null unless the start screen is in front. */
     private StartScreen start;
     /** The networks that the start screen searches; null: this computer, and the local network or the one in use. */
@@ -81,7 +82,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         this.stage = stage;
         this.store = store;
         this.readOnly = readOnly;
-        givenPassphrase = settings.words();
+        givenPassphrase = cluster -> settings.withCluster(cluster).words();
         preferences = new SimpleObjectProperty<>(store.load());
         connection = new Connection(this, source, pump, departure, feed, settings);
         Bars bars = new Bars(this, new TopBar(this, this::help), new ReplayBar(election -> past().show(election), null));
@@ -127,12 +128,23 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         searched = List.of(bind);
     }
 
+    /** Makes the start screen the first screen. No cluster was named, so a given passphrase is meant for any. */
+    public void startWithChoice() {
+        Phrase given = settings().words();
+        givenPassphrase = cluster -> given;
+        showStart(null);
+    }
+
     @Override
     public void findClusters() {
+        showStart(this::leaveStart);
+    }
+
+    private void showStart(Runnable onBack) {
         if (start == null) {
             String network = settings().bind().equals(FeedSettings.LOOPBACK) ? "lan" : settings().bind();
             List<String> binds = searched == null ? List.of(network, FeedSettings.LOOPBACK) : searched;
-            start = new StartScreen(this, binds, givenPassphrase, () -> open(ScreenId.CLUSTER), this::help);
+            start = new StartScreen(this, binds, givenPassphrase, () -> open(ScreenId.CLUSTER), onBack, this::help);
             content.setVisible(false);
             toastsHome = (Pane) toasts.getParent();
             root.getChildren().addAll(1, List.of(start.root(), toasts));

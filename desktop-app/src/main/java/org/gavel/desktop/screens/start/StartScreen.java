@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
@@ -19,7 +20,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.ui.Desk;
@@ -44,7 +44,7 @@ public final class StartScreen {
 
     private final Desk desk;
     private final List<String> binds;
-    private final Phrase givenPassphrase;
+    private final Function<String, Phrase> givenPassphrase;
     private final Runnable onLeave;
     private final Parent root;
     private final FoundClusters found = new FoundClusters();
@@ -78,10 +78,11 @@ public final class StartScreen {
      * Creates the screen.
      *
      * @param binds the networks to search, in the form of {@code --bind}
-     * @param givenPassphrase the passphrase that the app was started with, or null
+     * @param givenPassphrase maps a cluster's name to the passphrase that was given for it as an option, or to null
      * @param onLeave runs when the user has chosen where to go
+     * @param onBack returns to the previous screen; null if there is none
      */
-    public StartScreen(Desk desk, List<String> binds, Phrase givenPassphrase, Runnable onLeave, Runnable onHelp) {
+    public StartScreen(Desk desk, List<String> binds, Function<String, Phrase> givenPassphrase, Runnable onLeave, Runnable onBack, Runnable onHelp) {
         this.desk = desk;
         this.binds = List.copyOf(binds);
         this.givenPassphrase = givenPassphrase;
@@ -89,8 +90,8 @@ public final class StartScreen {
         root = Fxml.load(this, "start.fxml");
         help.setOnAction(event -> onHelp.run());
         demo.setDisable(desk.readOnly());
-        back.setOnAction(event -> onLeave.run());
-        Visibility.show(desk.feed().mode() != FeedMode.LIVE || !desk.view().get().nodes().isEmpty(), back);
+        back.setOnAction(event -> onBack.run());
+        Visibility.show(onBack != null, back);
         root.addEventHandler(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE && back.isVisible()) {
                 back.fire();
@@ -172,7 +173,9 @@ public final class StartScreen {
     /** A passphrase that was given as an option is tried first; the app asks if it is missing or wrong. */
     private void connect(FoundCluster cluster) {
         FeedSettings named = settings().withCluster(cluster.listing().name()).withBind(cluster.bind());
-        Phrase known = named.words() == null ? givenPassphrase : named.words();
+        // Clusters of the same name on different networks are different clusters.
+        boolean inUse = named.words() != null && cluster.bind().equals(desk.settings().bind());
+        Phrase known = inUse ? named.words() : givenPassphrase.apply(named.cluster());
         FeedSettings chosen = named.withWords(cluster.listing().secured() ? known : null);
         if (!desk.feed().isAt(chosen) || desk.feed().isTurnedAway()) {
             desk.feeds().connect(chosen);
