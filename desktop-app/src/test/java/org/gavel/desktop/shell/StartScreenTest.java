@@ -2,34 +2,34 @@ package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import javafx.scene.Node;
-import javafx.scene.control.TextField;
-import javafx.scene.input.KeyCode;
-import org.gavel.desktop.ui.Ids;
-import org.gavel.desktop.ui.ScreenId;
-import org.gavel.desktop.ui.Visibility;
-import org.gavel.protocol.seal.Phrase;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.testfx.api.FxRobot;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.ClusterListing;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.testfx.api.FxRobot;
 
 /** Tests the first screen in a window whose searches and connections are faked. */
 class StartScreenTest {
@@ -231,7 +231,8 @@ class StartScreenTest {
                         () -> shows(window, "start-back")
                                 && window.find("start-back", Button.class).getWidth() > 0);
                 way.run();
-                TestWindow.await("the start screen is gone", () -> !window.window().isAtStart());
+                TestWindow.await(
+                        "the start screen is gone", () -> !window.window().isAtStart());
                 assertThat(TestWindow.call(() -> window.window().front().id())).isEqualTo(ScreenId.AUCTIONS);
             }
             assertThat(opened).isEmpty();

@@ -82,7 +82,13 @@ public final class StartScreen {
      * @param onLeave runs when the user has chosen where to go
      * @param onBack returns to the previous screen; null if there is none
      */
-    public StartScreen(Desk desk, List<String> binds, Function<String, Phrase> givenPassphrase, Runnable onLeave, Runnable onBack, Runnable onHelp) {
+    public StartScreen(
+            Desk desk,
+            List<String> binds,
+            Function<String, Phrase> givenPassphrase,
+            Runnable onLeave,
+            Runnable onBack,
+            Runnable onHelp) {
         this.desk = desk;
         this.binds = List.copyOf(binds);
         this.givenPassphrase = givenPassphrase;
@@ -174,7 +180,8 @@ public final class StartScreen {
     private void connect(FoundCluster cluster) {
         FeedSettings named = settings().withCluster(cluster.listing().name()).withBind(cluster.bind());
         // Clusters of the same name on different networks are different clusters.
-        boolean inUse = named.words() != null && cluster.bind().equals(desk.settings().bind());
+        boolean inUse =
+                named.words() != null && cluster.bind().equals(desk.settings().bind());
         Phrase known = inUse ? named.words() : givenPassphrase.apply(named.cluster());
         FeedSettings chosen = named.withWords(cluster.listing().secured() ? known : null);
         if (!desk.feed().isAt(chosen) || desk.feed().isTurnedAway()) {
