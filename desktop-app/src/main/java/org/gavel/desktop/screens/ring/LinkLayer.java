@@ -17,6 +17,7 @@ final class LinkLayer extends Group {
 
     private static final double CAPTION_INSET_EM = 1.3;
 
+    private final Group captions = new Group();
     private Set<Arrow> links = Set.of();
     private Seating seating;
 
@@ -28,9 +29,12 @@ final class LinkLayer extends Group {
         if (newSeating != seating || !now.equals(links)) {
             seating = newSeating;
             links = now;
-            getChildren().clear();
+            captions.getChildren().clear();
+            getChildren().setAll(captions);
             links.forEach(this::draw);
         }
+        // The messages of an election pass a failed node on the inside, where its caption is.
+        captions.setVisible(view.tokens().isEmpty());
     }
 
     private void draw(Arrow link) {
@@ -45,7 +49,7 @@ final class LinkLayer extends Group {
         getChildren().add(line);
         getChildren().add(head(route, head));
         if (!link.bypassed().isEmpty() && route.length() > CAPTION_FROM_EM * layout.em()) {
-            getChildren().add(caption(link, route));
+            captions.getChildren().add(caption(link, route));
         }
     }
 

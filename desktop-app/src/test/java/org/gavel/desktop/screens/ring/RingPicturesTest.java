@@ -30,6 +30,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.WatchedWorld;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.AfterAll;
@@ -102,6 +103,15 @@ class RingPicturesTest {
             double awayY = Math.max(0, Math.abs(pill.getCenterY() - passed.getCenterY()) - pill.getHeight() / 2);
             assertThat(Math.hypot(awayX, awayY)).isGreaterThan(passed.getWidth() / 2 - pill.getHeight() / 5);
         });
+    }
+
+    @Test
+    void shouldShowTheCaptionOfABypassOnlyWhileNoTokenCanCoverIt() {
+        draw(crisis(6, List.of()), 14, 965, 580, ring -> assertThat(ring.lookupAll(".link-caption"))
+                .anyMatch(Visibility::isVisible));
+        draw(crisis(6, List.of(token(0.5, Flight.Fate.PASSED, ""))), 14, 965, 580, ring -> assertThat(
+                        ring.lookupAll(".link-caption"))
+                .noneMatch(Visibility::isVisible));
     }
 
     @Test
