@@ -67,22 +67,24 @@ class RuleRunTest {
         List<Diagram> frames =
                 found.broken().logs().stream().map(RuleLogs::draw).toList();
         int vote = IntStream.range(0, frames.size())
-                .filter(i -> frames.get(i).caption().endsWith("It adopts a log without the bid."))
+                .filter(i -> frames.get(i).caption().contains("compares the logs"))
                 .findFirst()
                 .orElseThrow();
         Matcher tie = Pattern.compile("1 with .* " + number + " \\((\\w+)\\) and 1 without \\((\\w+)\\)")
                 .matcher(frames.get(vote).caption());
         assertThat(tie.find()).as(frames.get(vote).caption()).isTrue();
-        assertThat(frames.subList(0, vote)).anySatisfy(frame -> {
+        assertThat(frames.subList(vote - 1, vote + 1)).allSatisfy(frame -> {
             assertThat(tones(frame, Row::name, tie.group(1), number)).containsExactly(Tone.DONE);
             assertThat(tones(frame, Row::name, tie.group(2), number)).containsExactly(Tone.MISSING);
         });
+        assertThat(frames.get(vote + 1).caption()).endsWith("adopts a log without the bid.");
+        assertThat(tones(frames.get(vote + 1), Row::note, "nominated", number)).containsExactly(Tone.MISSING);
         assertThat(tones(frames.get(frames.size() - 1), Row::note, "auctioneer", number))
                 .containsExactly(Tone.MISSING);
         assertThat(found.broken().steps())
                 .anyMatch(step -> step.text().equals(frames.get(vote).caption()));
         assertThat(found.sound().logs())
-                .anyMatch(frame -> frame.caption().endsWith("It adopts a log with the bid."))
+                .anyMatch(frame -> frame.caption().endsWith("adopts a log with the bid."))
                 .noneMatch(frame -> frame.caption().contains("a log without"));
     }
 

@@ -40,6 +40,14 @@ final class LogRecorder {
 
     private record Log(long group, String auctionId, Role role, List<LoggedBid> bids) {}
 
+    /**
+     * A nominee's choice of a log.
+     *
+     * @param comparison says what the logs were like before the choice
+     * @param choice says what the nominee's log is like afterwards
+     */
+    record Adoption(String nominee, String comparison, String choice) {}
+
     private final World world;
     private final Map<String, Log> logs = new TreeMap<>();
     /** Each nominee's log as it was before it adopted another. */
@@ -78,6 +86,19 @@ final class LogRecorder {
         logs.replaceAll((name, log) ->
                 world.node(name).isAlive() ? log : new Log(log.group(), log.auctionId(), Role.CRASHED, log.bids()));
         world.livingNodes().forEach(this::read);
+        addFrame(atMs);
+    }
+
+    /** Adds a frame in which the nominee still has its own log, although it has just adopted another. */
+    void recordBefore(Adoption adoption, long atMs) {
+        Log own = beforeAdoption.get(adoption.nominee());
+        if (own != null) {
+            logs.put(adoption.nominee(), new Log(own.group(), own.auctionId(), Role.NOMINATED, own.bids()));
+        }
+        addFrame(atMs);
+    }
+
+    private void addFrame(long atMs) {
         List<LogFrame.Replica> replicas = new ArrayList<>();
         logs.forEach((name, log) ->
                 replicas.add(new LogFrame.Replica(name, log.group(), log.auctionId(), log.role().word, entries(log))));
@@ -135,7 +156,7 @@ final class LogRecorder {
     }
 
     /** Follows a failover. When the nominee has adopted a log, it explains the choice if that concerns a bid. */
-    Optional<String> observe(TraceEvent event) {
+    Optional<Adoption> observe(TraceEvent event) {
         if (!event.protocol().equals("replication")) {
             return Optional.empty();
         }
@@ -162,7 +183,7 @@ final class LogRecorder {
         return Optional.empty();
     }
 
-    private Optional<String> explainAdoption(TraceEvent promised) {
+    private Optional<Adoption> explainAdoption(TraceEvent promised) {
         String nominee = world.nameOf(promised.node());
         Set<Uid> late = lateForChoice.getOrDefault(promised.node(), Set.of());
         List<String> promisers = promised.facts().parties().stream()
@@ -175,9 +196,12 @@ final class LogRecorder {
                         && accepted.get(bid) == logs.get(nominee).group())
                 .filter(bid -> promisers.stream().anyMatch(name -> !had(name, bid)))
                 .findFirst()
-                .map(bid -> nominee + " compares the logs of the first nodes to promise: " + holders(promisers, bid)
-                        + ". It adopts a log "
-                        + (LoggedBid.in(world, world.node(nominee)).contains(bid) ? "with" : "without") + " the bid.");
+                .map(bid -> new Adoption(
+                        nominee,
+                        nominee + " compares the logs of the first nodes to promise: " + holders(promisers, bid) + ".",
+                        nominee + " adopts a log "
+                                + (LoggedBid.in(world, world.node(nominee)).contains(bid) ? "with" : "without")
+                                + " the bid."));
     }
 
     private String holders(List<String> promisers, LoggedBid bid) {

@@ -83,9 +83,21 @@ final class ScenarioRecorder {
     }
 
     private void recordLogs() {
-        if (recorded && running && !failed) {
+        if (recordsLogs()) {
             logs.record(nowMs());
         }
+    }
+
+    private boolean recordsLogs() {
+        return recorded && running && !failed;
+    }
+
+    private void tellAdoption(LogRecorder.Adoption adoption) {
+        tell(adoption.comparison());
+        if (recordsLogs()) {
+            logs.recordBefore(adoption, nowMs());
+        }
+        tell(adoption.choice());
     }
 
     /** Records that a bidder was told this entry is accepted, so every later leader must have it. */
@@ -113,7 +125,7 @@ final class ScenarioRecorder {
 
     private void onTrace(TraceEvent event) {
         elections.add(event);
-        logs.observe(event).ifPresent(this::tell);
+        logs.observe(event).ifPresent(this::tellAdoption);
         if (running
                 && !event.protocol().equals("client")
                 && !event.protocol().equals("monitor")
