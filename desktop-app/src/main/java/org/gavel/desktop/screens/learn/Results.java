@@ -26,7 +26,9 @@ final class Results {
             body { font: 10pt system-ui, sans-serif; max-width: 60em; margin: 2em auto; }
             table { border-collapse: collapse; width: 100%; }
             th, td { border-bottom: 1px solid #ccc; padding: 0.25em 0.5em; text-align: left; vertical-align: top; }
-            tbody { break-inside: avoid; }
+            thead th + th { width: 20%; }
+            thead th:last-child { width: 4em; }
+            tbody { break-inside: avoid; overflow-wrap: anywhere; }
             </style>
             <h1>Gavel lesson results</h1>
             """;
@@ -79,7 +81,7 @@ final class Results {
             long number = attempts.subList(0, i + 1).stream()
                     .filter(attempt -> attempt.lesson().equals(lesson))
                     .count();
-            page.append("<tbody><tr><th colspan=\"4\">" + Markup.escaped(lesson))
+            page.append("<tbody><tr><th colspan=\"4\"><bdi>" + Markup.escaped(lesson) + "</bdi>")
                     .append(number == 1 ? "\n" : " (attempt " + number + ")\n");
             attempts.get(i).predictions().forEach(prediction -> page.append(row(prediction)));
             page.append("</tbody>\n");

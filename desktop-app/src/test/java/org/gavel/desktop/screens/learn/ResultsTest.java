@@ -43,7 +43,7 @@ class ResultsTest {
                         "&lt;script&gt;",
                         "Is &lt;i&gt;the leader&lt;/i&gt; the same?<td>No, it is &lt;new&gt;",
                         "<td>Yes, it is the same &amp; stays<td>Wrong",
-                        "(attempt 2)",
+                        "</bdi> (attempt 2)",
                         "<td>amber<td>amber<td>Correct")
                 .doesNotContain("<script", "<b>", "<i>", "<u>", "Left before");
     }
