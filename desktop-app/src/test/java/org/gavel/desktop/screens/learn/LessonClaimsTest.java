@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LessonClaimsTest {
     private static final int SEEDS_MIN = Integer.getInteger("gavel.seeds", 2);
     private static final int SEEDS_MAX = Math.max(SEEDS_MIN, 20);
-    private static final Map<String, Set<String>> OUTCOMES = Map.of("13", Set.of("Ada", "Ben"));
+    private static final Map<String, Set<String>> OUTCOMES = Map.of(
+            "11", Set.of("the manager answers first", "another member answers first"), "13", Set.of("Ada", "Ben"));
 
     private final Set<String> outcomes = new HashSet<>();
 
@@ -217,7 +218,7 @@ class LessonClaimsTest {
 
     // ---------------------------------------------------------------- claims about messages
 
-    private static void broadcastFindsTheManager(Page page) {
+    private void broadcastFindsTheManager(Page page) {
         NodeView manager = only(page, Kind.MANAGER);
         assertThat(page.text()).contains(verdict(manager), "delta takes the last place");
         assertThat(page.diagram().arrows())
@@ -228,6 +229,12 @@ class LessonClaimsTest {
         assertThat(rows(page.diagram(), 0)).hasSize(4).allSatisfy(row -> assertThat(row.cells())
                 .extracting(Cell::text)
                 .containsExactly("amber", "birch", "cedar", "delta"));
+        Arrow reply = page.diagram().arrows().stream()
+                .filter(arrow -> arrow.label().equals("HelloReply"))
+                .findFirst()
+                .orElseThrow();
+        outcomes.add(
+                (reply.from().get(0).equals(manager.name()) ? "the manager" : "another member") + " answers first");
     }
 
     private static void laterBidsAreHeldBack(Page page) {

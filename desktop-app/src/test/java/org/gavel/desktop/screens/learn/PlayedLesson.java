@@ -15,7 +15,7 @@ import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.node.verification.simulation.World;
 
-/** Plays a lesson on virtual time with the first choice for every question, and keeps what each page shows. */
+/** Plays a lesson on virtual time and keeps what each page shows. The seed also selects the predictions. */
 final class PlayedLesson implements LessonPlayer.Simulator {
     /** A finished page with its pictures. */
     record Page(LessonView view, ClusterView ring, Partition partition) {
@@ -58,7 +58,8 @@ final class PlayedLesson implements LessonPlayer.Simulator {
     private void finishPage() {
         while (!paused || player.view().state() == LessonView.State.ASKING) {
             if (paused) {
-                player.predict(player.view().choices().get(0));
+                var choices = player.view().choices();
+                player.predict(choices.get(Math.floorMod(seed - 1, choices.size())));
             } else {
                 watched.world().run(1);
             }
