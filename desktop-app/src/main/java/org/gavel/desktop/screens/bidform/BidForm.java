@@ -199,7 +199,7 @@ public final class BidForm extends VBox {
     public void showBidder(String name, int paddle) {
         who.setText(
                 name.isEmpty()
-                        ? "Your first bid asks for your name"
+                        ? "No name set yet"
                         : ReadingOrder.leftToRight("Bidding as " + name + (paddle == 0 ? "" : ", paddle " + paddle)));
         whoInFull.setText(who.getText());
     }

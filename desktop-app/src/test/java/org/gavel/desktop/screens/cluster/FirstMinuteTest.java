@@ -2,7 +2,9 @@ package org.gavel.desktop.screens.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import javafx.css.PseudoClass;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
@@ -10,6 +12,12 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
+import javafx.scene.robot.Robot;
+import javafx.scene.text.Text;
+import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.FeedMode;
+import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.RivalBidder;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.NodeView;
@@ -18,11 +26,14 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
 /** Tests the guide and bidding beside the ring as a new user meets them, on simulated nodes. */
@@ -143,6 +154,82 @@ class FirstMinuteTest {
         assertThat(ringBounds()).isEqualTo(ring);
         robot.push(KeyCode.G);
         awaitStep(ClusterIds.GUIDE_KILL, "done");
+    }
+
+    /** Opens the window on simulated nodes that pass for live ones, because only those ask for the bidder's name. */
+    private void openWithoutAName(int width) {
+        feed = SimulatedFeed.open(7, 7, new Uid(7), "");
+        feed.speed(SPEED);
+        ClusterFeed live = (ClusterFeed) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ClusterFeed.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("mode") ? FeedMode.LIVE : method.invoke(feed, arguments));
+        FeedSettings settings = new FeedSettings("test", 45_454, "loopback", List.of(), new Uid(7), "", null);
+        window = TestWindow.open(
+                live,
+                settings,
+                TestWindow.sameFeed(live),
+                TestWindow.preferences().withName(""),
+                false,
+                width,
+                768);
+        awaitStep(ClusterIds.GUIDE_START, "offered");
+    }
+
+    /** Clicks a button until the click has had its effect, because a step can be withdrawn at any tick. */
+    private void clickUntil(String id, BooleanSupplier effect) {
+        TestWindow.await("the effect of " + id, () -> {
+            if (effect.getAsBoolean()) {
+                return true;
+            }
+            Button button = window.find(id, Button.class);
+            Bounds bounds = button.localToScreen(button.getLayoutBounds());
+            Robot mouse = new Robot();
+            mouse.mouseMove(bounds.getCenterX(), bounds.getCenterY());
+            mouse.mouseClick(MouseButton.PRIMARY);
+            return false;
+        });
+    }
+
+    @Tag("full")
+    @Test
+    void shouldLeadFromStartToEndByMouseAlone() {
+        openWithoutAName(1_366);
+        Label progress = window.find(ClusterIds.GUIDE_PROGRESS, Label.class);
+        robot.clickOn(window.find(ClusterIds.GUIDE_START, Button.class));
+        awaitStep(ClusterIds.GUIDE_BID, "offered");
+
+        clickUntil(ClusterIds.GUIDE_BID, () -> shows(Ids.NAME_QUESTION));
+        clickUntil(Ids.yes(Ids.NAME_QUESTION), () -> !shows(Ids.NAME_QUESTION));
+        awaitStep(ClusterIds.GUIDE_BID, "done");
+        assertThat(TestWindow.call(() -> window.window().settings().name())).matches("Bidder \\d{4}");
+
+        clickUntil(ClusterIds.GUIDE_KILL, () -> shows(Ids.Cluster.QUESTION));
+        clickUntil(Ids.yes(Ids.Cluster.QUESTION), () -> !shows(Ids.Cluster.QUESTION));
+        clickUntil("election-skip", () -> progress.getText().equals("3 of 3 steps done"));
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(ints = {1_200, 1_366})
+    void shouldShowTheWholeHintAboutTheNameOnASmallLaptop(int width) {
+        openWithoutAName(width);
+        press(ClusterIds.GUIDE_START);
+        awaitStep(ClusterIds.GUIDE_BID, "offered");
+        for (ScreenId screen : List.of(ScreenId.CLUSTER, ScreenId.AUCTIONS)) {
+            TestWindow.run(() -> window.window().open(screen));
+            TestWindow.await(
+                    "maximums are offered", () -> Visibility.isVisible(window.find("bid-maximum", Node.class)));
+            TestWindow.run(() -> {
+                window.window().scene().getRoot().applyCss();
+                window.window().scene().getRoot().layout();
+                Label hint = window.find("bid-who", Label.class);
+                assertThat(((Text) hint.lookup(".text")).getText())
+                        .contains("name")
+                        .isEqualTo(hint.getText());
+            });
+        }
     }
 
     @Tag("full")

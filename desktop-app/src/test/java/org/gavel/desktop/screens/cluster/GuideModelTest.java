@@ -16,11 +16,15 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the guide offers and ticks, without a window. */
 class GuideModelTest {
     private static final int RING = 6;
+    private static final long AUCTION_GROUP = 77;
     private static final BoardLine LAMP = new BoardLine(
             "lamp-1", "Lamp", "€50", "", "", "€55", "9:00", "", BoardLine.Tone.PLAIN, "", false, MoneyFormat.PLAIN);
 
@@ -88,6 +92,34 @@ class GuideModelTest {
         feed.pass(3_000);
         assertThat(cluster.absorb(feed.take()).elections().all()).hasSize(1);
         assertThat(states(LAMP, true).get(2)).isNotEqualTo(DONE);
+    }
+
+    @Test
+    void shouldNotCountTheReElectionOfTheSameAuctioneerAsTheLastStep() {
+        startAuction();
+        states(LAMP, true);
+        guide.onKilled(Statuses.uid(1));
+        elect(1, 1);
+        elect(1, 2);
+        assertThat(cluster.absorb(feed.take()).elections().all())
+                .extracting(election -> election.account().cause())
+                .containsExactly(ElectionAccount.Cause.FIRST, ElectionAccount.Cause.ITSELF);
+        assertThat(states(LAMP, true).get(2)).isEqualTo(OFFERED);
+
+        elect(2, 3);
+        assertThat(states(LAMP, true).get(2)).isEqualTo(DONE);
+        assertThat(guide.steps().get(2).detail()).endsWith(" took over from cedar");
+    }
+
+    /** Reports that this node has become the auctioneer, and waits until its election is over. */
+    private void elect(int node, long epoch) {
+        Uid leader = Statuses.uid(node);
+        feed.happen(new TraceEvent(feed.nowMs(), leader, "replication", "serving", AUCTION_GROUP, leader, "serving")
+                .with(AUCTION_GROUP, epoch, 0, null));
+        states(LAMP, true);
+        feed.pass(4_000);
+        startAuction();
+        states(LAMP, true);
     }
 
     @Test
