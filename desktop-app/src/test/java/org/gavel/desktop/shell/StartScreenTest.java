@@ -255,7 +255,7 @@ class StartScreenTest {
             answers("spring", true, "lan");
             TestWindow.run(window.window()::findClusters);
             TestWindow.await("the first find", () -> texts(window, "#start-network .label")
-                    .contains("Cluster · 6 nodes on 3 machines · You need its five words to join"));
+                    .contains("Cluster · 6 nodes on 3 machines · You need its passphrase to join"));
 
             answers("lab", false, "lan");
             answers("mine", false, "loopback");

@@ -34,7 +34,7 @@ final class FoundClusters {
     static String describe(ClusterListing cluster) {
         String access = !cluster.compatible()
                 ? "Runs another version of Gavel"
-                : cluster.secured() ? "You need its five words to join" : "Open to anyone";
+                : cluster.secured() ? "You need its passphrase to join" : "Open to anyone";
         return "Cluster · " + cluster.size() + " · " + access;
     }
 }
