@@ -44,7 +44,8 @@ public final class LiveFeed implements ClusterFeed {
     private final AtomicBoolean turnedAway;
     private final UdpHost host;
     private final ClusterWatcher watcher;
-    private final RenamableClient house;
+    private final RenamableClient renamable;
+    private final AuctionHouse house;
     private final LocalNodes localNodes;
     private final NodeCommands commands;
     private final List<Runnable> companions = new CopyOnWriteArrayList<>();
@@ -57,7 +58,8 @@ public final class LiveFeed implements ClusterFeed {
         this.admission = admission;
         this.turnedAway = turnedAway;
         this.host = host;
-        this.house = new RenamableClient(house);
+        this.renamable = new RenamableClient(house);
+        this.house = renamable.house();
         this.localNodes = localNodes;
         this.commands = new LiveCommands(house, localNodes, buffer);
         LinkLayer[] links = new LinkLayer[1];
@@ -136,7 +138,7 @@ public final class LiveFeed implements ClusterFeed {
             return;
         }
         try {
-            house.switchTo(client(next, admission), !bidder.equals(settings.bidder()));
+            renamable.switchTo(client(next, admission), !bidder.equals(settings.bidder()));
         } catch (IOException e) {
             throw new UncheckedIOException("the new name could not be used: " + e.getMessage(), e);
         }

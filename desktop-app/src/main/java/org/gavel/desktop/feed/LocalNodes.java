@@ -37,7 +37,7 @@ public final class LocalNodes implements AutoCloseable {
     private static final long READY_MS = 45_000;
 
     private final NodeProcesses processes;
-    private final NodeFolders folders = new NodeFolders(Path.of(System.getProperty("java.io.tmpdir")));
+    private final DemoFolders folders = new DemoFolders(Path.of(System.getProperty("java.io.tmpdir")));
     private final String cluster;
     private final int port;
     private final boolean loopback;

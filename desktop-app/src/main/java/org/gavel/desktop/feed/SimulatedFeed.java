@@ -56,7 +56,8 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     private final SimulatedHost watcherHost;
     private final SimulatedBidders room;
     private final ClusterWatcher watcher;
-    private final RenamableClient house;
+    private final RenamableClient renamable;
+    private final AuctionHouse house;
     private final NodeCommands commands;
     private final Thread thread;
     private volatile boolean closed;
@@ -88,7 +89,8 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         }, new Listener(), false);
         watcherHost.execute(watcher::start);
         AuctionClient client = world.newClient(bidderName, bidder).client();
-        house = new RenamableClient(new ConfinedClient(this::post, client, ENDED));
+        renamable = new RenamableClient(new ConfinedClient(this::post, client, ENDED));
+        house = renamable.house();
         speaker = bidder;
         speakerName = bidderName;
         commands = new SimulatedCommands(this, house, buffer);
@@ -142,7 +144,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
             boolean otherBidder = !bidder.equals(speaker);
             speaker = bidder;
             speakerName = name;
-            post(() -> house.switchTo(new ConfinedClient(this::post, world.newClient(name, bidder).client(), ENDED), otherBidder));
+            post(() -> renamable.switchTo(new ConfinedClient(this::post, world.newClient(name, bidder).client(), ENDED), otherBidder));
         }
     }
 

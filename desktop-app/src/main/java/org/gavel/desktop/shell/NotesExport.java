@@ -10,9 +10,9 @@ import org.gavel.desktop.export.PdfFile;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.shell.snapshot.NotesPage;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.NotesPart;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.SaveDialog;
 
 /** Exports pages for a student's notes, at print resolution and always in the light theme. */
 public final class NotesExport {
@@ -53,7 +53,7 @@ public final class NotesExport {
 
     void save(NotesPart part) {
         String cluster = desk.feed().cluster();
-        FileSaver.ask(
+        SaveDialog.ask(
                 desk,
                 "Export: " + part.title(),
                 name(cluster, part),

@@ -24,16 +24,17 @@ class RenamableClientTest {
 
     @Test
     void shouldKeepWatchingAndBidUnderTheNewestName() {
-        RenamableClient house = new RenamableClient(client("anna"));
+        RenamableClient renamable = new RenamableClient(client("anna"));
+        AuctionHouse house = renamable.house();
         house.watch("lamp-1", event -> {});
-        house.switchTo(client("anna b."), false);
+        renamable.switchTo(client("anna b."), false);
         house.bid("lamp-1", 500, null);
         house.watch("cake-1", event -> {});
-        house.switchTo(client("berg"), false);
+        renamable.switchTo(client("berg"), false);
         assertThat(calls)
                 .as("a bid in flight still awaits its answer")
                 .containsExactly("anna watch", "anna b. bid", "anna watch");
-        house.switchTo(client("anna berg"), false);
+        renamable.switchTo(client("anna berg"), false);
         house.close();
         assertThat(calls.subList(3, calls.size()))
                 .containsExactlyInAnyOrder("anna b. close", "anna close", "berg close", "anna berg close");
@@ -41,19 +42,21 @@ class RenamableClientTest {
 
     @Test
     void shouldWatchAgainThroughTheNewBiddersClientToGetASnapshot() {
-        RenamableClient house = new RenamableClient(client("seller"));
+        RenamableClient renamable = new RenamableClient(client("seller"));
+        AuctionHouse house = renamable.house();
         house.watch("lamp-1", event -> {});
-        house.switchTo(client("zed"), true);
+        renamable.switchTo(client("zed"), true);
         house.watch("lamp-1", event -> {});
         assertThat(calls).containsExactly("seller watch", "zed watch");
     }
 
     @Test
     void shouldNotShowANewBidderTheMaximaOfTheFormerOne() {
-        RenamableClient house = new RenamableClient(client("anna"));
-        house.switchTo(client("zed"), true);
-        house.switchTo(client("zed b."), false);
-        house.switchTo(client("zed berg"), false);
+        RenamableClient renamable = new RenamableClient(client("anna"));
+        AuctionHouse house = renamable.house();
+        renamable.switchTo(client("zed"), true);
+        renamable.switchTo(client("zed b."), false);
+        renamable.switchTo(client("zed berg"), false);
 
         house.watch("evening-1", event -> {});
         house.sale("evening-1");
@@ -62,10 +65,11 @@ class RenamableClientTest {
         assertThat(calls).containsExactly("zed watch", "zed sale", "zed quote");
     }
 
-    /** The interface's default methods refuse the call, so every one must be overridden. */
+    /** The interface's default methods refuse the call, so every one must reach a real client. */
     @Test
     void shouldDelegateEveryMethod() throws ReflectiveOperationException {
-        RenamableClient house = new RenamableClient(client("anna"));
+        RenamableClient renamable = new RenamableClient(client("anna"));
+        AuctionHouse house = renamable.house();
         for (Method method : AuctionHouse.class.getMethods()) {
             Object[] arguments = Stream.of(method.getParameterTypes())
                     .map(type -> Array.get(Array.newInstance(type, 1), 0))

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.catalogue.postgres.Database;
+import org.gavel.node.catalogue.postgres.PostgresConnector;
 import org.gavel.node.server.context.NodeNames;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.host.udp.BindAddress;
@@ -30,7 +30,7 @@ public record NodeConfig(
         String name,
         Uid uid,
         Path itemsFile,
-        Database database,
+        PostgresConnector database,
         Network network,
         Storage storage,
         Protocol protocol,

@@ -133,7 +133,7 @@ public final class NodeProcess {
         try (UdpHost host = openHost(directory);
                 NodeMetrics metrics = openMetrics();
                 StoreWorkers database = openDatabase(host);
-                WebService web = config.web() == null ? null : WebService.open(config, host, output)) {
+                WebServerLink web = config.web() == null ? null : WebServerLink.open(config, host, output)) {
             long incarnation = PersistentState.incarnation(host.store(), identity.incarnation());
             NodeSettings settings =
                     config.settings(identity.uid(), incarnation, host.process().at(identity.folderId()));
@@ -330,12 +330,12 @@ public final class NodeProcess {
         /** Is null if nothing is measured. */
         private final NodeMetrics metrics;
         /** Is null if no page is served. */
-        private final WebService web;
+        private final WebServerLink web;
 
         private ServerNode node;
         private boolean warmUpStarted;
 
-        Control(UdpHost host, NodeMetrics metrics, WebService web) {
+        Control(UdpHost host, NodeMetrics metrics, WebServerLink web) {
             this.host = host;
             this.metrics = metrics;
             this.web = web;

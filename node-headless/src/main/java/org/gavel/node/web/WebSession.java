@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.web.api.WebApi;
 import org.gavel.node.web.http.HttpPort;
+import org.gavel.node.web.http.HttpRoute;
 import org.gavel.node.web.http.Limits;
-import org.gavel.node.web.http.Route;
 import org.gavel.node.web.pictures.WebPictures;
 import org.gavel.node.web.view.LiveModel;
 import org.gavel.protocol.client.ClientSettings;
@@ -29,7 +29,7 @@ final class WebSession implements AutoCloseable {
     private final WebPictures pictures;
     private final Announcer announcer;
     private final ScheduledThreadPoolExecutor streamThread = singleThread("web-streams");
-    private final List<Route> routes = new ArrayList<>();
+    private final List<HttpRoute> routes = new ArrayList<>();
 
     WebSession(WebSettings settings, Uid node, Address nodeAddress, Path dataFolder, HttpPort port, String url)
             throws IOException {
@@ -77,7 +77,7 @@ final class WebSession implements AutoCloseable {
                 new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return routes;
     }
 

@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.gavel.node.cli.bidding.EventLines;
-import org.gavel.node.cli.output.Columns;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
+import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
@@ -119,7 +119,7 @@ class CommandsTest {
     /** A Chinese letter takes two places, an accent of its own none. */
     @Test
     void shouldAlignColumnsInEveryWriting() {
-        List<String> lines = Columns.aligned(List.of(List.of("TITLE", "FROM"), List.of("\u6f06\u5668", "1"), List.of("cafe\u0301", "2"), List.of("\u6f06".repeat(40), "3")));
+        List<String> lines = TerminalColumns.aligned(List.of(List.of("TITLE", "FROM"), List.of("\u6f06\u5668", "1"), List.of("cafe\u0301", "2"), List.of("\u6f06".repeat(40), "3")));
 
         assertThat(lines.get(1)).isEqualTo("\u6f06\u5668" + " ".repeat(57) + "1");
         assertThat(lines.get(2)).isEqualTo("cafe\u0301" + " ".repeat(57) + "2");

@@ -10,8 +10,8 @@ import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.StandingBids;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.web.view.BidAnswer;
+import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestView;
-import org.gavel.node.web.view.Offer;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.Item;
@@ -47,17 +47,17 @@ class BlockedMaximumsTest {
         anna = evening.checkIn(node, "Anna");
     }
 
-    private BidAnswer offer(GuestView guest, String auctionId, String lot, Offer.Kind kind, long cents) {
-        return evening.await(node.bid(guest, auctionId, lot, new Offer(kind, cents), "key-" + ++keys));
+    private BidAnswer offer(GuestView guest, String auctionId, String lot, GuestOffer.Kind kind, long cents) {
+        return evening.await(node.bid(guest, auctionId, lot, new GuestOffer(kind, cents), "key-" + ++keys));
     }
 
     private void maximum(GuestView guest, String auctionId, String lot, long cents) {
-        assertThat(offer(guest, auctionId, lot, Offer.Kind.MAXIMUM, cents).winning())
+        assertThat(offer(guest, auctionId, lot, GuestOffer.Kind.MAXIMUM, cents).winning())
                 .isTrue();
     }
 
     private boolean annaWins(String auctionId, String lot, long cents) {
-        return offer(anna, auctionId, lot, Offer.Kind.AMOUNT, cents).winning();
+        return offer(anna, auctionId, lot, GuestOffer.Kind.AMOUNT, cents).winning();
     }
 
     private void block(int paddle, boolean blocked) {

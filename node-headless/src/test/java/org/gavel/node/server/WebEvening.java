@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.web.view.BidAnswer;
+import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.LiveModel;
-import org.gavel.node.web.view.Offer;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -79,7 +79,7 @@ final class WebEvening {
     }
 
     BidAnswer bid(WebModel node, GuestView guest, String lot, long cents, String key) {
-        return await(node.bid(guest, SALE, lot, new Offer(Offer.Kind.AMOUNT, cents), key));
+        return await(node.bid(guest, SALE, lot, new GuestOffer(GuestOffer.Kind.AMOUNT, cents), key));
     }
 
     <T> T await(CompletableFuture<T> answer) {

@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.BidAnswer;
+import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestRefusal;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.LotView;
-import org.gavel.node.web.view.Offer;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.SaleLot;
@@ -64,7 +64,7 @@ class WebModelInClusterTest {
     }
 
     private BidAnswer maximum(GuestView guest, String saleId, String lot, long cents) {
-        return evening.await(web.bid(guest, saleId, lot, new Offer(Offer.Kind.MAXIMUM, cents), "max-" + cents));
+        return evening.await(web.bid(guest, saleId, lot, new GuestOffer(GuestOffer.Kind.MAXIMUM, cents), "max-" + cents));
     }
 
     private void assertRefused(GuestRefusal.Kind kind, CompletableFuture<?> answer) {
@@ -100,7 +100,7 @@ class WebModelInClusterTest {
             }
         });
         List<LotView> changedAtAnswer = new ArrayList<>();
-        BidAnswer answer = evening.await(web.bid(ben, SALE, "400", new Offer(Offer.Kind.AMOUNT, 15_00), "b")
+        BidAnswer answer = evening.await(web.bid(ben, SALE, "400", new GuestOffer(GuestOffer.Kind.AMOUNT, 15_00), "b")
                 .whenComplete((done, failure) -> changedAtAnswer.addAll(changed)));
 
         assertThat(answer).isEqualTo(new BidAnswer("accepted", sale().seq(), 15_00, 16_00, null, null, true, 0, false));
@@ -152,7 +152,7 @@ class WebModelInClusterTest {
         BidAnswer repeat = evening.bid(other, there, "1", 10_00, "a");
 
         assertThat(repeat).isEqualTo(new BidAnswer("accepted", first.seq(), 10_00, 11_00, null, null, true, 0, true));
-        Offer more = new Offer(Offer.Kind.AMOUNT, 12_00);
+        GuestOffer more = new GuestOffer(GuestOffer.Kind.AMOUNT, 12_00);
         assertRefused(GuestRefusal.Kind.KEY_REUSED, other.bid(anna, SALE, "1", more, "a"));
         assertRefused(GuestRefusal.Kind.SALE_OVER, other.bid(anna, SALE, "1", more, "b"));
         assertRefused(GuestRefusal.Kind.UNKNOWN_LOT, other.bid(anna, SALE, "9", more, "b"));
@@ -237,7 +237,7 @@ class WebModelInClusterTest {
         cluster.run(100);
         assertThat(lot("2").status().buyNowCents()).isEqualTo(40_00);
 
-        assertThat(evening.await(web.bid(card, SALE, "2", new Offer(Offer.Kind.BUY_NOW, 40_00), "a"))
+        assertThat(evening.await(web.bid(card, SALE, "2", new GuestOffer(GuestOffer.Kind.BUY_NOW, 40_00), "a"))
                         .winning())
                 .isTrue();
         assertThat(lot("2").status())
@@ -334,7 +334,7 @@ class WebModelInClusterTest {
         assertThat(evening.bid(web, blocked, "1", 10_00, "a"))
                 .extracting(BidAnswer::result, BidAnswer::seq, BidAnswer::repeated)
                 .containsExactly("accepted", first.seq(), true);
-        assertRefused(GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new Offer(Offer.Kind.AMOUNT, 20_00), "b"));
+        assertRefused(GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new GuestOffer(GuestOffer.Kind.AMOUNT, 20_00), "b"));
     }
 
     /** Phones repeat their requests for as long as the sale's nodes are missing, and none may pile up. */

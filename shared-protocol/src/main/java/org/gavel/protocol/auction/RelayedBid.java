@@ -2,9 +2,8 @@ package org.gavel.protocol.auction;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import org.gavel.protocol.identity.Sha256;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -29,13 +28,7 @@ public record RelayedBid(Uid guest, String name, int paddle, long key, BidKind k
 
     /** Returns the hash by which an auction remembers an idempotency key. */
     public static long hashOf(String idempotencyKey) {
-        try {
-            byte[] bytes = idempotencyKey.getBytes(StandardCharsets.UTF_8);
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
+        return ByteBuffer.wrap(Sha256.of(idempotencyKey.getBytes(StandardCharsets.UTF_8))).getLong();
     }
 
     /** Returns true if the command that begins at {@code start} is a relayed bid or the refusal of one. */

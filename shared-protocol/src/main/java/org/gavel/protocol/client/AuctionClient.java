@@ -14,6 +14,16 @@ import java.util.function.Supplier;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.requests.ErasureCalls;
+import org.gavel.protocol.client.requests.FaultCalls;
+import org.gavel.protocol.client.requests.LedgerReader;
+import org.gavel.protocol.client.requests.LedgerWriter;
+import org.gavel.protocol.client.requests.NameClaim;
+import org.gavel.protocol.client.requests.ReplicaCalls;
+import org.gavel.protocol.client.requests.ServerCalls;
+import org.gavel.protocol.client.requests.WebDirectoryReader;
+import org.gavel.protocol.client.session.AuctionSession;
+import org.gavel.protocol.client.session.ClientContext;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -341,7 +351,7 @@ public final class AuctionClient {
         sessionsByGroup.put(group, session);
     }
 
-    static <T> T read(String body, Class<T> type) {
+    public static <T> T read(String body, Class<T> type) {
         try {
             T value = GSON.fromJson(body, type);
             if (value != null) {

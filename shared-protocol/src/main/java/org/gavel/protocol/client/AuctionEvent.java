@@ -38,7 +38,7 @@ public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outc
      * True for the entries that take a number and say nothing to a bidder. A maximum that places no bid concerns only its sender, who gets the answer.
      * The end of a blocked guest's maxima would tell the others that there were some.
      */
-    boolean hidden() {
+    public boolean hidden() {
         return !outcome.isBid() && switch (type()) {
             case "", "config", "empty", "maximum", "end-maximums", "relay", "unreadable" -> true;
             default -> false;

@@ -8,6 +8,9 @@ import java.util.function.Function;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.client.relay.RelayBids;
+import org.gavel.protocol.client.relay.RelayReplica;
+import org.gavel.protocol.client.session.SessionObserver;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
@@ -33,7 +36,7 @@ public final class AuctionRelay {
 
     private long heardAtMs;
 
-    AuctionRelay(
+    public AuctionRelay(
             Host host,
             String auctionId,
             RelayListener listener,
@@ -44,7 +47,7 @@ public final class AuctionRelay {
         bids = new RelayBids(host, auctionId, replica, session);
     }
 
-    SessionObserver observer() {
+    public SessionObserver observer() {
         return observer;
     }
 

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.wire.Json;
 
 /** Sends the requests that search and change the catalogue. Each change takes effect exactly once. */

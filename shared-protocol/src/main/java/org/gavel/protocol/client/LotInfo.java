@@ -138,7 +138,7 @@ public record LotInfo(
                 0);
     }
 
-    static LotInfo of(LotState state, int paddle, Bid runnerUp, SaleTerms terms, Uid reader) {
+    public static LotInfo of(LotState state, int paddle, Bid runnerUp, SaleTerms terms, Uid reader) {
         boolean clocked = terms.way() != SaleWay.LIVE;
         boolean led = state.standing().bids() > 0;
         boolean open = state.phase() == LotPhase.OPEN;

@@ -21,7 +21,7 @@ public record NodeInfo(String uid, String name, String address, String role, Str
         this(uid, name, address, role, auctionId, incarnation, lastHeardMs, null);
     }
 
-    NodeRef ref() {
+    public NodeRef ref() {
         return new NodeRef(Uid.parseHex(uid), incarnation, Address.parse(address), name, ProcessIdentity.UNKNOWN);
     }
 

@@ -44,12 +44,12 @@ public final class Outcome {
     }
 
     /** @param fields as {@link Json#object} takes them */
-    static Outcome ofFields(Object... fields) {
+    public static Outcome ofFields(Object... fields) {
         return of(Json.object(fields).toString());
     }
 
     /** What the close must have been, from a snapshot taken behind it. */
-    static Outcome closedBy(Outcome snapshot) {
+    public static Outcome closedBy(Outcome snapshot) {
         return of(snapshot.why().addTo(Json.object("type", snapshot.text("state", "closed"), "result", "accepted", "sold", snapshot.sold(), "winner", snapshot.sold() ? snapshot.leader() : "",
             "winnerName", snapshot.sold() ? snapshot.leaderName() : "", "priceCents", snapshot.priceCents(), "leader", snapshot.leader(), "leaderName", snapshot.leaderName(),
             "bids", snapshot.bids(), "leaderSession", snapshot.text("leaderSession", ""), "leaderSequence", Math.max(0, snapshot.number("leaderSequence")),
@@ -58,19 +58,19 @@ public final class Outcome {
     }
 
     /** What the bid that leads this lot must have been answered. */
-    static Outcome leading(LotState lot) {
+    public static Outcome leading(LotState lot) {
         Standing standing = lot.standing();
         return ofFields("type", "bid", "result", "accepted", "lot", lot.lot().number(), "by", standing.leader().toString(), "amountCents", standing.priceCents(), "priceCents", standing.priceCents(),
             "leader", standing.leader().toString(), "leaderName", standing.leaderName(), "bids", standing.bids());
     }
 
     /** The answer of this library itself to a bid that cannot be sent any more. */
-    static Outcome tooLate(Reason reason, long priceCents) {
+    public static Outcome tooLate(Reason reason, long priceCents) {
         return of(reason.addTo(Json.object("type", "bid", "result", "rejected", "priceCents", priceCents == ABSENT ? null : priceCents)).toString());
     }
 
     /** Returns the answer as the sender of the command sees it: for a malformed command, the reason names the mistake. */
-    Outcome asAnswerTo(byte[] command) {
+    public Outcome asAnswerTo(byte[] command) {
         if (isBid() || !ReasonCode.MALFORMED_COMMAND.code().equals(reasonCode())) {
             return this;
         }
@@ -96,7 +96,7 @@ public final class Outcome {
         return startsWith(ACCEPTED_BID_PREFIX) ? "accepted" : text("result", "");
     }
 
-    boolean isRejected() {
+    public boolean isRejected() {
         return result().equals("rejected");
     }
 
@@ -131,7 +131,7 @@ public final class Outcome {
     }
 
     /** Returns true for the close of a single item on which a later bid equalled the winning one. */
-    boolean isTied() {
+    public boolean isTied() {
         return "true".equals(fields().text(BidDetails.TIED_FIELD, "false"));
     }
 
@@ -163,7 +163,7 @@ public final class Outcome {
     }
 
     /** Of an end: whether the highest bid was this command; other programs may bid under the same uid. */
-    boolean isLedBy(long session, long sequence) {
+    public boolean isLedBy(long session, long sequence) {
         return number("leaderSequence") == sequence && text("leaderSession", "").equals(new Uid(session).toString());
     }
 

@@ -15,7 +15,7 @@ import org.gavel.protocol.auction.ReasonCode;
  */
 public record RelayAnswer(
         long seq, long priceCents, long minimumCents, String reason, String reasonCode, boolean repeated) {
-    static RelayAnswer of(FirstAnswer first, boolean repeated) {
+    public static RelayAnswer of(FirstAnswer first, boolean repeated) {
         return new RelayAnswer(
                 first.seq(),
                 first.priceCents(),
@@ -25,11 +25,11 @@ public record RelayAnswer(
                 repeated);
     }
 
-    static RelayAnswer unjudged(Reason why) {
+    public static RelayAnswer unjudged(Reason why) {
         return new RelayAnswer(0, 0, 0, why.sentence(), why.code(), false);
     }
 
-    RelayAnswer asRepeat() {
+    public RelayAnswer asRepeat() {
         return new RelayAnswer(seq, priceCents, minimumCents, reason, reasonCode, seq != 0);
     }
 

@@ -13,6 +13,7 @@ import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -124,7 +125,7 @@ public record SaleInfo(
                 false);
     }
 
-    static SaleInfo of(AuctionSnapshot auction, long seq, long timeMs, Uid you, LotInfoCache known) {
+    public static SaleInfo of(AuctionSnapshot auction, long seq, long timeMs, Uid you, LotInfoCache known) {
         SaleSnapshot sale = auction.sale();
         SaleTerms terms = auction.terms().item().sale();
         Map<Uid, Participant> bidders = new HashMap<>();

@@ -1,10 +1,9 @@
 package org.gavel.protocol.web;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.regex.Pattern;
+import org.gavel.protocol.identity.Sha256;
 import org.gavel.protocol.wire.MalformedException;
 
 /** Encodes and hashes the tokens with which guests sign in. Only the hashes are sent to the cluster. */
@@ -29,11 +28,7 @@ public final class Tokens {
 
     /** Returns the token's SHA-256 hash in base64url. */
     public static String hash(String token) {
-        try {
-            return of(MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime lacks SHA-256", e);
-        }
+        return of(Sha256.of(token.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the text if it has the form of a hash. */

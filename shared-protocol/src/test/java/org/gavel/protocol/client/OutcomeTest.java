@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.nio.charset.StandardCharsets;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.client.session.Commands;
 import org.gavel.protocol.identity.Address;
 import org.junit.jupiter.api.Test;
 

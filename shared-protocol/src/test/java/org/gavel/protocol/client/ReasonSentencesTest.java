@@ -14,6 +14,7 @@ import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleRecord;
+import org.gavel.protocol.client.session.Command;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Locale;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.SaveDialog;
 
 /** Exports all bids that the app knows to a CSV file, and reports how many are missing. */
 final class BidsExport {
     private BidsExport() {}
 
     static void ask(Desk desk, AuctionsModel model) {
-        FileSaver.ask(
+        SaveDialog.ask(
                 desk,
                 "Export the bids of all auctions",
                 "bids-" + LocalDate.now() + ".csv",

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.gavel.desktop.model.AuctionClock;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.SampleItems;
@@ -24,7 +24,7 @@ final class BoardRows {
     private static final Set<String> OVER = Set.of("finished", "cancelled");
 
     private final String me;
-    private final Map<String, AuctionClock> clocks = new HashMap<>();
+    private final Map<String, Countdown> clocks = new HashMap<>();
 
     /** @param me the user's bidder ID, as 16 hex digits */
     BoardRows(String me) {
@@ -64,7 +64,7 @@ final class BoardRows {
         boolean belowReserve = known && newer && book.bids() > 0 && book.isBelowReserve(price);
         long leftMs = over ? 0 : leftMs(info, book, view);
         // A clock that nobody has reported yet is about to start, unless the auction is known to be in trouble.
-        boolean starting = leftMs == AuctionClock.UNKNOWN
+        boolean starting = leftMs == Countdown.UNKNOWN
                 && !info.standsStill()
                 && !info.state().equals("paused")
                 && !view.isStale();
@@ -123,7 +123,7 @@ final class BoardRows {
                 sale == null ? info.bids() : sale.bids(),
                 -1,
                 over ? 0 : -1,
-                !over && AuctionClock.standsStill(info, view),
+                !over && Countdown.standsStill(info, view),
                 false,
                 mine,
                 !over ? "" : sale == null ? "ended" : sale.soldSummary(),
@@ -139,7 +139,7 @@ final class BoardRows {
 
     /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */
     private long leftMs(AuctionInfo info, AuctionBook book, ClusterView view) {
-        AuctionClock clock = clocks.computeIfAbsent(info.auctionId(), id -> new AuctionClock());
+        Countdown clock = clocks.computeIfAbsent(info.auctionId(), id -> new Countdown());
         long reportedAtMs = view.market().atMs();
         boolean newer = book != null
                 && book.leftMs() != Outcome.ABSENT

@@ -9,7 +9,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.client.DataLossWarning;
+import org.gavel.node.client.prompts.DataLossWarning;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.text.PlainText;
 

@@ -19,7 +19,7 @@ import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.client.BidConfirmation;
+import org.gavel.node.client.prompts.BidConfirmation;
 
 /**
  * The bid control: minus, the amount, plus and one button, with a switch between a bid and a maximum and, if it is

@@ -2,7 +2,7 @@ package org.gavel.desktop.screens.bidform;
 
 import java.util.Objects;
 import java.util.Optional;
-import org.gavel.node.client.BidConfirmation;
+import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.BidResult;

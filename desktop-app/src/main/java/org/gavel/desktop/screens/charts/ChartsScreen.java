@@ -14,9 +14,9 @@ import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.link.LinkSettings;
@@ -172,7 +172,7 @@ public final class ChartsScreen implements Screen {
     }
 
     private void export() {
-        FileSaver.ask(desk, "Export the charts", "gavel-charts.png", "The charts were not exported", file -> {
+        SaveDialog.ask(desk, "Export the charts", "gavel-charts.png", "The charts were not exported", file -> {
             PngFile.write(picture.snapshot(null, null), file);
             return Notice.of("Charts exported", file.toString());
         });

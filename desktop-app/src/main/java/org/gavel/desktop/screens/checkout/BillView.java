@@ -13,7 +13,7 @@ import org.gavel.protocol.ledger.ResultRow;
  *
  * @param balances one for each currency
  */
-record BillView(String guest, Message collection, List<Line> lines, List<Balance> balances) {
+record BillView(String guest, StyledText collection, List<Line> lines, List<Balance> balances) {
     /** A lot, the premium or an extra charge. */
     record Line(String lot, String item, String sale, String amount) {}
 
@@ -43,7 +43,7 @@ record BillView(String guest, Message collection, List<Line> lines, List<Balance
         return LedgerModel.money(cents, bill.currency());
     }
 
-    private static Message collection(List<Bill> bills) {
+    private static StyledText collection(List<Bill> bills) {
         List<ResultRow> lots =
                 bills.stream().flatMap(bill -> bill.purchases().stream()).toList();
         List<String> left = lots.stream()
@@ -51,11 +51,11 @@ record BillView(String guest, Message collection, List<Line> lines, List<Balance
                 .map(ResultRow::lot)
                 .toList();
         if (left.isEmpty()) {
-            return lots.isEmpty() ? Message.NONE : Message.good("Collected");
+            return lots.isEmpty() ? StyledText.NONE : StyledText.good("Collected");
         }
         return left.size() == lots.size()
-                ? Message.plain(left.size() + (left.size() == 1 ? " lot" : " lots") + " to collect")
-                : Message.warning("Still to collect: lot " + left.get(0)
+                ? StyledText.plain(left.size() + (left.size() == 1 ? " lot" : " lots") + " to collect")
+                : StyledText.warning("Still to collect: lot " + left.get(0)
                         + (left.size() == 1 ? "" : " and " + (left.size() - 1) + " more"));
     }
 

@@ -20,7 +20,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.screens.ledger.LedgerModel;
-import org.gavel.desktop.screens.ledger.TextTable;
+import org.gavel.desktop.screens.ledger.PlainTables;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Labels;
@@ -184,12 +184,12 @@ final class CheckoutDialogs {
         table.getStyleClass().add("checkout-history-table");
         table.setAccessibleText("Entries of the ledger");
         table.setPlaceholder(Labels.of("Payments, corrections and names will be listed here.", "subtle"));
-        TextTable.column(table, "No.", 45, entry -> Integer.toString(entry.number()));
-        TextTable.column(table, "When", 110, entry -> TIME.format(Instant.ofEpochMilli(entry.atMs())));
-        TextTable.column(
+        PlainTables.column(table, "No.", 45, entry -> Integer.toString(entry.number()));
+        PlainTables.column(table, "When", 110, entry -> TIME.format(Instant.ofEpochMilli(entry.atMs())));
+        PlainTables.column(
                 table, "Who", 90, entry -> entry.byName().isEmpty() ? entry.by().shortForm() : entry.byName());
-        TextTable.column(table, "What", 440, entry -> describe(ledger, entry));
-        TextTable.column(table, "Why", 140, LedgerEntry::reason);
+        PlainTables.column(table, "What", 440, entry -> describe(ledger, entry));
+        PlainTables.column(table, "Why", 140, LedgerEntry::reason);
         List<LedgerEntry> entries = new ArrayList<>(ledger.entries());
         Collections.reverse(entries);
         table.getItems().setAll(entries);

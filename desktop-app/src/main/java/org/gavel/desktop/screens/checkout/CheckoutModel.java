@@ -43,7 +43,7 @@ final class CheckoutModel {
     private Bidder chosen;
 
     private int highlighted;
-    private Message outcome = Message.NONE;
+    private StyledText outcome = StyledText.NONE;
     /** Whether the outcome is a failure, which the answer to another entry in flight must not replace. */
     private boolean failed;
 
@@ -65,7 +65,7 @@ final class CheckoutModel {
     void reset() {
         pending.clear();
         ownEntries.clear();
-        outcome = Message.NONE;
+        outcome = StyledText.NONE;
         type("");
     }
 
@@ -222,9 +222,9 @@ final class CheckoutModel {
     }
 
     /** Returns what became of the last entry. */
-    Message outcome() {
+    StyledText outcome() {
         return readOnly.getAsBoolean()
-                ? Message.plain("This window is read-only, so it cannot record payments.")
+                ? StyledText.plain("This window is read-only, so it cannot record payments.")
                 : outcome;
     }
 
@@ -290,7 +290,7 @@ final class CheckoutModel {
         try {
             record(prepare.get(), "");
         } catch (LedgerException e) {
-            outcome = Message.bad(LedgerModel.sentence(e));
+            outcome = StyledText.bad(LedgerModel.sentence(e));
             onChange.run();
         }
     }
@@ -299,8 +299,8 @@ final class CheckoutModel {
     void admit(Supplier<CompletableFuture<BidResult>> send) {
         withName.accept(() -> send.get().whenComplete((answer, failure) -> {
             outcome = failure == null && answer.accepted()
-                    ? Message.good("The desk is admitted, and can now record payments.")
-                    : Message.bad(
+                    ? StyledText.good("The desk is admitted, and can now record payments.")
+                    : StyledText.bad(
                             failure == null ? LedgerModel.sentence(answer.reason()) : LedgerModel.sentence(failure));
             onChange.run();
         }));
@@ -325,7 +325,7 @@ final class CheckoutModel {
         String description = describe(change);
         pending.add(change);
         failed = false;
-        outcome = Message.plain("Recording: " + description + "…");
+        outcome = StyledText.plain("Recording: " + description + "…");
         onChange.run();
         return source.record(change, reason).whenComplete((written, failure) -> {
             if (pending.remove(change)) {
@@ -338,7 +338,7 @@ final class CheckoutModel {
     private void report(Change change, String description, Ledger written, Throwable failure) {
         if (failure != null) {
             failed = true;
-            outcome = Message.bad(subject(change, description) + " " + LedgerModel.fate(failure) + ". "
+            outcome = StyledText.bad(subject(change, description) + " " + LedgerModel.fate(failure) + ". "
                     + LedgerModel.sentence(failure));
             return;
         }
@@ -350,7 +350,7 @@ final class CheckoutModel {
                     .ifPresent(ownEntries::push);
         }
         if (!failed) {
-            outcome = Message.good("Recorded: " + description + ".");
+            outcome = StyledText.good("Recorded: " + description + ".");
         }
     }
 

@@ -23,7 +23,7 @@ import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
-import org.gavel.desktop.screens.ledger.TextTable;
+import org.gavel.desktop.screens.ledger.PlainTables;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
@@ -35,7 +35,7 @@ import org.gavel.protocol.ledger.PaymentMethod;
 
 /** Shows one guest's bill beside the list of unpaid guests, and takes the cashier's keys. */
 public final class CheckoutScreen implements Screen {
-    private static final Message NOTHING_RECORDED = new Message("Each payment is confirmed here.", "subtle");
+    private static final StyledText NOTHING_RECORDED = new StyledText("Each payment is confirmed here.", "subtle");
 
     @FXML
     private Label title;
@@ -217,17 +217,17 @@ public final class CheckoutScreen implements Screen {
                 open(unpaid.getSelectionModel().getSelectedItem());
             }
         });
-        TextTable.column(lines, "Lot", 55, BillView.Line::lot);
-        TextTable.column(lines, "Item", 260, BillView.Line::item);
-        TextTable.column(lines, "Sale", 130, BillView.Line::sale);
-        TextTable.numberColumn(lines, "Amount", 110, BillView.Line::amount);
+        PlainTables.column(lines, "Lot", 55, BillView.Line::lot);
+        PlainTables.column(lines, "Item", 260, BillView.Line::item);
+        PlainTables.column(lines, "Sale", 130, BillView.Line::sale);
+        PlainTables.numberColumn(lines, "Amount", 110, BillView.Line::amount);
         lines.setPlaceholder(Labels.of("This guest has bought nothing.", "subtle"));
     }
 
     private void guestColumns(TableView<GuestRow> table) {
-        TextTable.column(table, "Paddle", 62, GuestRow::paddle).setMinWidth(58);
-        TextTable.column(table, "Name", 160, GuestRow::name);
-        TextTable.numberColumn(table, "Due", 100, GuestRow::due);
+        PlainTables.column(table, "Paddle", 62, GuestRow::paddle).setMinWidth(58);
+        PlainTables.column(table, "Name", 160, GuestRow::name);
+        PlainTables.numberColumn(table, "Due", 100, GuestRow::due);
         table.setRowFactory(any -> {
             TableRow<GuestRow> row = new TableRow<>();
             row.setOnMouseClicked(clicked -> open(row.getItem()));
@@ -321,7 +321,7 @@ public final class CheckoutScreen implements Screen {
         showCounter();
         unpaidHeading.setText(model.unpaidHeading());
         unpaidTotals.setText(model.unpaidTotals());
-        TextTable.fill(unpaid, model.unpaid(), GuestRow::key);
+        PlainTables.fill(unpaid, model.unpaid(), GuestRow::key);
     }
 
     private void showEmptyState() {
@@ -349,7 +349,7 @@ public final class CheckoutScreen implements Screen {
         hintHeading.setText(model.prompt());
         hintText.setText(model.advice());
         choiceHeading.setText(model.prompt());
-        TextTable.fill(matches, model.matches(), GuestRow::key);
+        PlainTables.fill(matches, model.matches(), GuestRow::key);
         if (choosing && matches.getSelectionModel().getSelectedIndex() != model.highlighted()) {
             matches.getSelectionModel().clearAndSelect(model.highlighted());
             matches.scrollTo(Math.max(0, model.highlighted() - 2));
@@ -359,7 +359,7 @@ public final class CheckoutScreen implements Screen {
         }
         buttons.forEach((key, button) -> button.setDisable(!model.allows(key)));
         buttons.forEach((key, button) -> button.setText(model.title(key)));
-        Message last = model.outcome().equals(Message.NONE) ? NOTHING_RECORDED : model.outcome();
+        StyledText last = model.outcome().equals(StyledText.NONE) ? NOTHING_RECORDED : model.outcome();
         outcome.setText(ReadingOrder.leftToRight(last.text()));
         outcome.getStyleClass().setAll("label", "callout", last.style());
     }
@@ -370,7 +370,7 @@ public final class CheckoutScreen implements Screen {
         collected.setText(shown.collection().text());
         collected.getStyleClass().setAll("label", "chip", shown.collection().style());
         Visibility.show(!shown.collection().text().isEmpty(), collected);
-        TextTable.fill(lines, shown.lines(), line -> line);
+        PlainTables.fill(lines, shown.lines(), line -> line);
         balances.getChildren()
                 .setAll(shown.balances().stream().map(CheckoutScreen::balance).toList());
     }

@@ -28,7 +28,7 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings, List<Strin
             case LIVE ->
                 isSearching()
                         ? "No cluster named “" + settings.cluster() + "” was found"
-                        : "Starting " + Wording.count(starting, "node") + " on this computer";
+                        : "Starting " + ClusterPhrases.count(starting, "node") + " on this computer";
         };
     }
 
@@ -46,7 +46,7 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings, List<Strin
             return scope;
         }
         return (others.size() == 1 ? "Another cluster has answered: " : "Other clusters have answered: ")
-                + Wording.list(others) + ". " + scope;
+                + ClusterPhrases.list(others) + ". " + scope;
     }
 
     /** Returns the command that starts a node which this app would find. */

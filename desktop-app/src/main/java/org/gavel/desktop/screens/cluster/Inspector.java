@@ -110,7 +110,7 @@ final class Inspector {
 
     void show(NodeView node, ClusterView view) {
         shown = node.uid();
-        NodeSummary model = new NodeSummary(node, view);
+        InspectorSummary model = new InspectorSummary(node, view);
         mark.setKind(RoleMark.Kind.of(node, view));
         glyph.setContent(
                 switch (mark.kind()) {
@@ -136,7 +136,7 @@ final class Inspector {
         showActions(desk.view().get().node(node.uid()).orElse(node));
     }
 
-    private void showStatus(NodeSummary.Status now) {
+    private void showStatus(InspectorSummary.Status now) {
         String style =
                 switch (now.tone()) {
                     case GOOD -> "good-text";

@@ -11,7 +11,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Machine;
+import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.screens.ring.MachineTag;
 import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.ui.Labels;
@@ -45,11 +45,11 @@ final class MachinesCard extends VBox {
     }
 
     void show(ClusterView view) {
-        List<Machine> machines = Machine.several(view);
+        List<MachineView> machines = MachineView.several(view);
         Visibility.show(!machines.isEmpty(), this);
         List<Row> now = machines.stream().map(machine -> row(machine, view)).toList();
         count.setText(
-                machines.stream().filter(Machine::isResponding).count() + " of " + machines.size() + " responding");
+                machines.stream().filter(MachineView::isResponding).count() + " of " + machines.size() + " responding");
         rows.getChildren().remove(Math.min(now.size(), shown.size()), shown.size());
         for (int i = 0; i < now.size(); i++) {
             if (i >= shown.size()) {
@@ -61,7 +61,7 @@ final class MachinesCard extends VBox {
         shown = now;
     }
 
-    private static Row row(Machine machine, ClusterView view) {
+    private static Row row(MachineView machine, ClusterView view) {
         // A machine that was off before the app connected has been silent for an unknown time.
         String silence = machine.silentMs() == 0 ? "" : " for " + NodeWords.roughTime(machine.silentMs());
         return new Row(

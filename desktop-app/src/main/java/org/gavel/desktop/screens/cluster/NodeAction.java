@@ -75,7 +75,7 @@ enum NodeAction {
     /** Returns a question such as "Kill amber (auctioneer of Banker's lamp)?". */
     String question(NodeView node, List<BoardLine> board) {
         // Forgetting concerns a machine's data, and the role of a machine that was never heard is not known.
-        return word + " " + node.name() + (this == FORGET ? "" : " (" + Wording.duty(node, board) + ")") + "?";
+        return word + " " + node.name() + (this == FORGET ? "" : " (" + ClusterPhrases.duty(node, board) + ")") + "?";
     }
 
     /** What happens then. */

@@ -163,14 +163,14 @@ final class NodeChanges {
         String who = names.size() == 1 ? names.get(0) : names.size() + " nodes";
         String detail;
         if (names.size() > 1) {
-            detail = Wording.list(names);
+            detail = ClusterPhrases.list(names);
         } else if (first.what.kind == Kind.UP) {
             detail = "Its ID is " + first.node.shortUid();
         } else {
             // The successor can be seen before the failure is.
             Role role = first.node.role() == Role.FORMER ? Role.ACTIVE : first.node.role();
             String article = role.leads() ? "the " : role == Role.IDLE ? "" : "a ";
-            detail = "It was " + article + Wording.duty(role, first.node.auctionId(), board);
+            detail = "It was " + article + ClusterPhrases.duty(role, first.node.auctionId(), board);
         }
         return new ActivityEntry(first.atMs, first.what.kind, "", who, first.what.words, detail, null);
     }

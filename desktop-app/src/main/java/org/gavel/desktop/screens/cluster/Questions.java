@@ -11,7 +11,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.node.client.DataLossWarning;
+import org.gavel.node.client.prompts.DataLossWarning;
 import org.gavel.protocol.text.PlainText;
 
 /** Asks before something is done that cannot be taken back. The default answer is no. */

@@ -17,7 +17,7 @@ final class SectionPane extends VBox {
     private final Label gist = Labels.of("", "caption");
     private final InspectorRows rows = new InspectorRows(true);
     private final VBox body;
-    private NodeSummary shown;
+    private InspectorSummary shown;
 
     SectionPane(InspectorSection section) {
         this.section = section;
@@ -50,7 +50,7 @@ final class SectionPane extends VBox {
         header.requestFocus();
     }
 
-    void show(NodeSummary summary) {
+    void show(InspectorSummary summary) {
         shown = summary;
         gist.setText(summary.gist(section));
         header.setAccessibleText(section.title() + ": " + gist.getText());

@@ -7,8 +7,8 @@ import java.util.List;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.screens.learn.lesson.Prediction;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.node.text.Markup;
 
 /** Keeps a student's predictions since the app was started, and saves them as one page to hand in. */
@@ -53,11 +53,11 @@ final class Results {
 
     /** Asks for a file, and writes the page there. */
     void save(Desk desk, String student, LocalDate date) {
-        FileSaver.Writing writing = file -> {
+        SaveDialog.Writing writing = file -> {
             Files.writeString(file, page(student, date));
             return Notice.of("Results saved", "Open " + file + " in a browser to print it, or hand in the file.");
         };
-        FileSaver.ask(
+        SaveDialog.ask(
                 desk,
                 "Save your results",
                 "gavel-results-" + date + ".html",

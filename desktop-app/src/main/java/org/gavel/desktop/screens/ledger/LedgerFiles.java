@@ -12,8 +12,8 @@ import javafx.stage.FileChooser.ExtensionFilter;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
-import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.node.catalogue.results.BillsPage;
 import org.gavel.node.catalogue.results.CardPage;
 import org.gavel.node.catalogue.results.ExportFile;
@@ -151,8 +151,8 @@ public final class LedgerFiles {
         });
     }
 
-    private void write(Path file, FileSaver.Writing writing) {
-        desk.notify(FileSaver.write(file, NOT_SAVED, writing));
+    private void write(Path file, SaveDialog.Writing writing) {
+        desk.notify(SaveDialog.write(file, NOT_SAVED, writing));
     }
 
     private void choose(String title, String name, Consumer<Path> then, ExtensionFilter... filters) {
@@ -160,7 +160,7 @@ public final class LedgerFiles {
     }
 
     /** Writes the file, after a question if that would replace one that Gavel did not write. */
-    public void save(Path file, FileSaver.Writing writing) {
+    public void save(Path file, SaveDialog.Writing writing) {
         confirmReplacing(file, () -> write(file, writing));
     }
 

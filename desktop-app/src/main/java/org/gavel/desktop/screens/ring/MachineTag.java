@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.ring;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import org.gavel.desktop.model.Machine;
+import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.ui.Glyphs;
 
 /** The small label that names a machine. It is red and dashed while none of the machine's nodes responds. */
@@ -17,7 +17,7 @@ public final class MachineTag extends Label {
         static final Content NONE = new Content("", true);
 
         /** Returns the tag of a machine. */
-        public static Content of(Machine machine) {
+        public static Content of(MachineView machine) {
             return new Content(machine.tag(), machine.isResponding());
         }
     }

@@ -24,7 +24,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.LogCell;
-import org.gavel.desktop.model.Machine;
+import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -291,7 +291,7 @@ public final class RingPane extends Pane {
     private Map<Uid, MachineTag.Content> tags(Set<Mark> marks) {
         Map<Uid, MachineTag.Content> tags = new HashMap<>();
         if (machines && seating.layout().levelLabels()) {
-            for (Machine machine : Machine.several(view)) {
+            for (MachineView machine : MachineView.several(view)) {
                 machine.nodes().forEach(node -> tags.put(node.uid(), MachineTag.Content.of(machine)));
                 marks.add(Mark.MACHINE);
             }

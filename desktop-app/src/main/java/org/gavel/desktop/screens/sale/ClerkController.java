@@ -8,10 +8,10 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.ClerkQuestion;
 import org.gavel.protocol.client.LotInfo;
 
 /**

@@ -12,11 +12,11 @@ import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Dialogs.Question;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidderInfo;
-import org.gavel.protocol.client.ClerkQuestion;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
 

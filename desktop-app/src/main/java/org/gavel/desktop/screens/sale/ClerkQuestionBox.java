@@ -8,7 +8,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.ReadingOrder;
-import org.gavel.protocol.client.ClerkQuestion;
+import org.gavel.node.client.prompts.ClerkQuestion;
 
 /** Shows a question below the clerk's input line. It never takes the focus, so that the clerk answers in that line. */
 final class ClerkQuestionBox extends VBox {

@@ -19,7 +19,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
-import org.gavel.desktop.screens.ledger.TextTable;
+import org.gavel.desktop.screens.ledger.PlainTables;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
@@ -145,9 +145,9 @@ final class ResultsPane extends VBox implements SaleTab {
         for (String name : view.columns()) {
             int index = view.columns().indexOf(name);
             if (NUMBERS.contains(name)) {
-                TextTable.numberColumn(table, name, NUMBER_PX, row -> row.get(index));
+                PlainTables.numberColumn(table, name, NUMBER_PX, row -> row.get(index));
             } else {
-                TextTable.column(table, name, WIDTHS_PX.getOrDefault(name, TEXT_PX), row -> row.get(index));
+                PlainTables.column(table, name, WIDTHS_PX.getOrDefault(name, TEXT_PX), row -> row.get(index));
             }
         }
         refresh();
@@ -175,7 +175,7 @@ final class ResultsPane extends VBox implements SaleTab {
     private void refresh() {
         Ledger ledger = source.ledger();
         boolean known = isKnown();
-        TextTable.fill(table, known ? by.getValue().rows(ledger, sale.info()) : List.of(), row -> row.get(0));
+        PlainTables.fill(table, known ? by.getValue().rows(ledger, sale.info()) : List.of(), row -> row.get(0));
         sum.setText(known ? ResultsView.summary(ledger, sale.info()) : "");
         placeholder.setText(known ? "Nothing has been sold yet." : "Waiting for the results…");
         saving.setDisable(!known);

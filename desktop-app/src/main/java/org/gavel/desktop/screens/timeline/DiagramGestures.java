@@ -62,7 +62,7 @@ final class DiagramGestures {
             pane.boxAt(event.getX()).ifPresent(box -> pane.move(view -> view.fit(box)));
         } else if (event.isStillSincePress()) {
             onSelect.accept(pane.markAt(event.getX(), event.getY())
-                    .map(Diagram.Mark::entry)
+                    .map(SpaceTimeDiagram.Mark::entry)
                     .orElse(null));
         }
     }
@@ -115,7 +115,7 @@ final class DiagramGestures {
 
     /** Selects a neighbour of the selected event, or else the last event in view. */
     private void step(int direction) {
-        List<Diagram.Mark> marks = pane.diagram().marks();
+        List<SpaceTimeDiagram.Mark> marks = pane.diagram().marks();
         int index = Optional.ofNullable(pane.selected())
                 .flatMap(entry -> pane.diagram().mark(entry.number()))
                 .map(mark -> marks.indexOf(mark) + direction)
@@ -130,7 +130,7 @@ final class DiagramGestures {
 
     /** Shows a neighbour of the selected bid or election, or else the last one in view. */
     private void jump(int direction) {
-        List<Diagram.Box> boxes = pane.diagram().boxes();
+        List<SpaceTimeDiagram.Box> boxes = pane.diagram().boxes();
         int index = selectedBox()
                 .map(box -> boxes.indexOf(box) + direction)
                 .orElseGet(() -> (int) boxes.stream()
@@ -143,7 +143,7 @@ final class DiagramGestures {
         }
     }
 
-    private Optional<Diagram.Box> selectedBox() {
+    private Optional<SpaceTimeDiagram.Box> selectedBox() {
         return Optional.ofNullable(pane.selected()).flatMap(pane.diagram()::box);
     }
 }

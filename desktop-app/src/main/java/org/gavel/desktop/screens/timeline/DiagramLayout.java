@@ -44,8 +44,8 @@ final class DiagramLayout {
     private final Map<Long, Episode> episodeOf = new HashMap<>();
     private final Map<Long, String> phaseAt = new HashMap<>();
     private final Map<Object, Integer> laneOf = new HashMap<>();
-    private final Map<Long, Diagram.Mark> marks = new LinkedHashMap<>();
-    private final Map<Integer, Diagram.Mark> lastOnLane = new HashMap<>();
+    private final Map<Long, SpaceTimeDiagram.Mark> marks = new LinkedHashMap<>();
+    private final Map<Integer, SpaceTimeDiagram.Mark> lastOnLane = new HashMap<>();
     /** No further mark may lie to the left of this. */
     private double floorX;
 
@@ -66,7 +66,7 @@ final class DiagramLayout {
      * @param nodes the nodes that get a lane even without an event, in ring order
      * @param routine whether routine events are drawn
      */
-    static Diagram of(
+    static SpaceTimeDiagram of(
             List<TimelineEntry> entries,
             List<Election> elections,
             List<Uid> nodes,
@@ -88,7 +88,7 @@ final class DiagramLayout {
         return new DiagramLayout(wording).lay(entries, candidates, episodes, nodes, routine);
     }
 
-    private Diagram lay(
+    private SpaceTimeDiagram lay(
             List<TimelineEntry> all,
             List<TimelineEntry> candidates,
             List<Episode> episodes,
@@ -99,25 +99,25 @@ final class DiagramLayout {
             episode.phases().forEach(phase -> phaseAt.put(phase.first().number(), phase.name()));
         }
         List<TimelineEntry> drawn = routine ? candidates : withoutRepetitions(candidates);
-        List<Diagram.Lane> lanes = lanes(drawn, nodes);
+        List<SpaceTimeDiagram.Lane> lanes = lanes(drawn, nodes);
         Map<Long, TimelineEntry> causes = new HashMap<>();
         new HappenedBefore(drawn)
                 .arrows()
                 .forEach(arrow -> causes.put(arrow.received().number(), arrow.sent()));
-        List<Diagram.Arrow> arrows = new ArrayList<>();
+        List<SpaceTimeDiagram.Arrow> arrows = new ArrayList<>();
         Set<Long> received = new HashSet<>();
         TimelineEntry previous = null;
         for (TimelineEntry entry : drawn) {
             TimelineEntry cause = causes.get(entry.number());
-            Diagram.Mark sent = cause == null ? null : marks.get(cause.number());
-            Diagram.Mark mark = place(entry, sent, previous == null || previous.atMs() != entry.atMs());
+            SpaceTimeDiagram.Mark sent = cause == null ? null : marks.get(cause.number());
+            SpaceTimeDiagram.Mark mark = place(entry, sent, previous == null || previous.atMs() != entry.atMs());
             if (sent != null) {
                 received.add(cause.number());
                 arrows.add(arrow(sent, mark, mark.lane()));
             }
             previous = entry;
         }
-        for (Diagram.Mark mark : marks.values()) {
+        for (SpaceTimeDiagram.Mark mark : marks.values()) {
             TraceEvent event = mark.entry().event();
             // The winner does not trace the return of its announcement, which must not look like a lost message.
             boolean expectsReceipt = event.isSending() && Way.of(event) != Way.ANNOUNCEMENT;
@@ -125,16 +125,16 @@ final class DiagramLayout {
                 arrows.add(arrow(mark, null, laneOf.get(event.peer())));
             }
         }
-        List<Diagram.Box> boxes = episodes.stream()
+        List<SpaceTimeDiagram.Box> boxes = episodes.stream()
                 .map(this::box)
-                .sorted(Comparator.comparingDouble(Diagram.Box::fromX))
+                .sorted(Comparator.comparingDouble(SpaceTimeDiagram.Box::fromX))
                 .toList();
-        List<Diagram.Span> spans = Lifelines.spans(all, laneOf, entry -> {
-            Diagram.Mark mark = marks.get(entry.number());
+        List<SpaceTimeDiagram.Span> spans = Lifelines.spans(all, laneOf, entry -> {
+            SpaceTimeDiagram.Mark mark = marks.get(entry.number());
             return mark == null ? axis.x(entry.atMs()) : mark.x();
         });
         double width = Math.max(boxEndX, rightmostX + 2 * PADDING) + PADDING;
-        return new Diagram(lanes, List.copyOf(marks.values()), arrows, boxes, spans, axis, width);
+        return new SpaceTimeDiagram(lanes, List.copyOf(marks.values()), arrows, boxes, spans, axis, width);
     }
 
     /** Leaves out replication that is not part of a command, and suspicions that add nothing to a known crash. */
@@ -160,7 +160,7 @@ final class DiagramLayout {
     }
 
     /** Clients come first, then the nodes that work on auctions, then the others. */
-    private List<Diagram.Lane> lanes(List<TimelineEntry> drawn, List<Uid> known) {
+    private List<SpaceTimeDiagram.Lane> lanes(List<TimelineEntry> drawn, List<Uid> known) {
         Set<String> clients = new TreeSet<>();
         Set<Uid> nodes = new LinkedHashSet<>(known);
         Set<Uid> busy = new HashSet<>();
@@ -176,22 +176,22 @@ final class DiagramLayout {
                 }
             }
         }
-        List<Diagram.Lane> lanes = new ArrayList<>();
-        clients.forEach(name -> lanes.add(new Diagram.Lane(name, name, false)));
+        List<SpaceTimeDiagram.Lane> lanes = new ArrayList<>();
+        clients.forEach(name -> lanes.add(new SpaceTimeDiagram.Lane(name, name, false)));
         nodes.stream()
-                .map(node -> new Diagram.Lane(node, wording.name(node), busy.size() > 1 && !busy.contains(node)))
-                .sorted(Comparator.comparing(Diagram.Lane::isMinor))
+                .map(node -> new SpaceTimeDiagram.Lane(node, wording.name(node), busy.size() > 1 && !busy.contains(node)))
+                .sorted(Comparator.comparing(SpaceTimeDiagram.Lane::isMinor))
                 .forEach(lanes::add);
         lanes.forEach(lane -> laneOf.put(lane.key(), laneOf.size()));
         return lanes;
     }
 
-    private Diagram.Mark place(TimelineEntry entry, Diagram.Mark sent, boolean beginsInstant) {
+    private SpaceTimeDiagram.Mark place(TimelineEntry entry, SpaceTimeDiagram.Mark sent, boolean beginsInstant) {
         int lane = laneOf.get(entry.lane());
         Symbol symbol = Symbol.of(entry);
         Episode episode = episodeOf.get(entry.number());
         double x = Math.max(floorX, axis.advance(entry.atMs(), boxEndX + BOX_GAP));
-        Diagram.Mark before = lastOnLane.get(lane);
+        SpaceTimeDiagram.Mark before = lastOnLane.get(lane);
         if (before != null) {
             x = Math.max(x, before.x() + STEP + radius(before.symbol()) + radius(symbol));
         }
@@ -220,7 +220,7 @@ final class DiagramLayout {
         }
         rightmostX = Math.max(rightmostX, x);
         axis.include(x, beginsInstant);
-        Diagram.Mark mark = new Diagram.Mark(entry, lane, x, symbol, note(entry, symbol, episode));
+        SpaceTimeDiagram.Mark mark = new SpaceTimeDiagram.Mark(entry, lane, x, symbol, note(entry, symbol, episode));
         marks.put(entry.number(), mark);
         lastOnLane.put(lane, mark);
         return mark;
@@ -262,15 +262,15 @@ final class DiagramLayout {
         };
     }
 
-    private Diagram.Arrow arrow(Diagram.Mark from, Diagram.Mark to, int toLane) {
+    private SpaceTimeDiagram.Arrow arrow(SpaceTimeDiagram.Mark from, SpaceTimeDiagram.Mark to, int toLane) {
         TraceEvent event = from.entry().event();
         if (Way.of(event) != Way.TOKEN) {
-            return new Diagram.Arrow(from, to, toLane, "", false);
+            return new SpaceTimeDiagram.Arrow(from, to, toLane, "", false);
         }
         Episode episode = episodeOf.get(from.entry().number());
         boolean isWinning =
                 episode != null && episode.election().account().leader().equals(event.subject());
-        return new Diagram.Arrow(
+        return new SpaceTimeDiagram.Arrow(
                 from,
                 to,
                 toLane,
@@ -278,16 +278,16 @@ final class DiagramLayout {
                 isWinning);
     }
 
-    private Diagram.Box box(Episode episode) {
+    private SpaceTimeDiagram.Box box(Episode episode) {
         double fromX = marks.get(episode.first().number()).x() - PADDING;
         double toX = fromX + titleWidth(episode);
         int lastLane = 0;
         for (TimelineEntry entry : episode.entries()) {
-            Diagram.Mark mark = marks.get(entry.number());
+            SpaceTimeDiagram.Mark mark = marks.get(entry.number());
             toX = Math.max(toX, mark.x() + PADDING);
             lastLane = Math.max(lastLane, mark.lane());
         }
-        List<Diagram.Column> columns = new ArrayList<>();
+        List<SpaceTimeDiagram.Column> columns = new ArrayList<>();
         double endX = toX;
         for (int i = episode.phases().size() - 1; i >= 0; i--) {
             Episode.Phase phase = episode.phases().get(i);
@@ -296,9 +296,9 @@ final class DiagramLayout {
                 toX = Math.max(toX, startX + phaseWidth(phase.name()));
                 endX = toX;
             }
-            columns.add(0, new Diagram.Column(phase.name(), startX, endX));
+            columns.add(0, new SpaceTimeDiagram.Column(phase.name(), startX, endX));
             endX = startX;
         }
-        return new Diagram.Box(episode, fromX, toX, lastLane, columns);
+        return new SpaceTimeDiagram.Box(episode, fromX, toX, lastLane, columns);
     }
 }

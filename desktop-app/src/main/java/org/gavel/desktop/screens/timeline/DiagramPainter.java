@@ -34,13 +34,13 @@ final class DiagramPainter {
     private final GraphicsContext g;
     private final Palette palette;
     private final Pen pen;
-    private final Diagram diagram;
-    private final Plot plot;
+    private final SpaceTimeDiagram diagram;
+    private final CanvasScale plot;
     private final Set<Long> lit;
     private final List<Rectangle2D> occupied = new ArrayList<>();
 
     /** Creates a painter that dims the events outside {@code lit}, unless that set is empty. */
-    DiagramPainter(GraphicsContext graphics, Palette palette, Diagram diagram, Plot plot, Set<Long> lit) {
+    DiagramPainter(GraphicsContext graphics, Palette palette, SpaceTimeDiagram diagram, CanvasScale plot, Set<Long> lit) {
         g = graphics;
         this.palette = palette;
         this.diagram = diagram;
@@ -55,15 +55,15 @@ final class DiagramPainter {
      * @param selected the selected mark, or null
      * @param covered the places of the buttons that lie on the canvas
      */
-    void paint(Diagram.Mark selected, List<Rectangle2D> covered) {
+    void paint(SpaceTimeDiagram.Mark selected, List<Rectangle2D> covered) {
         occupied.addAll(covered);
-        List<Diagram.Box> boxes = diagram.boxes().stream()
+        List<SpaceTimeDiagram.Box> boxes = diagram.boxes().stream()
                 .filter(box -> plot.shows(box.fromX(), box.toX()))
                 .toList();
-        List<Diagram.Mark> marks = diagram.marks().stream()
+        List<SpaceTimeDiagram.Mark> marks = diagram.marks().stream()
                 .filter(mark -> plot.shows(mark.x() - OVERHANG, mark.x() + OVERHANG) && plot.showsLane(mark.lane()))
                 .toList();
-        List<Diagram.Arrow> arrows = diagram.arrows().stream()
+        List<SpaceTimeDiagram.Arrow> arrows = diagram.arrows().stream()
                 .filter(arrow -> plot.shows(arrow.from().x(), endX(arrow)))
                 .toList();
         boxes.forEach(this::frame);
@@ -76,7 +76,7 @@ final class DiagramPainter {
         axis();
         g.save();
         g.beginPath();
-        g.rect(0, Plot.LANES_TOP - 3, plot.width(), plot.height());
+        g.rect(0, CanvasScale.LANES_TOP - 3, plot.width(), plot.height());
         g.clip();
         arrows.forEach(this::arrow);
         marks.stream().filter(mark -> !mark.symbol().isLarge()).forEach(this::symbol);
@@ -97,13 +97,13 @@ final class DiagramPainter {
         g.restore();
     }
 
-    private void frame(Diagram.Box box) {
+    private void frame(SpaceTimeDiagram.Box box) {
         Palette.Ink ink = box.episode().election() == null ? Palette.Ink.BID : Palette.Ink.ELECTION;
         double x = Math.round(plot.x(box.fromX())) + 0.5;
         double width = Math.round(plot.x(box.toX())) + 0.5 - x;
-        double top = Plot.BOX_TOP + 0.5;
+        double top = CanvasScale.BOX_TOP + 0.5;
         double below = Math.max(NOTE_ROOM, Math.round(plot.rows().height(box.lastLane()) / 2));
-        double bottom = Math.max(Plot.LANES_TOP, plot.y(box.lastLane()) + below) + 0.5;
+        double bottom = Math.max(CanvasScale.LANES_TOP, plot.y(box.lastLane()) + below) + 0.5;
         g.setGlobalAlpha(WASH);
         g.setFill(palette.colour(ink));
         g.fillRoundRect(x, top, width, bottom - top, 14, 14);
@@ -113,22 +113,22 @@ final class DiagramPainter {
         g.strokeRoundRect(x, top, width, bottom - top, 14, 14);
         g.setGlobalAlpha(FAINT);
         if (!box.columns().isEmpty()) {
-            pen.line(x, top + Plot.TITLE_HEIGHT, x + width, top + Plot.TITLE_HEIGHT, ink, 1);
+            pen.line(x, top + CanvasScale.TITLE_HEIGHT, x + width, top + CanvasScale.TITLE_HEIGHT, ink, 1);
         }
-        for (Diagram.Column column : box.columns()) {
+        for (SpaceTimeDiagram.Column column : box.columns()) {
             double columnX = Math.round(plot.x(column.fromX())) + 0.5;
             if (columnX > x) {
-                pen.line(columnX, top + Plot.TITLE_HEIGHT, columnX, bottom, ink, 1);
+                pen.line(columnX, top + CanvasScale.TITLE_HEIGHT, columnX, bottom, ink, 1);
             }
         }
         g.setGlobalAlpha(1);
     }
 
     /** A heading stays in view while its box is scrolled past. */
-    private void headings(Diagram.Box box) {
+    private void headings(SpaceTimeDiagram.Box box) {
         double x = Math.max(0, plot.x(box.fromX())) + 12;
         double endX = Math.min(plot.width(), plot.x(box.toX())) - 4;
-        double y = Plot.BOX_TOP + Plot.TITLE_HEIGHT / 2;
+        double y = CanvasScale.BOX_TOP + CanvasScale.TITLE_HEIGHT / 2;
         String title = box.episode().title();
         double detailX = x + palette.width(title, true) + 8;
         if (detailX - 8 <= endX && label(title, x, y, Palette.Ink.TEXT, true)) {
@@ -141,40 +141,40 @@ final class DiagramPainter {
                 detail = detail.substring(0, detail.lastIndexOf(" · "));
             }
         }
-        for (Diagram.Column column : box.columns()) {
+        for (SpaceTimeDiagram.Column column : box.columns()) {
             double fromX = Math.max(0, plot.x(column.fromX()));
             double room = Math.min(plot.width(), plot.x(column.toX())) - fromX - palette.width(column.name(), true);
             if (room >= 2) {
-                double phaseY = Plot.BOX_TOP + Plot.TITLE_HEIGHT + Plot.PHASE_HEIGHT / 2 + 1;
+                double phaseY = CanvasScale.BOX_TOP + CanvasScale.TITLE_HEIGHT + CanvasScale.PHASE_HEIGHT / 2 + 1;
                 label(column.name(), fromX + room / 2, phaseY, Palette.Ink.ELECTION_TEXT, true);
             }
         }
     }
 
     private void lifelines() {
-        Map<Integer, List<Diagram.Span>> spans = diagram.spans().stream()
+        Map<Integer, List<SpaceTimeDiagram.Span>> spans = diagram.spans().stream()
                 .filter(span -> plot.shows(span.fromX(), span.toX()))
-                .sorted(Comparator.comparingDouble(Diagram.Span::fromX))
-                .collect(Collectors.groupingBy(Diagram.Span::lane));
+                .sorted(Comparator.comparingDouble(SpaceTimeDiagram.Span::fromX))
+                .collect(Collectors.groupingBy(SpaceTimeDiagram.Span::lane));
         for (int lane = 0; lane < diagram.lanes().size(); lane++) {
             if (!plot.showsLane(lane)) {
                 continue;
             }
             double y = plot.y(lane);
             Palette.Ink ink = diagram.lanes().get(lane).isMinor() ? Palette.Ink.LINE : Palette.Ink.LIFELINE;
-            List<Diagram.Span> own = spans.getOrDefault(lane, List.of());
+            List<SpaceTimeDiagram.Span> own = spans.getOrDefault(lane, List.of());
             double x = 0;
-            for (Diagram.Span span : own) {
-                if (span.state() == Diagram.State.DOWN) {
+            for (SpaceTimeDiagram.Span span : own) {
+                if (span.state() == SpaceTimeDiagram.State.DOWN) {
                     stretch(x, plot.x(span.fromX()), y - 0.5, 1, ink);
                     x = plot.x(span.toX());
                 }
             }
             stretch(x, plot.width(), y - 0.5, 1, ink);
-            for (Diagram.Span span : own) {
-                if (span.state() == Diagram.State.AUCTIONEER) {
+            for (SpaceTimeDiagram.Span span : own) {
+                if (span.state() == SpaceTimeDiagram.State.AUCTIONEER) {
                     stretch(plot.x(span.fromX()), plot.x(span.toX()), y - 2, 4, Palette.Ink.AUCTIONEER);
-                } else if (span.state() == Diagram.State.MANAGER) {
+                } else if (span.state() == SpaceTimeDiagram.State.MANAGER) {
                     stretch(plot.x(span.fromX()), plot.x(span.toX()), y - 2.5, 1.5, Palette.Ink.MANAGER);
                     stretch(plot.x(span.fromX()), plot.x(span.toX()), y + 1, 1.5, Palette.Ink.MANAGER);
                 }
@@ -199,13 +199,13 @@ final class DiagramPainter {
             double x = Math.round(plot.x(skip.x())) + 0.5;
             double width = Math.round(TimeAxis.SKIP_WIDTH * plot.viewport().zoom());
             g.setFill(palette.colour(Palette.Ink.CARD));
-            g.fillRect(x, Plot.AXIS_HEIGHT, width, plot.height());
-            pen.line(x, Plot.AXIS_HEIGHT, x, plot.height(), Palette.Ink.LINE, 1, Pen.REPLY);
-            pen.line(x + width, Plot.AXIS_HEIGHT, x + width, plot.height(), Palette.Ink.LINE, 1, Pen.REPLY);
+            g.fillRect(x, CanvasScale.AXIS_HEIGHT, width, plot.height());
+            pen.line(x, CanvasScale.AXIS_HEIGHT, x, plot.height(), Palette.Ink.LINE, 1, Pen.REPLY);
+            pen.line(x + width, CanvasScale.AXIS_HEIGHT, x + width, plot.height(), Palette.Ink.LINE, 1, Pen.REPLY);
             if (width >= Pen.TEXT_HEIGHT - 2) {
                 String text = TimeAxis.label(skip);
                 double length = palette.width(text, false);
-                double bottom = (Plot.AXIS_HEIGHT + plot.height() + length) / 2;
+                double bottom = (CanvasScale.AXIS_HEIGHT + plot.height() + length) / 2;
                 occupied.add(new Rectangle2D(x, bottom - length, width, length));
                 g.save();
                 g.translate(x + width / 2, bottom);
@@ -220,12 +220,12 @@ final class DiagramPainter {
      * A bar marks each millisecond with events. The first label in view is a time of day, so that the others have one.
      */
     private void axis() {
-        stretch(0, plot.width(), Plot.AXIS_HEIGHT - 1, 1, Palette.Ink.LINE);
+        stretch(0, plot.width(), CanvasScale.AXIS_HEIGHT - 1, 1, Palette.Ink.LINE);
         List<TimeAxis.Instant> instants = diagram.axis().instants().stream()
                 .filter(instant -> plot.shows(instant.fromX(), instant.toX()))
                 .toList();
         for (TimeAxis.Instant instant : instants) {
-            stretch(plot.x(instant.fromX()), plot.x(instant.toX()), Plot.AXIS_HEIGHT - 3, 2, Palette.Ink.LIFELINE);
+            stretch(plot.x(instant.fromX()), plot.x(instant.toX()), CanvasScale.AXIS_HEIGHT - 3, 2, Palette.Ink.LIFELINE);
         }
         double freeX = 0;
         TimeAxis.Instant origin = null;
@@ -236,8 +236,8 @@ final class DiagramPainter {
             double tickX = Math.round(plot.x(instant.fromX()));
             double x = Math.max(6, tickX - 12);
             if (x >= freeX && x + width <= plot.width()) {
-                pen.text(text, x, Plot.AXIS_HEIGHT / 2 - 2, isOrigin ? Palette.Ink.TEXT : Palette.Ink.MUTED, isOrigin);
-                pen.line(tickX + 0.5, Plot.AXIS_HEIGHT - 8, tickX + 0.5, Plot.AXIS_HEIGHT - 1, Palette.Ink.MUTED, 1);
+                pen.text(text, x, CanvasScale.AXIS_HEIGHT / 2 - 2, isOrigin ? Palette.Ink.TEXT : Palette.Ink.MUTED, isOrigin);
+                pen.line(tickX + 0.5, CanvasScale.AXIS_HEIGHT - 8, tickX + 0.5, CanvasScale.AXIS_HEIGHT - 1, Palette.Ink.MUTED, 1);
                 freeX = x + width + 14;
                 origin = isOrigin ? instant : origin;
             }
@@ -245,11 +245,11 @@ final class DiagramPainter {
     }
 
     /** A message without a receipt is drawn as a short arrow that points towards the receiver. */
-    private static double endX(Diagram.Arrow arrow) {
+    private static double endX(SpaceTimeDiagram.Arrow arrow) {
         return arrow.to() == null ? arrow.from().x() + 12 : arrow.to().x();
     }
 
-    private void arrow(Diagram.Arrow arrow) {
+    private void arrow(SpaceTimeDiagram.Arrow arrow) {
         TraceEvent sent = arrow.from().entry().event();
         double[] dashes =
                 Way.of(sent) == Way.ANNOUNCEMENT ? Pen.ANNOUNCEMENT : Way.isReply(sent) ? Pen.REPLY : Pen.SOLID;
@@ -272,7 +272,7 @@ final class DiagramPainter {
         }
     }
 
-    private void token(Diagram.Arrow arrow) {
+    private void token(SpaceTimeDiagram.Arrow arrow) {
         if (arrow.to() == null) {
             return;
         }
@@ -289,7 +289,7 @@ final class DiagramPainter {
         }
     }
 
-    private void symbol(Diagram.Mark mark) {
+    private void symbol(SpaceTimeDiagram.Mark mark) {
         dim(mark);
         double x = plot.x(mark.x());
         double y = plot.y(mark.lane());
@@ -306,10 +306,10 @@ final class DiagramPainter {
     }
 
     /** The notes of the large symbols are placed first. A note that repeats the one before it is left out. */
-    private void notes(List<Diagram.Mark> marks, List<Diagram.Arrow> arrows) {
-        List<Diagram.Mark> noted = new ArrayList<>();
-        for (Diagram.Mark mark : marks) {
-            Diagram.Mark before = noted.isEmpty() ? null : noted.get(noted.size() - 1);
+    private void notes(List<SpaceTimeDiagram.Mark> marks, List<SpaceTimeDiagram.Arrow> arrows) {
+        List<SpaceTimeDiagram.Mark> noted = new ArrayList<>();
+        for (SpaceTimeDiagram.Mark mark : marks) {
+            SpaceTimeDiagram.Mark before = noted.isEmpty() ? null : noted.get(noted.size() - 1);
             boolean repeats = before != null && before.note().equals(mark.note()) && mark.x() - before.x() < OVERHANG;
             if (!mark.note().isEmpty() && !repeats) {
                 noted.add(mark);
@@ -319,7 +319,7 @@ final class DiagramPainter {
         noted.stream().limit(OCCUPIED_MAX).forEach(mark -> note(mark, arrows));
     }
 
-    private void note(Diagram.Mark mark, List<Diagram.Arrow> arrows) {
+    private void note(SpaceTimeDiagram.Mark mark, List<SpaceTimeDiagram.Arrow> arrows) {
         dim(mark);
         double x = plot.x(mark.x());
         double y = plot.y(mark.lane());
@@ -338,18 +338,18 @@ final class DiagramPainter {
         double distance = Pen.radius(symbol) + Pen.TEXT_HEIGHT / 2 + 3;
         double side = freerSide(mark, width, arrows);
         for (double noteY : new double[] {y + side * distance, y - side * distance}) {
-            if (noteY >= Plot.LANES_TOP + 3 && label(mark.note(), left, noteY, ink, isBold)) {
+            if (noteY >= CanvasScale.LANES_TOP + 3 && label(mark.note(), left, noteY, ink, isBold)) {
                 return;
             }
         }
     }
 
     /** Returns -1 if fewer arrows meet the lane from above than from below near a mark, and 1 otherwise. */
-    private static int freerSide(Diagram.Mark mark, double width, List<Diagram.Arrow> arrows) {
-        Predicate<Diagram.Mark> isNear = end ->
+    private static int freerSide(SpaceTimeDiagram.Mark mark, double width, List<SpaceTimeDiagram.Arrow> arrows) {
+        Predicate<SpaceTimeDiagram.Mark> isNear = end ->
                 end != null && end.lane() == mark.lane() && end.x() > mark.x() - 20 && end.x() < mark.x() + width;
         int below = 0;
-        for (Diagram.Arrow arrow : arrows) {
+        for (SpaceTimeDiagram.Arrow arrow : arrows) {
             if (isNear.test(arrow.from())) {
                 below += Integer.signum(arrow.toLane() - mark.lane());
             } else if (isNear.test(arrow.to())) {
@@ -359,7 +359,7 @@ final class DiagramPainter {
         return below > 0 || below == 0 && mark.symbol() == Symbol.SUSPICION ? -1 : 1;
     }
 
-    private void noReceipt(Diagram.Arrow arrow) {
+    private void noReceipt(SpaceTimeDiagram.Arrow arrow) {
         dim(arrow.from());
         double y = plot.y(arrow.from().lane());
         double side = Math.signum(plot.y(arrow.toLane()) - y);
@@ -389,7 +389,7 @@ final class DiagramPainter {
 
     /** In low lanes, a note lies on the neighbouring lifeline. A crash's note lies exactly where its own one was. */
     private boolean crossesLifeline(double y) {
-        return y > Plot.LANES_TOP
+        return y > CanvasScale.LANES_TOP
                 && IntStream.range(0, diagram.lanes().size())
                         .mapToDouble(lane -> Math.abs(plot.y(lane) - y))
                         .anyMatch(distance -> distance > 0 && distance < Pen.TEXT_HEIGHT / 2 + 2);
@@ -401,7 +401,7 @@ final class DiagramPainter {
                 && occupied.add(bounds);
     }
 
-    private void dim(Diagram.Mark mark) {
+    private void dim(SpaceTimeDiagram.Mark mark) {
         // A crash sends no message, so it is in no event's past; but it explains what follows.
         boolean isLit = lit.isEmpty()
                 || mark.symbol() == Symbol.CRASH

@@ -54,13 +54,13 @@ final class LaneHeaders extends Pane {
      *
      * @param user the name under which the user bids
      */
-    boolean show(List<Diagram.Lane> lanes, ClusterView view, String user) {
+    boolean show(List<SpaceTimeDiagram.Lane> lanes, ClusterView view, String user) {
         String time = TimeOfDay.of(view.nowMs());
         corner.setText(view.nodes().isEmpty() ? "" : "Role at " + time.substring(0, time.indexOf('.')));
         Map<Object, NodeView> nodes = new HashMap<>();
         view.nodes().forEach(node -> nodes.put(node.uid(), node));
         List<Content> next = new ArrayList<>();
-        for (Diagram.Lane lane : lanes) {
+        for (SpaceTimeDiagram.Lane lane : lanes) {
             if (lane.key() instanceof Uid uid) {
                 NodeView node = nodes.get(uid);
                 RoleMark.Kind kind = node == null ? RoleMark.Kind.UNKNOWN : RoleMark.Kind.of(node, view);
@@ -78,7 +78,7 @@ final class LaneHeaders extends Pane {
     }
 
     /** Places the headers beside their lanes. */
-    void arrange(Plot plot, double unit) {
+    void arrange(CanvasScale plot, double unit) {
         List<Boolean> wanted = IntStream.range(0, contents.size())
                 .mapToObj(lane -> plot.rows().height(lane) >= TWO_LINES_HEIGHT)
                 .toList();
@@ -98,8 +98,8 @@ final class LaneHeaders extends Pane {
             list.getChildren().setAll(headers);
             list.applyCss();
         }
-        corner.resizeRelocate(0, 0, getWidth(), Math.round(Plot.AXIS_HEIGHT * unit));
-        clip.setY(Plot.LANES_TOP * unit);
+        corner.resizeRelocate(0, 0, getWidth(), Math.round(CanvasScale.AXIS_HEIGHT * unit));
+        clip.setY(CanvasScale.LANES_TOP * unit);
         clip.setWidth(getWidth());
         clip.setHeight(Math.max(0, getHeight() - clip.getY()));
         for (int lane = 0; lane < contents.size(); lane++) {

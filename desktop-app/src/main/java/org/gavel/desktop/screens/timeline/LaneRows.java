@@ -18,8 +18,8 @@ final class LaneRows {
     private final double[] tops;
     private final double[] heights;
 
-    LaneRows(List<Diagram.Lane> lanes, double plotHeight) {
-        long minor = lanes.stream().filter(Diagram.Lane::isMinor).count();
+    LaneRows(List<SpaceTimeDiagram.Lane> lanes, double plotHeight) {
+        long minor = lanes.stream().filter(SpaceTimeDiagram.Lane::isMinor).count();
         double availableHeight = plotHeight - (minor > 0 ? GAP : 0);
         long major = lanes.size() - minor;
         double minorRow = clamp(availableHeight / Math.max(1, major + minor * MINOR_SHARE)) * MINOR_SHARE;

@@ -17,7 +17,7 @@ final class Lifelines {
 
     private final Map<Object, Integer> lanes;
     private final Function<TimelineEntry, Double> position;
-    private final List<Diagram.Span> spans = new ArrayList<>();
+    private final List<SpaceTimeDiagram.Span> spans = new ArrayList<>();
     private final Map<Uid, Double> downFromX = new HashMap<>();
     private final Map<Long, Term> terms = new HashMap<>();
     private final Set<Uid> seen = new HashSet<>();
@@ -33,7 +33,7 @@ final class Lifelines {
      * @param entries all entries, including those that are not drawn
      * @param position gives the horizontal position of any entry
      */
-    static List<Diagram.Span> spans(
+    static List<SpaceTimeDiagram.Span> spans(
             List<TimelineEntry> entries, Map<Object, Integer> lanes, Function<TimelineEntry, Double> position) {
         Lifelines lifelines = new Lifelines(lanes, position);
         entries.stream()
@@ -52,7 +52,7 @@ final class Lifelines {
         } else if (Outages.isStart(entry)) {
             Double fromX = isFirst ? Double.valueOf(Double.NEGATIVE_INFINITY) : downFromX.remove(node);
             if (fromX != null) {
-                add(node, fromX, position.apply(entry), Diagram.State.DOWN);
+                add(node, fromX, position.apply(entry), SpaceTimeDiagram.State.DOWN);
             }
             List.copyOf(terms.keySet()).forEach(group -> resign(group, entry));
         } else if (entry.kind().equals("serving") || entry.kind().equals("submit-received")) {
@@ -82,19 +82,19 @@ final class Lifelines {
                     term.leader(),
                     term.fromX(),
                     x,
-                    group == Links.RING_GROUP ? Diagram.State.MANAGER : Diagram.State.AUCTIONEER);
+                    group == Links.RING_GROUP ? SpaceTimeDiagram.State.MANAGER : SpaceTimeDiagram.State.AUCTIONEER);
         }
     }
 
-    private void add(Uid node, double fromX, double toX, Diagram.State state) {
+    private void add(Uid node, double fromX, double toX, SpaceTimeDiagram.State state) {
         if (lanes.containsKey(node)) {
-            spans.add(new Diagram.Span(lanes.get(node), fromX, toX, state));
+            spans.add(new SpaceTimeDiagram.Span(lanes.get(node), fromX, toX, state));
         }
     }
 
-    private List<Diagram.Span> finish() {
+    private List<SpaceTimeDiagram.Span> finish() {
         List.copyOf(terms.keySet()).forEach(group -> end(group, Double.POSITIVE_INFINITY));
-        downFromX.forEach((node, fromX) -> add(node, fromX, Double.POSITIVE_INFINITY, Diagram.State.DOWN));
+        downFromX.forEach((node, fromX) -> add(node, fromX, Double.POSITIVE_INFINITY, SpaceTimeDiagram.State.DOWN));
         return spans;
     }
 }

@@ -40,10 +40,10 @@ public record PrintedDiagram(Region picture, int leftOut) {
         TimelineModel model = new TimelineModel();
         model.absorb(new Tick(view, events, List.of(), false));
         model.update();
-        Diagram diagram = election == null ? model.diagram() : model.diagramOf(election);
+        SpaceTimeDiagram diagram = election == null ? model.diagram() : model.diagramOf(election);
         int lanes = diagram.lanes().size();
         double height =
-                UNIT * (Plot.LANES_TOP + Plot.BOTTOM + lanes * (lanes <= FEW_LANES ? LANE_HEIGHT : DENSE_LANE_HEIGHT));
+                UNIT * (CanvasScale.LANES_TOP + CanvasScale.BOTTOM + lanes * (lanes <= FEW_LANES ? LANE_HEIGHT : DENSE_LANE_HEIGHT));
         double plotWidth = (width - 2) / UNIT - SpaceTimePane.HEADERS_WIDTH;
         int rowsMax = (int) Math.max(1, Math.min(ROWS_MAX, HEIGHT_MAX / height));
         int rows = (int) Math.max(1, Math.min(rowsMax, Math.ceil(diagram.width() * ZOOM_MIN / plotWidth)));

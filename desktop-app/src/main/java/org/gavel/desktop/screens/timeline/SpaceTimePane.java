@@ -49,8 +49,8 @@ final class SpaceTimePane extends Pane {
     private final double sharpness;
     private final Consumer<Election> onReplay;
     private Runnable onMoved = () -> {};
-    private Diagram diagram = Diagram.EMPTY;
-    private Plot plot;
+    private SpaceTimeDiagram diagram = SpaceTimeDiagram.EMPTY;
+    private CanvasScale plot;
     private TimelineEntry selected;
     private Set<Long> lit = Set.of();
     private boolean arranging;
@@ -81,7 +81,7 @@ final class SpaceTimePane extends Pane {
         getChildren().forEach(child -> child.setManaged(false));
     }
 
-    void show(Diagram next, ClusterView view, String user) {
+    void show(SpaceTimeDiagram next, ClusterView view, String user) {
         if (next != diagram) {
             diagram = next;
             viewport.show(next);
@@ -108,7 +108,7 @@ final class SpaceTimePane extends Pane {
         diagram.place(entry).ifPresent(mark -> {
             move(view -> view.reveal(mark.x()));
             if (plot != null && mark.lane() < plot.rows().count() && !plot.showsLane(mark.lane())) {
-                scrollLanes(plot.y(mark.lane()) - (Plot.LANES_TOP + plot.height()) / 2);
+                scrollLanes(plot.y(mark.lane()) - (CanvasScale.LANES_TOP + plot.height()) / 2);
             }
         });
     }
@@ -134,20 +134,20 @@ final class SpaceTimePane extends Pane {
         double left = Math.round(HEADERS_WIDTH * unit);
         double width = Math.max(1, getWidth() - left) / unit;
         double height = Math.max(1, getHeight()) / unit;
-        double lanesHeight = Math.max(1, height - Plot.LANES_TOP - Plot.BOTTOM);
+        double lanesHeight = Math.max(1, height - CanvasScale.LANES_TOP - CanvasScale.BOTTOM);
         LaneRows rows = new LaneRows(diagram.lanes(), lanesHeight);
         viewport.resize(width);
         arranging = true;
         adjust(across, viewport.lastFromX(), viewport.span(), viewport.fromX());
         adjust(down, Math.max(0, rows.totalHeight() - lanesHeight), lanesHeight, down.getValue());
         arranging = false;
-        plot = new Plot(viewport, rows, down.getValue(), width, height);
+        plot = new CanvasScale(viewport, rows, down.getValue(), width, height);
         across.resizeRelocate(left, getHeight() - BAR, getWidth() - left - BAR, BAR);
-        down.resizeRelocate(getWidth() - BAR, Plot.LANES_TOP * unit, BAR, Math.max(0, lanesHeight * unit));
+        down.resizeRelocate(getWidth() - BAR, CanvasScale.LANES_TOP * unit, BAR, Math.max(0, lanesHeight * unit));
         headers.resizeRelocate(0, 0, left, getHeight());
         headers.arrange(plot, unit);
         empty.setVisible(diagram.marks().isEmpty() && onReplay != null);
-        empty.resizeRelocate(left, Plot.BOX_TOP * unit, width * unit, (Plot.LANES_TOP - Plot.BOX_TOP) * unit);
+        empty.resizeRelocate(left, CanvasScale.BOX_TOP * unit, width * unit, (CanvasScale.LANES_TOP - CanvasScale.BOX_TOP) * unit);
         paint(left, unit, placeReplayButtons(left, unit));
     }
 
@@ -171,7 +171,7 @@ final class SpaceTimePane extends Pane {
         graphics.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
         graphics.save();
         graphics.scale(unit * scale, unit * scale);
-        Diagram.Mark mark = selected == null ? null : diagram.place(selected).orElse(null);
+        SpaceTimeDiagram.Mark mark = selected == null ? null : diagram.place(selected).orElse(null);
         new DiagramPainter(graphics, palette, diagram, plot, lit).paint(mark, covered);
         graphics.restore();
     }
@@ -179,7 +179,7 @@ final class SpaceTimePane extends Pane {
     /** Puts a button at the right end of each election's heading, and returns the places that the buttons cover. */
     private List<Rectangle2D> placeReplayButtons(double left, double unit) {
         List<Rectangle2D> covered = new ArrayList<>();
-        for (Diagram.Box box : diagram.boxes()) {
+        for (SpaceTimeDiagram.Box box : diagram.boxes()) {
             double endX = Math.min(plot.width(), plot.x(box.toX()));
             double room = endX - Math.max(0, plot.x(box.fromX()));
             if (onReplay == null || box.episode().election() == null || room < BUTTON_FROM) {
@@ -192,9 +192,9 @@ final class SpaceTimePane extends Pane {
             button.setOnAction(event -> onReplay.accept(box.episode().election()));
             button.autosize();
             double width = button.getWidth() / unit;
-            Rectangle2D place = new Rectangle2D(endX - width - 5, Plot.BOX_TOP, width, Plot.TITLE_HEIGHT);
+            Rectangle2D place = new Rectangle2D(endX - width - 5, CanvasScale.BOX_TOP, width, CanvasScale.TITLE_HEIGHT);
             if (covered.stream().noneMatch(place::intersects)) {
-                double top = (Plot.BOX_TOP + Plot.TITLE_HEIGHT / 2) * unit - button.getHeight() / 2;
+                double top = (CanvasScale.BOX_TOP + CanvasScale.TITLE_HEIGHT / 2) * unit - button.getHeight() / 2;
                 button.relocate(Math.round(left + place.getMinX() * unit), Math.round(top));
                 covered.add(place);
             }
@@ -219,11 +219,11 @@ final class SpaceTimePane extends Pane {
     }
 
     /** Returns the mark nearest to a point of this pane, if one is within reach. */
-    Optional<Diagram.Mark> markAt(double paneX, double paneY) {
+    Optional<SpaceTimeDiagram.Mark> markAt(double paneX, double paneY) {
         if (plot == null || plot.rows().count() != diagram.lanes().size() || plotX(paneX) < 0) {
             return Optional.empty();
         }
-        Function<Diagram.Mark, Double> distance =
+        Function<SpaceTimeDiagram.Mark, Double> distance =
                 mark -> Math.hypot(plot.x(mark.x()) - plotX(paneX), plot.y(mark.lane()) - paneY / unit());
         return diagram.marks().stream()
                 .filter(mark -> plot.showsLane(mark.lane()) && distance.apply(mark) <= Pen.SYMBOL_RADIUS + 4)
@@ -231,7 +231,7 @@ final class SpaceTimePane extends Pane {
     }
 
     /** Returns the box that covers a horizontal position of this pane. */
-    Optional<Diagram.Box> boxAt(double paneX) {
+    Optional<SpaceTimeDiagram.Box> boxAt(double paneX) {
         double x = viewport.fromX() + plotX(paneX) / viewport.zoom();
         return diagram.boxes().stream()
                 .filter(box -> box.fromX() <= x && x <= box.toX())
@@ -251,7 +251,7 @@ final class SpaceTimePane extends Pane {
         return viewport;
     }
 
-    Diagram diagram() {
+    SpaceTimeDiagram diagram() {
         return diagram;
     }
 

@@ -7,10 +7,10 @@ import javafx.scene.control.MenuItem;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NotesMenu;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.SaveDialog;
 
 /** The Timeline's exports, and the opening of a recording. */
 final class TimelineFiles {
@@ -19,14 +19,14 @@ final class TimelineFiles {
     static void fill(MenuButton export, Desk desk, TimelineModel model) {
         MenuItem trace = new MenuItem("Recording as JSON lines…");
         trace.setId(Ids.Timeline.EXPORT_TRACE);
-        trace.setOnAction(event -> FileSaver.ask(
+        trace.setOnAction(event -> SaveDialog.ask(
                 desk, "Export the recording", "gavel-trace.jsonl", "The recording was not exported", file -> {
                     desk.past().recorder().write(file, desk.feed().cluster());
                     return Notice.of("Exported", file.toString());
                 }));
         MenuItem shiViz = new MenuItem("ShiViz log…");
         shiViz.setId(Ids.Timeline.EXPORT_SHIVIZ);
-        shiViz.setOnAction(event -> FileSaver.ask(
+        shiViz.setOnAction(event -> SaveDialog.ask(
                 desk, "Export the ShiViz log", "gavel-shiviz.log", "The ShiViz log was not exported", file -> {
                     Files.writeString(file, ShiVizLog.of(model.traced(), model.wording()));
                     return Notice.of("Exported", file.toString());

@@ -40,7 +40,7 @@ final class TimelineModel {
     private boolean hasNews;
 
     private List<TimelineEntry> entries = List.of();
-    private Diagram diagram = Diagram.EMPTY;
+    private SpaceTimeDiagram diagram = SpaceTimeDiagram.EMPTY;
     private HappenedBefore relation;
 
     /** Takes in a tick. The log and the diagram stay as they are until {@link #update}. */
@@ -152,12 +152,12 @@ final class TimelineModel {
         }
     }
 
-    Diagram diagram() {
+    SpaceTimeDiagram diagram() {
         return diagram;
     }
 
     /** Returns a diagram of one election, with lanes only for the nodes that took part. */
-    Diagram diagramOf(Election election) {
+    SpaceTimeDiagram diagramOf(Election election) {
         List<TimelineEntry> own = ElectionEpisodes.find(entries, List.of(election), wording).stream()
                 .flatMap(episode -> episode.entries().stream())
                 .filter(entry -> Symbol.of(entry) != Symbol.ROUTINE)

@@ -10,7 +10,7 @@ final class Viewport {
     /** Following zooms out by itself only as far as labels remain. */
     private static final double FOLLOW_ZOOM_MIN = 0.55;
 
-    private Diagram diagram = Diagram.EMPTY;
+    private SpaceTimeDiagram diagram = SpaceTimeDiagram.EMPTY;
     private double width;
     private double zoom = 1;
     private double fromX;
@@ -18,7 +18,7 @@ final class Viewport {
     private boolean zoomChosen;
 
     /** Shows a new layout. Unless the view follows, the first mark in view keeps its place on the screen. */
-    void show(Diagram next) {
+    void show(SpaceTimeDiagram next) {
         diagram.marks().stream().filter(mark -> mark.x() >= fromX).findFirst().ifPresent(anchor -> next.place(
                         anchor.entry())
                 .ifPresent(moved -> fromX += moved.x() - anchor.x()));
@@ -60,7 +60,7 @@ final class Viewport {
     }
 
     /** Shows a group whole, zooming out if it is too wide. */
-    void fit(Diagram.Box box) {
+    void fit(SpaceTimeDiagram.Box box) {
         zoom = Math.max(ZOOM_MIN, Math.min(1, (width - MARGIN) / (box.toX() - box.fromX())));
         moveTo((box.fromX() + box.toX() - span()) / 2);
     }
@@ -68,7 +68,7 @@ final class Viewport {
     /** Until the user zooms, following keeps the whole of the newest group in view. */
     private void clamp() {
         if (following && !zoomChosen) {
-            List<Diagram.Box> boxes = diagram.boxes();
+            List<SpaceTimeDiagram.Box> boxes = diagram.boxes();
             double needed = boxes.isEmpty()
                     ? 0
                     : diagram.width() - boxes.get(boxes.size() - 1).fromX() + MARGIN / 2;

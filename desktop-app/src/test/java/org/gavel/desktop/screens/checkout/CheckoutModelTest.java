@@ -80,7 +80,7 @@ class CheckoutModelTest {
         assertThat(model.allows(CheckoutKey.CASH)).isFalse();
         model.collect();
         pay("1", PaymentMethod.CASH);
-        assertThat(model.outcome()).isEqualTo(Message.good("Recorded: Ben (1) paid €22.00 (cash)."));
+        assertThat(model.outcome()).isEqualTo(StyledText.good("Recorded: Ben (1) paid €22.00 (cash)."));
         assertThat(model.unpaid()).extracting(GuestRow::name).containsExactly("Mika", "Noa");
         assertThat(model.unpaidTotals()).contains("Due: €33 and ¥1,100", "Taken (card): €110");
         model.type("17");
@@ -93,13 +93,13 @@ class CheckoutModelTest {
         withName = questions::add;
         pay("17", PaymentMethod.CASH);
         assertThat(cluster.ledger().entries()).isEmpty();
-        assertThat(model.outcome()).isEqualTo(Message.NONE);
+        assertThat(model.outcome()).isEqualTo(StyledText.NONE);
         assertThat(model.allows(CheckoutKey.CASH))
                 .as("after a cancelled question")
                 .isTrue();
         questions.get(0).run();
         cluster.answer();
-        assertThat(model.outcome()).isEqualTo(Message.good("Recorded: Zoë Berger (17) paid €110.00 (cash)."));
+        assertThat(model.outcome()).isEqualTo(StyledText.good("Recorded: Zoë Berger (17) paid €110.00 (cash)."));
     }
 
     @Test
@@ -157,7 +157,7 @@ class CheckoutModelTest {
         model.reset();
         cluster.answer();
         assertThat(model.isEmpty()).isTrue();
-        assertThat(model.outcome()).isEqualTo(Message.NONE);
+        assertThat(model.outcome()).isEqualTo(StyledText.NONE);
     }
 
     @Test

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
-import org.gavel.desktop.ui.FileSaver;
 import org.gavel.desktop.ui.Notice;
-import org.gavel.protocol.client.SaleResults;
+import org.gavel.desktop.ui.SaveDialog;
+import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class ResultsPaneTest {
 
     @Test
     void shouldSayWhereAFileCannotBeWritten(@TempDir Path folder) {
-        Notice notice = FileSaver.write(
+        Notice notice = SaveDialog.write(
                 folder.resolve("gone").resolve("bills.html"),
                 "Not saved",
                 file -> Notice.of("Saved", Files.writeString(file, "bills").toString()));

@@ -21,7 +21,7 @@ class DiagramLabelsTest {
     @Test
     void shouldDrawAFirstBidAndItsJoinAsOneGroupWithTheAmount() {
         joinAndBid(SAM);
-        Diagram diagram = diagram();
+        SpaceTimeDiagram diagram = diagram();
         assertThat(diagram.boxes()).singleElement().satisfies(box -> {
             assertThat(box.episode().title()).isEqualTo("Bid 55.00");
             assertThat(box.episode().entries()).isEqualTo(entries);
@@ -29,7 +29,7 @@ class DiagramLabelsTest {
         assertThat(diagram.marks())
                 .as("the client's arrows are those of the join")
                 .filteredOn(mark -> mark.entry().isClient())
-                .extracting(Diagram.Mark::note)
+                .extracting(SpaceTimeDiagram.Mark::note)
                 .containsExactly("Request", "Answer");
     }
 
@@ -46,7 +46,7 @@ class DiagramLabelsTest {
         entries.add(TimelineEntry.concluded(AT_MS + 1, EMBER, Outages.POWER_OFF, "lost power"));
         TraceEvent late = new TraceEvent(AT_MS + 2, CEDAR, "election", "token-sent", 2, CEDAR, "sent", EMBER, 3);
         entries.add(new TimelineEntry(entries.size(), late, ""));
-        Diagram diagram = diagram();
+        SpaceTimeDiagram diagram = diagram();
         assertThat(diagram.arrows())
                 .extracting(diagram::missingReceipt)
                 .containsExactly("No receipt", "No receipt", "ember is down");
@@ -68,7 +68,7 @@ class DiagramLabelsTest {
         }
     }
 
-    private Diagram diagram() {
+    private SpaceTimeDiagram diagram() {
         Wording wording = new Wording();
         wording.name(EMBER, "ember");
         return DiagramLayout.of(entries, List.of(), List.of(EMBER, CEDAR), Topic.ALL, false, wording);

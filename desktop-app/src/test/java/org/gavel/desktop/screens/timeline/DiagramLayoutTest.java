@@ -91,15 +91,15 @@ class DiagramLayoutTest {
     @ValueSource(longs = {1, 2, 3})
     void shouldLabelBidsAndElectionsAndBreakTheLifelineOfTheKilledNode(long seed) {
         simulate(seed);
-        Diagram diagram = model.diagram();
+        SpaceTimeDiagram diagram = model.diagram();
         assertInOrder(model);
         assertThat(diagram.boxes())
                 .extracting(box ->
                         box.episode().title() + " " + box.episode().detail().split(" ")[0])
                 .containsSubsequence("Bid 55.00 accepted", "Bid 20.00 rejected");
-        Diagram.Box failover = diagram.boxes().get(diagram.boxes().size() - 1);
+        SpaceTimeDiagram.Box failover = diagram.boxes().get(diagram.boxes().size() - 1);
         assertThat(failover.columns())
-                .extracting(Diagram.Column::name)
+                .extracting(SpaceTimeDiagram.Column::name)
                 .containsExactly("Crash", "Suspected", "Tokens", "Nominated", "Promises", "New auctioneer");
         String winner = failover.episode().election().account().leader().shortForm();
         assertThat(diagram.arrows())
@@ -114,13 +114,13 @@ class DiagramLayoutTest {
         assertThat(diagram.marks())
                 .filteredOn(mark -> mark.symbol() == Symbol.CRASH)
                 .hasSize(1);
-        Diagram.Mark crash = last(diagram, Symbol.CRASH);
+        SpaceTimeDiagram.Mark crash = last(diagram, Symbol.CRASH);
         assertThat(diagram.lanes().get(crash.lane()).key()).isEqualTo(killed);
         assertThat(crash.entry().atMs()).isBetween(killedAtMs, killedAtMs + 20);
         assertThat(diagram.spans())
-                .contains(new Diagram.Span(
-                        crash.lane(), crash.x(), last(diagram, Symbol.START).x(), Diagram.State.DOWN))
-                .anyMatch(span -> span.state() == Diagram.State.AUCTIONEER && span.toX() == crash.x());
+                .contains(new SpaceTimeDiagram.Span(
+                        crash.lane(), crash.x(), last(diagram, Symbol.START).x(), SpaceTimeDiagram.State.DOWN))
+                .anyMatch(span -> span.state() == SpaceTimeDiagram.State.AUCTIONEER && span.toX() == crash.x());
     }
 
     @ParameterizedTest
@@ -158,7 +158,7 @@ class DiagramLayoutTest {
         assertThat(model.diagram().spans())
                 .filteredOn(span -> span.toX() == Double.POSITIVE_INFINITY)
                 .hasSize(NODES)
-                .allMatch(span -> span.state() == Diagram.State.DOWN);
+                .allMatch(span -> span.state() == SpaceTimeDiagram.State.DOWN);
     }
 
     @Test
@@ -181,7 +181,7 @@ class DiagramLayoutTest {
                 .count();
     }
 
-    private static Diagram.Mark last(Diagram diagram, Symbol symbol) {
+    private static SpaceTimeDiagram.Mark last(SpaceTimeDiagram diagram, Symbol symbol) {
         return diagram.marks().stream()
                 .filter(mark -> mark.symbol() == symbol)
                 .reduce((first, second) -> second)
@@ -196,8 +196,8 @@ class DiagramLayoutTest {
                 .allMatch(arrow -> arrow.to().x() - arrow.from().x() > 20);
         assertThat(model.diagram().marks()).isSortedAccordingTo(Comparator.comparingLong(mark -> mark.entry()
                 .atMs()));
-        List<Diagram.Mark> fromLeftToRight = new ArrayList<>(model.diagram().marks());
-        fromLeftToRight.sort(Comparator.comparingDouble(Diagram.Mark::x));
+        List<SpaceTimeDiagram.Mark> fromLeftToRight = new ArrayList<>(model.diagram().marks());
+        fromLeftToRight.sort(Comparator.comparingDouble(SpaceTimeDiagram.Mark::x));
         assertThat(fromLeftToRight).extracting(mark -> mark.entry().atMs()).isSorted();
     }
 }

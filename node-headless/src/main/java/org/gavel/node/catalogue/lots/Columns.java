@@ -61,7 +61,7 @@ final class Columns {
 
     private final Table table;
     private final ListKind kind;
-    private final Header header;
+    private final TableHeader header;
     private final List<Row> rows;
     private final List<Column> all;
     private final Map<Meaning, Column> assigned = new EnumMap<>(Meaning.class);
@@ -69,13 +69,13 @@ final class Columns {
     private final Map<Meaning, Column> runnersUp = new EnumMap<>(Meaning.class);
 
     private final Set<Column> chosenByUser = new HashSet<>();
-    private final List<Question> questions = new ArrayList<>();
+    private final List<ListQuestion> questions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     Columns(Table table, ListKind kind, Map<String, Meaning> choices) {
         this.table = table;
         this.kind = kind;
-        header = Header.find(table.rows(), kind.vocabulary(), choices.keySet());
+        header = TableHeader.find(table.rows(), kind.vocabulary(), choices.keySet());
         rows = table.rows().stream()
                 .filter(row -> row.number() > header.lastRow())
                 .toList();
@@ -107,7 +107,7 @@ final class Columns {
 
     private void choose(String key, Meaning meaning) {
         List<Column> named = all.stream()
-                .filter(column -> Header.isSame(column.header(), key))
+                .filter(column -> TableHeader.isSame(column.header(), key))
                 .toList();
         List<Column> lettered = all.stream()
                 .filter(column ->
@@ -256,7 +256,7 @@ final class Columns {
                                 row.filled() > 1 && row.cell(column.index()).isEmpty())
                         .allMatch(row ->
                                 Layout.isTotalLabel(in(row, Meaning.TITLE).text()));
-                boolean meant = column == all.get(0) && column.match().whole() || Header.isSame(column.header(), "id");
+                boolean meant = column == all.get(0) && column.match().whole() || TableHeader.isSame(column.header(), "id");
                 if (meant && complete && column.content().isIdentifiers()) {
                     assigned.put(Meaning.LOT, column);
                     return;
@@ -375,12 +375,12 @@ final class Columns {
 
     private void ask(String doubt, String advice, List<Column> about) {
         questions.add(
-                new Question(doubt, advice, about.stream().map(Column::letter).toList()));
+                new ListQuestion(doubt, advice, about.stream().map(Column::letter).toList()));
     }
 
     private String option(Column column, Meaning meaning) {
         boolean unique = all.stream()
-                        .filter(other -> Header.isSame(other.header(), column.header()))
+                        .filter(other -> TableHeader.isSame(other.header(), column.header()))
                         .count()
                 == 1;
         return "--column \"" + (unique ? column.header() : column.letter()) + "=" + meaning.words() + "\"";
@@ -414,11 +414,11 @@ final class Columns {
     }
 
     /** Returns whether another header gives each used column the same meaning. */
-    boolean agreesWith(Header other) {
+    boolean agreesWith(TableHeader other) {
         return assigned.entrySet().stream().allMatch(entry -> {
             String name = other.name(entry.getValue().index());
             return name.isEmpty()
-                    || Header.isSame(name, entry.getValue().header())
+                    || TableHeader.isSame(name, entry.getValue().header())
                     || kind.vocabulary().match(name).score(entry.getKey()) >= SCORE_MIN;
         });
     }
@@ -431,7 +431,7 @@ final class Columns {
         return kind;
     }
 
-    Header header() {
+    TableHeader header() {
         return header;
     }
 
@@ -441,7 +441,7 @@ final class Columns {
     }
 
     /** Returns what the user must settle. */
-    List<Question> questions() {
+    List<ListQuestion> questions() {
         return questions;
     }
 

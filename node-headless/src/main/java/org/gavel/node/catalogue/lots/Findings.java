@@ -29,7 +29,7 @@ final class Findings {
 
     Findings(Columns columns) {
         this.columns = columns;
-        Header header = columns.header();
+        TableHeader header = columns.header();
         columns.table().rows().stream()
                 .filter(row -> row.number() < header.firstRow() && row.filled() > 1)
                 .forEach(this::skip);
@@ -37,7 +37,7 @@ final class Findings {
         int width = header.firstRow() == 0 ? usualWidth : header.names().size();
         SurplusCells surplus = new SurplusCells(columns, width, usualWidth);
         for (Row row : columns.rows()) {
-            Optional<Header> repeated = Header.within(row, columns.kind().vocabulary());
+            Optional<TableHeader> repeated = TableHeader.within(row, columns.kind().vocabulary());
             if (columns.table().isText() && hasUnclosedQuote(row, width)) {
                 broken(row, "has a quote (\") that is never closed; close it or remove it");
             } else if (repeated.isPresent() && !columns.agreesWith(repeated.get())) {
@@ -58,7 +58,7 @@ final class Findings {
 
     private boolean repeatsHeader(Row row) {
         return row.cells().stream()
-                .map(cell -> Header.oneLine(cell.text()))
+                .map(cell -> TableHeader.oneLine(cell.text()))
                 .toList()
                 .equals(columns.header().names());
     }
@@ -122,7 +122,7 @@ final class Findings {
     }
 
     String line(Row row, Meaning meaning) {
-        return Header.oneLine(text(row, meaning));
+        return TableHeader.oneLine(text(row, meaning));
     }
 
     void mistake(Row row, Meaning meaning, String what) {
@@ -135,7 +135,7 @@ final class Findings {
     void skip(Row row) {
         String text = row.cells().stream()
                 .filter(cell -> !cell.isEmpty())
-                .map(cell -> Header.oneLine(cell.text()))
+                .map(cell -> TableHeader.oneLine(cell.text()))
                 .collect(Collectors.joining(" "));
         boolean cut = text.codePointCount(0, text.length()) > QUOTED_CHARS_MAX;
         skipped.put(row.number(), cut ? text.substring(0, text.offsetByCodePoints(0, QUOTED_CHARS_MAX)) + "..." : text);

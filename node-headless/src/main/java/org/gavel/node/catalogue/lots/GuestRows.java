@@ -87,6 +87,6 @@ final class GuestRows {
         boolean bothParts = columns.has(Meaning.FIRST_NAME) && columns.has(Meaning.LAST_NAME);
         boolean complete = !name.isEmpty()
                 && (bothParts || (" " + name + " ").contains(" " + first + last + " ") && !name.equals(first + last));
-        return complete ? name : Header.oneLine(first + " " + name + " " + last);
+        return complete ? name : TableHeader.oneLine(first + " " + name + " " + last);
     }
 }

@@ -102,7 +102,7 @@ final class LotRows {
         }
         Long increment = cents(row, Meaning.STEP);
         String number = number(row);
-        String quantity = Header.oneLine(columns.in(row, Meaning.QUANTITY).text());
+        String quantity = TableHeader.oneLine(columns.in(row, Meaning.QUANTITY).text());
         if (!quantity.matches("(?:1(?:[.,]0+)?(?: ?\\p{L}+\\.?)?|-)?")) {
             quantities.add(number + " (" + quantity + ")");
         }

@@ -144,7 +144,7 @@ public final class LotsFile {
                 .map(sheet -> sheet.table().sheet())
                 .toList();
         if (close.size() > 1) {
-            Question question = new Question(
+            ListQuestion question = new ListQuestion(
                     "has several sheets that could be the list: "
                             + close.stream().map(sheet -> "'" + sheet + "'").collect(Collectors.joining(", ")),
                     "choose one, for example with --sheet \"" + reading.sheet() + "\"",

@@ -41,7 +41,7 @@ public final class LotsFileException extends Exception {
         question = "";
     }
 
-    LotsFileException(String name, List<Question> questions, Reading reading) {
+    LotsFileException(String name, List<ListQuestion> questions, Reading reading) {
         super(questions.stream()
                 .map(each -> name + " " + each.doubt() + "; " + each.advice())
                 .collect(Collectors.joining("\n")));

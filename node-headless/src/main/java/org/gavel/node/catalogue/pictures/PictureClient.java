@@ -23,10 +23,10 @@ public final class PictureClient {
     private static final int READ_TIMEOUT_MS = 8_000;
 
     /** Returns the picture from the first server that has it, and skips servers that fail. */
-    public Optional<Picture> download(List<String> servers, String id) {
+    public Optional<StoredPicture> download(List<String> servers, String id) {
         for (String server : servers) {
             try {
-                Optional<Picture> picture = download(server, id);
+                Optional<StoredPicture> picture = download(server, id);
                 if (picture.isPresent()) {
                     return picture;
                 }
@@ -42,14 +42,14 @@ public final class PictureClient {
      *
      * @throws IOException also if the content does not match the ID
      */
-    public Optional<Picture> download(String server, String id) throws IOException {
+    public Optional<StoredPicture> download(String server, String id) throws IOException {
         Optional<byte[]> small = get(server, id, PictureSize.SMALL);
         Optional<byte[]> large = small.isEmpty() ? Optional.empty() : get(server, id, PictureSize.LARGE);
         if (large.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
-                Picture.verify(id, Picture.of(small.get(), large.get()).bytes())
+                StoredPicture.verify(id, StoredPicture.of(small.get(), large.get()).bytes())
                         .orElseThrow(() -> new IOException("the picture does not match its ID")));
     }
 
@@ -59,7 +59,7 @@ public final class PictureClient {
     }
 
     /** Uploads a picture that the ring names. */
-    void upload(String server, Picture picture) throws IOException {
+    void upload(String server, StoredPicture picture) throws IOException {
         HttpURLConnection connection = open("PUT", server, picture.id(), "");
         connection.setRequestProperty("Content-Type", "application/octet-stream");
         connection.setDoOutput(true);
@@ -77,7 +77,7 @@ public final class PictureClient {
             return Optional.empty();
         }
         try (InputStream in = connection.getInputStream()) {
-            return Optional.of(in.readNBytes(Picture.BYTES_MAX));
+            return Optional.of(in.readNBytes(StoredPicture.BYTES_MAX));
         }
     }
 
@@ -97,7 +97,7 @@ public final class PictureClient {
     }
 
     private static HttpURLConnection open(String method, String server, String id, String suffix) throws IOException {
-        if (!Picture.isId(id) || !server.startsWith("http://")) {
+        if (!StoredPicture.isId(id) || !server.startsWith("http://")) {
             throw new IOException("'" + server + "' and '" + id + "' do not name a picture on a web node");
         }
         HttpURLConnection connection;

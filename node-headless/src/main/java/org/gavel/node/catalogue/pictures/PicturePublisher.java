@@ -32,7 +32,7 @@ public final class PicturePublisher {
     }
 
     /** The result of scaling a file, which has either a picture or a problem. */
-    private record Scaled(Path file, Picture picture, String problem) {
+    private record Scaled(Path file, StoredPicture picture, String problem) {
         static Scaled of(Path file) {
             try {
                 return new Scaled(file, PictureScaler.scale(file), null);
@@ -110,7 +110,7 @@ public final class PicturePublisher {
         try {
             progress.onProgress(0, files.size());
             for (int from = 0; from < files.size(); from += BATCH_FILES) {
-                List<Picture> pictures = new ArrayList<>();
+                List<StoredPicture> pictures = new ArrayList<>();
                 Map<String, String> ids = new LinkedHashMap<>();
                 int done = from;
                 for (CompletableFuture<Scaled> next : scaleBatch(files, from, threads)) {

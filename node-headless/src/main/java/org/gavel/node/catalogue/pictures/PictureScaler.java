@@ -26,7 +26,7 @@ public final class PictureScaler {
     private PictureScaler() {}
 
     /** Scales a file down. A small picture keeps its size. */
-    public static Picture scale(Path file) throws PictureException {
+    public static StoredPicture scale(Path file) throws PictureException {
         try {
             return scale(PictureDecoder.decode(file));
         } catch (OutOfMemoryError e) {
@@ -35,14 +35,14 @@ public final class PictureScaler {
         }
     }
 
-    private static Picture scale(PictureDecoder.Decoded decoded) {
+    private static StoredPicture scale(PictureDecoder.Decoded decoded) {
         try {
             BufferedImage large = ExifFilterUtils.getFilterForOrientation(decoded.orientation())
                     .apply(fit(decoded.image(), PictureSize.LARGE));
             BufferedImage small = fit(large, PictureSize.SMALL);
             for (float quality : QUALITIES) {
-                Picture picture = Picture.of(encode(small, quality), encode(large, quality));
-                if (picture.bytes().length <= Picture.BYTES_MAX) {
+                StoredPicture picture = StoredPicture.of(encode(small, quality), encode(large, quality));
+                if (picture.bytes().length <= StoredPicture.BYTES_MAX) {
                     return picture;
                 }
             }

@@ -25,7 +25,7 @@ final class PictureUploads {
      *
      * @throws NoAnswerException if no node is left
      */
-    void send(Picture picture) {
+    void send(StoredPicture picture) {
         for (String server : List.copyOf(servers)) {
             try {
                 sendWithRetries(server, picture);
@@ -40,7 +40,7 @@ final class PictureUploads {
         }
     }
 
-    private void sendWithRetries(String server, Picture picture) throws IOException {
+    private void sendWithRetries(String server, StoredPicture picture) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
                 if (!client.has(server, picture.id())) {

@@ -29,8 +29,8 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     /** Is the shape of the items if all calls share one transaction, and null otherwise. */
     private final ItemTable knownShape;
 
-    public PostgresStore(Database database) {
-        transactions = new Connections(database);
+    public PostgresStore(PostgresConnector database) {
+        transactions = new ConnectionPool(database);
         scanner = new RowScanner(transactions);
         knownShape = null;
     }

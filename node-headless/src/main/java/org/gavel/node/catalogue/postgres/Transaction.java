@@ -27,9 +27,9 @@ final class Transaction implements Transactions {
     }
 
     private final Connection connection;
-    private final Database database;
+    private final PostgresConnector database;
 
-    Transaction(Connection connection, Database database) {
+    Transaction(Connection connection, PostgresConnector database) {
         this.connection = connection;
         this.database = database;
     }
@@ -38,9 +38,9 @@ final class Transaction implements Transactions {
     void begin() throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED"
-                    + "; SET LOCAL statement_timeout = " + Database.STATEMENT_TIMEOUT_MS
+                    + "; SET LOCAL statement_timeout = " + PostgresConnector.STATEMENT_TIMEOUT_MS
                     // A frozen manager must not keep its locks.
-                    + "; SET LOCAL idle_in_transaction_session_timeout = " + Database.STATEMENT_TIMEOUT_MS
+                    + "; SET LOCAL idle_in_transaction_session_timeout = " + PostgresConnector.STATEMENT_TIMEOUT_MS
                     // A confirmed result leaves the ring's log, so it must survive a crash of the database.
                     + "; SELECT set_config('synchronous_commit', 'on', true)"
                     + " WHERE current_setting('synchronous_commit') = 'off'"

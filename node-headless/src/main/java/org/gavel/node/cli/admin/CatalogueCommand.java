@@ -16,8 +16,8 @@ import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.options.DatabaseOptions;
 import org.gavel.node.cli.output.CliException;
-import org.gavel.node.cli.output.Columns;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.cli.output.Timestamps;
 import org.gavel.node.text.BoundedCommand;
 import org.gavel.protocol.text.PlainText;
@@ -128,7 +128,7 @@ public final class CatalogueCommand extends BoundedCommand {
             rows.add(List.of(claim.itemId(), claim.auctionId(), claim.clusterId(), since));
         }
         if (!json) {
-            (rows.size() == 1 ? List.of("no item is claimed") : Columns.aligned(rows)).forEach(context.lines()::out);
+            (rows.size() == 1 ? List.of("no item is claimed") : TerminalColumns.aligned(rows)).forEach(context.lines()::out);
         }
     }
 

@@ -8,8 +8,8 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.output.CliException;
-import org.gavel.node.cli.output.Columns;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.client.ClusterSearch;
 import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.host.udp.BindAddress;
@@ -66,6 +66,6 @@ public final class ClustersCommand implements Callable<Integer> {
                 Integer.toString(cluster.machines()),
                 cluster.secured() ? "secured" : "open",
                 cluster.compatible() ? "" : "runs another version of Gavel")));
-        Columns.aligned(rows, 4).forEach(context.lines()::out);
+        TerminalColumns.aligned(rows, 4).forEach(context.lines()::out);
     }
 }

@@ -10,8 +10,8 @@ import org.gavel.node.catalogue.postgres.DatabaseUrl;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.options.Settings;
-import org.gavel.node.cli.output.Columns;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine;
@@ -69,7 +69,7 @@ public final class ConfigCommand implements Callable<Integer> {
             }
         });
         if (!json) {
-            Columns.aligned(rows).forEach(context.lines()::out);
+            TerminalColumns.aligned(rows).forEach(context.lines()::out);
         }
         settings.all().forEach((name, given) -> {
             if (!options.containsKey(name)) {

@@ -6,7 +6,7 @@ import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.DataLossWarning;
+import org.gavel.node.client.prompts.DataLossWarning;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.wire.Json;

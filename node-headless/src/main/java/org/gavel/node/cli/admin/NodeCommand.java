@@ -3,7 +3,7 @@ package org.gavel.node.cli.admin;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import org.gavel.node.catalogue.postgres.Database;
+import org.gavel.node.catalogue.postgres.PostgresConnector;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.ProgramVersion;
 import org.gavel.node.cli.command.Surroundings;
@@ -140,7 +140,7 @@ public final class NodeCommand extends BoundedCommand {
     public Integer call() throws InterruptedException {
         validate();
         // This comes before any child starts, so that a URL with a password is not repeated on its command line.
-        Database database = catalogue == null ? null : databaseOptions.database(catalogue, context.environment());
+        PostgresConnector database = catalogue == null ? null : databaseOptions.database(catalogue, context.environment());
         if (nodes > 1 && nodeNumber == null) {
             return superviseNodes();
         }
@@ -204,7 +204,7 @@ public final class NodeCommand extends BoundedCommand {
         return founders != null ? founders : MachinePlan.founders(machines == null ? usualMachines : machines, nodes);
     }
 
-    private NodeConfig config(Database database) {
+    private NodeConfig config(PostgresConnector database) {
         BindAddress bind = Surroundings.bind(cluster);
         if (!bind.choice().isEmpty()) {
             context.lines().err(bind.choice());

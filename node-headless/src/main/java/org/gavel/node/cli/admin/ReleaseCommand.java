@@ -5,7 +5,7 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.DataLossWarning;
+import org.gavel.node.client.prompts.DataLossWarning;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

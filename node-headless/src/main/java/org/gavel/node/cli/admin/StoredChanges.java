@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.replication.SnapshotImage;
-import org.gavel.protocol.host.disk.Change;
 import org.gavel.protocol.host.disk.FileStore;
+import org.gavel.protocol.host.disk.JournalChange;
 import org.gavel.protocol.host.disk.JournalReader;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Json;
@@ -46,8 +46,8 @@ record StoredChanges(Path file, Consumer<JsonObject> out) {
         Path facts = file.resolveSibling(FileStore.FACTS_FILE);
         if (Files.exists(facts)) {
             try (JournalReader reader = JournalReader.open(facts)) {
-                for (Change change = reader.next(); change != null; change = reader.next()) {
-                    if (change.kind() == Change.Kind.FACT && change.parts().size() > 1) {
+                for (JournalChange change = reader.next(); change != null; change = reader.next()) {
+                    if (change.kind() == JournalChange.Kind.FACT && change.parts().size() > 1) {
                         PersistentState.auctionIn(change.text(0), change.text(1))
                                 .ifPresent(auction -> auctions.put(auction.getKey(), auction.getValue()));
                     }
@@ -60,14 +60,14 @@ record StoredChanges(Path file, Consumer<JsonObject> out) {
     /** Reads the whole file and returns the state of its end. */
     JournalReader.End read() throws IOException {
         try (JournalReader reader = JournalReader.open(file)) {
-            for (Change change = reader.next(); change != null; change = reader.next()) {
+            for (JournalChange change = reader.next(); change != null; change = reader.next()) {
                 emit(change);
             }
             return reader.end();
         }
     }
 
-    private void emit(Change change) {
+    private void emit(JournalChange change) {
         switch (change.kind()) {
             case PROMISE -> emit(change, "epoch", change.first(), "logId", Long.toHexString(change.second()));
             case COMMITTED -> emit(change, "index", change.first());
@@ -98,7 +98,7 @@ record StoredChanges(Path file, Consumer<JsonObject> out) {
         }
     }
 
-    private void emit(Change change, Object... fields) {
+    private void emit(JournalChange change, Object... fields) {
         emit(change.kind().name().toLowerCase(Locale.ROOT), fields);
     }
 

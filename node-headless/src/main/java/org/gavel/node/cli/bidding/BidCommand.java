@@ -12,7 +12,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.InterruptNotice;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.BidConfirmation;
+import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.results.ResultWords;
-import org.gavel.node.cli.output.Columns;
+import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
@@ -30,7 +30,7 @@ final class LedgerTables {
         rows.add(shown.stream().map(Column::header).toList());
         items.forEach(item ->
                 rows.add(shown.stream().map(column -> column.cell().apply(item)).toList()));
-        return Columns.aligned(rows);
+        return TerminalColumns.aligned(rows);
     }
 
     static List<String> results(Ledger ledger, List<ResultRow> rows) {

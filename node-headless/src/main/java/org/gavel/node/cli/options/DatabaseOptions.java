@@ -3,8 +3,8 @@ package org.gavel.node.cli.options;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.gavel.node.catalogue.postgres.Database;
 import org.gavel.node.catalogue.postgres.DatabaseUrl;
+import org.gavel.node.catalogue.postgres.PostgresConnector;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.FileTrouble;
@@ -21,7 +21,7 @@ public final class DatabaseOptions {
     Path passwordFile;
 
     /** Checks the URL and reads the password, without connecting. */
-    public Database database(String url, Map<String, String> environment) {
+    public PostgresConnector database(String url, Map<String, String> environment) {
         DatabaseUrl checked;
         try {
             checked = new DatabaseUrl(url);
@@ -29,7 +29,7 @@ public final class DatabaseOptions {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }
         String variable = environment.getOrDefault("PGPASSWORD", "");
-        return new Database(checked, passwordFile != null ? readPassword() : variable.isEmpty() ? null : variable);
+        return new PostgresConnector(checked, passwordFile != null ? readPassword() : variable.isEmpty() ? null : variable);
     }
 
     private String readPassword() {

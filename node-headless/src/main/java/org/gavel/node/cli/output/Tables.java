@@ -60,7 +60,7 @@ public final class Tables {
             rows.add(List.of(String.valueOf(rows.size()), node.name(), shortUid(node.uid()), node.address(), node.role(),
                     orNone(node.auctionId()), heard(node)));
         }
-        lines.addAll(Columns.aligned(rows));
+        lines.addAll(TerminalColumns.aligned(rows));
         lines.add("");
         lines.addAll(auctions(status.auctions(), names, Map.of()));
         lines.addAll(words(status.words()));
@@ -77,7 +77,7 @@ public final class Tables {
         ZoneId here = ZoneId.systemDefault();
         words.stream().skip(Math.max(0, words.size() - WORDS_SHOWN)).forEach(w -> rows.add(List.of(w.operator(), w.said(), Timestamps.text(w.atMs(), here, LocalDate.now(here)))));
         List<String> lines = new ArrayList<>(List.of(""));
-        lines.addAll(Columns.aligned(rows));
+        lines.addAll(TerminalColumns.aligned(rows));
         return lines;
     }
 
@@ -123,9 +123,9 @@ public final class Tables {
             rows.add(List.of(auction.auctionId(), auction.itemId(), auction.standsStill() ? "no quorum" : auction.state(), name(names, orNone(auction.active())), followers,
                     auction.isReported() ? Money.format(auction.priceCents()) : UNHEARD, orNone(auction.leader()),
                     auction.isReported() ? String.valueOf(auction.bids()) : UNHEARD, auction.isSale() ? "" : auction.isReported() ? Durations.clock(auction.endsInMs()) : UNHEARD, // each lot has its own end
-                    Columns.amount(auction.buyNowCents()), Columns.amount(maxima.get(auction.auctionId()))));
+                    TerminalColumns.amount(auction.buyNowCents()), TerminalColumns.amount(maxima.get(auction.auctionId()))));
         }
-        List<String> lines = new ArrayList<>(Columns.aligned(rows, 9));
+        List<String> lines = new ArrayList<>(TerminalColumns.aligned(rows, 9));
         auctions.stream().filter(a -> a.notice() != null).forEach(a -> lines.addAll(noticed(a)));
         return lines;
     }
@@ -147,16 +147,16 @@ public final class Tables {
             rows.add(List.of(auction.auctionId(), auction.title(), sold ? auction.leader() : auction.isSale() ? orNone(auction.notice()) : "not sold" + why,
                     summed ? Money.format(auction.priceCents()) : "", summed ? String.valueOf(auction.bids()) : ""));
         }
-        return Columns.aligned(rows);
+        return TerminalColumns.aligned(rows);
     }
 
     public static List<String> items(List<ItemInfo> items) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("ITEM", "TITLE", "FROM", "STEP", "BUY NOW"));
         for (ItemInfo item : items) {
-            rows.add(List.of(item.id(), item.title(), Money.format(item.startPriceCents()), Money.format(item.incrementCents()), Columns.amount(item.buyNowCents())));
+            rows.add(List.of(item.id(), item.title(), Money.format(item.startPriceCents()), Money.format(item.incrementCents()), TerminalColumns.amount(item.buyNowCents())));
         }
-        return Columns.aligned(rows, 4);
+        return TerminalColumns.aligned(rows, 4);
     }
 
     private static String name(Map<String, String> names, String uid) {

@@ -2,8 +2,8 @@ package org.gavel.node.cli.sale;
 
 import java.util.List;
 import java.util.Locale;
+import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.protocol.auction.Money;
-import org.gavel.protocol.client.CorrectionDoubts;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 

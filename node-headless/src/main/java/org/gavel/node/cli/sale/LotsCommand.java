@@ -9,8 +9,8 @@ import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
-import org.gavel.node.cli.output.Columns;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.protocol.auction.Money;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,12 +63,12 @@ public final class LotsCommand implements Callable<Integer> {
                 .forEach(lot -> rows.add(List.of(
                         lot.lot(),
                         lot.title(),
-                        Columns.amount(lot.startPriceCents()),
-                        Columns.amount(lot.incrementCents()),
-                        Columns.amount(lot.reserveCents()),
+                        TerminalColumns.amount(lot.startPriceCents()),
+                        TerminalColumns.amount(lot.incrementCents()),
+                        TerminalColumns.amount(lot.reserveCents()),
                         lot.seller() == null ? "" : lot.seller(),
-                        Columns.amount(lot.buyNowCents()))));
-        Columns.aligned(rows, 6).forEach(context.lines()::out);
+                        TerminalColumns.amount(lot.buyNowCents()))));
+        TerminalColumns.aligned(rows, 6).forEach(context.lines()::out);
         long sum = list.lots().stream()
                 .filter(lot -> lot.startPriceCents() != null)
                 .mapToLong(Lot::startPriceCents)

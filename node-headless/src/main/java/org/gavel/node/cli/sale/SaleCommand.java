@@ -5,9 +5,9 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.cli.command.PersonalCommand;
-import org.gavel.node.cli.output.Columns;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
+import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.Money;
@@ -44,7 +44,7 @@ public final class SaleCommand extends PersonalCommand {
         List<List<String>> rows = new ArrayList<>(List.of(List.of(
                 "LOT", "TITLE", "STATE", "PRICE", "LEADER", "BIDS", "NEXT BID", "ENDS IN", "BUY NOW", "YOUR MAX")));
         info.lots().forEach(lot -> rows.add(row(info, lot)));
-        Columns.aligned(rows, 8).forEach(this::out);
+        TerminalColumns.aligned(rows, 8).forEach(this::out);
         return ExitCode.DONE;
     }
 
@@ -75,7 +75,7 @@ public final class SaleCommand extends PersonalCommand {
                 Long.toString(lot.bids()),
                 lot.isOpen() ? Money.format(lot.minimumCents()) : "",
                 lot.endsAtMs() == 0 ? "" : Durations.clock(sale.leftMs(lot)),
-                Columns.amount(lot.buyNowCents()),
-                Columns.amount(lot.maximumCents()));
+                TerminalColumns.amount(lot.buyNowCents()),
+                TerminalColumns.amount(lot.maximumCents()));
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.LedgerEntries;
 import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.client.LedgerPage;
+import org.gavel.protocol.client.requests.LedgerPage;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.wire.Message;
 

@@ -3,7 +3,7 @@ package org.gavel.node.server.api;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import org.gavel.protocol.client.LedgerPage;
+import org.gavel.protocol.client.requests.LedgerPage;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;

@@ -6,7 +6,7 @@ import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.StartArguments;
-import org.gavel.protocol.client.ReplicaState;
+import org.gavel.protocol.client.requests.ReplicaState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;

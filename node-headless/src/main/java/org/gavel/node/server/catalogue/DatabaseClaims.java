@@ -34,11 +34,11 @@ public final class DatabaseClaims {
     }
 
     private final RingGroup ring;
-    private final Database database;
+    private final DatabaseAccess database;
     /** By auction ID, until the auction runs or is over. */
     private final Map<String, Attempt> attempts = new HashMap<>();
 
-    DatabaseClaims(RingGroup ring, Database database) {
+    DatabaseClaims(RingGroup ring, DatabaseAccess database) {
         this.ring = ring;
         this.database = database;
     }
@@ -54,7 +54,7 @@ public final class DatabaseClaims {
                     return new Found(refusal == null ? row.orElseThrow().item() : null, refusal);
                 },
                 callback,
-                reason -> callback.accept(new Found(null, Database.unavailable(shortened(reason)))));
+                reason -> callback.accept(new Found(null, DatabaseAccess.unavailable(shortened(reason)))));
     }
 
     /** Returns the releases of this item that the database may not have seen yet. */

@@ -41,7 +41,7 @@ public final class ExternalCatalogue implements Catalogue {
 
     private final NodeContext context;
     private final RingGroup ring;
-    private final Database database;
+    private final DatabaseAccess database;
     private final ObligationWriter writer;
     private final DatabaseClaims claims;
     private final Timers<Timer> timers;
@@ -51,7 +51,7 @@ public final class ExternalCatalogue implements Catalogue {
     public ExternalCatalogue(NodeContext context, RingGroup ring) {
         this.context = context;
         this.ring = ring;
-        database = new Database(context);
+        database = new DatabaseAccess(context);
         writer = new ObligationWriter(ring, database);
         claims = new DatabaseClaims(ring, database);
         timers = new Timers<>(context.host(), timer -> check());
@@ -169,7 +169,7 @@ public final class ExternalCatalogue implements Catalogue {
         database.call(
                 call,
                 future::complete,
-                reason -> future.completeExceptionally(CatalogueException.unavailable(Database.unavailable(reason))));
+                reason -> future.completeExceptionally(CatalogueException.unavailable(DatabaseAccess.unavailable(reason))));
         return future;
     }
 

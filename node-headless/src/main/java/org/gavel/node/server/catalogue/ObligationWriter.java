@@ -20,14 +20,14 @@ final class ObligationWriter {
     private static final int IN_FLIGHT_MAX = 4;
 
     private final RingGroup ring;
-    private final Database database;
+    private final DatabaseAccess database;
     private final Set<String> inFlight = new HashSet<>();
     /** The auctions that were tried since the last retry, so that one that always fails does not block the others. */
     private final Set<String> tried = new HashSet<>();
     /** Why the latest attempt failed, by auction. */
     private final Map<String, String> failures = new LinkedHashMap<>();
 
-    ObligationWriter(RingGroup ring, Database database) {
+    ObligationWriter(RingGroup ring, DatabaseAccess database) {
         this.ring = ring;
         this.database = database;
     }

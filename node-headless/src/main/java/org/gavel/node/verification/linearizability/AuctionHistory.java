@@ -17,7 +17,7 @@ record AuctionHistory(String auction, Terms terms, List<Operation> operations, L
 
     /** One that no file holds. */
     AuctionHistory(String auction, Terms terms, List<Operation> operations) {
-        this(auction, terms, operations, new LineDetails(new Parties()));
+        this(auction, terms, operations, new LineDetails(new ClientIds()));
     }
 
     /** The sale whose lot has this id; the id itself where it is no lot's. */

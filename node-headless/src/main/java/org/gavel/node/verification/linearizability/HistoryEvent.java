@@ -62,7 +62,7 @@ record HistoryEvent(Long timeMicros, String process, Type type, Op op, String au
      * Reads one line. What can be known without being said may be missing: process or client where both are the same, the auction where there is one only, and in
      * an answer all that its call has said. What belongs into {@code value} may stand beside it.
      */
-    static HistoryEvent parse(String line, Parties parties, HistoryClock clock) throws MalformedException {
+    static HistoryEvent parse(String line, ClientIds parties, HistoryClock clock) throws MalformedException {
         JsonFields in = JsonFields.ofFile(json(line), "the line");
         Type type = type(in);
         Long micros = clock.micros(in.raw("time"));
@@ -104,7 +104,7 @@ record HistoryEvent(Long timeMicros, String process, Type type, Op op, String au
         return type;
     }
 
-    private static HistoryValue value(JsonFields in, Parties parties) throws MalformedException {
+    private static HistoryValue value(JsonFields in, ClientIds parties) throws MalformedException {
         if (in.has("value") && !in.raw("value").isJsonObject()) {
             throw new MalformedException("its value is " + in.raw("value") + "; use named fields, such as \"amount\":12.50 in a call and \"result\":\"accepted\" in an answer");
         }

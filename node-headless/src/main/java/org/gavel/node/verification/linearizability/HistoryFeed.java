@@ -7,7 +7,7 @@ import org.gavel.protocol.wire.MalformedException;
 /** Reads the events of one file in order, with one event of lookahead. */
 final class HistoryFeed {
     private final HistorySource source;
-    private final Parties parties;
+    private final ClientIds parties;
     private final HistoryClock clock = new HistoryClock();
     private int linesRead;
     private String ahead;
@@ -17,7 +17,7 @@ final class HistoryFeed {
     private long latestMicros = Long.MIN_VALUE;
     private boolean unfinished;
 
-    HistoryFeed(HistorySource source, Parties parties) throws IOException, HistoryFormatException {
+    HistoryFeed(HistorySource source, ClientIds parties) throws IOException, HistoryFormatException {
         this.source = source;
         this.parties = parties;
         readAhead();

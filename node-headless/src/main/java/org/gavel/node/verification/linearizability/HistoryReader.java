@@ -38,7 +38,7 @@ final class HistoryReader {
     /** By {@link #key}. */
     private final Map<String, Open> open = new LinkedHashMap<>();
     private final Map<String, Draft> drafts = new LinkedHashMap<>();
-    private final Parties parties = new Parties();
+    private final ClientIds parties = new ClientIds();
     private final LineDetails notes = new LineDetails(parties);
     /** The first file with a time; the others have to be like it. */
     private HistoryFeed timed;

@@ -20,7 +20,7 @@ import org.gavel.protocol.wire.MalformedException;
  * amounts in cents ({@code priceCents}) or as decimals ({@code price}), clients by ID or by name, and
  * {@code "result":"accepted"} or {@code "accepted":true}.
  */
-record HistoryValue(JsonFields in, Parties parties) {
+record HistoryValue(JsonFields in, ClientIds parties) {
     static final int NAME_CHARS_MAX = 200;
     private static final int KEYWORD_CHARS_MAX = 20;
     /** How far floating-point error may move an amount away from a whole number of cents. */

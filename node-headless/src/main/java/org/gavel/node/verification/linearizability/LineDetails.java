@@ -12,7 +12,7 @@ import org.gavel.protocol.identity.Uid;
 final class LineDetails {
     private static final long NO_TIME = Long.MIN_VALUE;
 
-    private final Parties parties;
+    private final ClientIds parties;
     private final List<HistoryFeed> feeds = new ArrayList<>();
     private long[] micros = new long[64];
     /** Maps a merged line number to the line number in its file. It stays empty if there is only one file. */
@@ -20,7 +20,7 @@ final class LineDetails {
 
     private short[] file = new short[0];
 
-    LineDetails(Parties parties) {
+    LineDetails(ClientIds parties) {
         this.parties = parties;
     }
 

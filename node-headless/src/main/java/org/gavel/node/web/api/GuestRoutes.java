@@ -9,8 +9,8 @@ import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.http.Problem;
 import org.gavel.node.web.http.RateLimit;
 import org.gavel.node.web.http.Reply;
+import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestView;
-import org.gavel.node.web.view.Offer;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.Tokens;
@@ -19,8 +19,8 @@ import org.gavel.protocol.wire.Json;
 /** Answers what a guest does for themselves: checking in, bidding, and reading their account. */
 final class GuestRoutes {
     private static final List<String> CHECK_IN_FIELDS = List.of("name", "token", "joinCode", "onlyNewName");
-    private static final Map<String, Offer.Kind> OFFERS = Map.of(
-            "amountCents", Offer.Kind.AMOUNT, "maximumCents", Offer.Kind.MAXIMUM, "buyNowCents", Offer.Kind.BUY_NOW);
+    private static final Map<String, GuestOffer.Kind> OFFERS = Map.of(
+            "amountCents", GuestOffer.Kind.AMOUNT, "maximumCents", GuestOffer.Kind.MAXIMUM, "buyNowCents", GuestOffer.Kind.BUY_NOW);
     private static final List<String> OFFER_FIELDS =
             OFFERS.keySet().stream().sorted().toList();
     private static final int KEY_CHARS_MAX = 255;
@@ -87,19 +87,19 @@ final class GuestRoutes {
     }
 
     private CompletableFuture<Reply> bid(Call call, GuestView guest, byte[] body) {
-        Offer offer = offer(RequestFields.parse(body, OFFER_FIELDS));
+        GuestOffer offer = offer(RequestFields.parse(body, OFFER_FIELDS));
         String key = key(call.header("Idempotency-Key"));
         bids.take(guest.uid());
         return cluster.await(call, model.bid(guest, call.param("saleId"), call.param("lot"), offer, key))
                 .thenApply(answer -> Reply.json(200, Responses.answer(answer)));
     }
 
-    private static Offer offer(RequestFields fields) {
+    private static GuestOffer offer(RequestFields fields) {
         List<String> given = OFFER_FIELDS.stream().filter(fields::has).toList();
         if (given.size() != 1) {
             throw Problem.badRequest("A bid has exactly one of " + String.join(", ", OFFER_FIELDS) + ". Send one.");
         }
-        return new Offer(OFFERS.get(given.get(0)), fields.cents(given.get(0)));
+        return new GuestOffer(OFFERS.get(given.get(0)), fields.cents(given.get(0)));
     }
 
     private static String key(String header) {

@@ -11,8 +11,8 @@ import org.gavel.node.web.http.Event;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.LotVersions;
 import org.gavel.node.web.view.LotView;
-import org.gavel.node.web.view.LotViews;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.wire.Json;
@@ -126,7 +126,7 @@ final class Round {
 
     /** Returns the event that takes a reader from an earlier view to this one, or null if that is put off. */
     Event changes(SaleView sale, SaleView earlier, boolean descriptions) {
-        LotViews before = earlier.lots();
+        LotVersions before = earlier.lots();
         if (!sale.lots().hasSameLots(before)) {
             return whole(sale, descriptions);
         }
@@ -135,7 +135,7 @@ final class Round {
                 known -> encode(sale, known, sale.lots().changedSince(before), lot -> hasOtherText(lot, before)));
     }
 
-    private static boolean hasOtherText(LotView lot, LotViews before) {
+    private static boolean hasOtherText(LotView lot, LotVersions before) {
         return !before.find(lot.lot()).orElseThrow().text().equals(lot.text());
     }
 

@@ -7,9 +7,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.gavel.node.web.http.Body;
+import org.gavel.node.web.http.HttpRoute;
 import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.http.Reply;
-import org.gavel.node.web.http.Route;
 import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.wire.Json;
@@ -52,25 +52,25 @@ public final class WebApi {
         streams.start();
     }
 
-    public List<Route> routes() {
+    public List<HttpRoute> routes() {
         return List.of(
-                new Route("GET", "/", call -> completedFuture(page.index())),
-                new Route(
+                new HttpRoute("GET", "/", call -> completedFuture(page.index())),
+                new HttpRoute(
                         "GET",
                         "/assets/{version}/{file...}",
                         call -> completedFuture(page.asset(call.param("version"), call.param("file")))),
-                new Route("GET", API + "/openapi.json", call -> completedFuture(Reply.json(200, openApi))),
-                new Route("GET", API + "/event", call -> completedFuture(event())),
-                new Route("GET", API + "/events", events::ofAll),
-                new Route("GET", API + "/me", guests::me),
-                new Route("POST", API + "/bidders", guests::checkIn),
-                new Route("GET", API + "/sales", sales::list),
-                new Route("GET", API + "/sales/{saleId}", sales::sale),
-                new Route("GET", API + "/sales/{saleId}/events", events::ofSale),
-                new Route("POST", API + "/sales/{saleId}/bidders", guests::checkIn),
-                new Route("GET", API + "/sales/{saleId}/lots/{lot}", sales::lot),
-                new Route("GET", API + "/sales/{saleId}/lots/{lot}/bids", sales::bids),
-                new Route("POST", API + "/sales/{saleId}/lots/{lot}/bids", guests::bid));
+                new HttpRoute("GET", API + "/openapi.json", call -> completedFuture(Reply.json(200, openApi))),
+                new HttpRoute("GET", API + "/event", call -> completedFuture(event())),
+                new HttpRoute("GET", API + "/events", events::ofAll),
+                new HttpRoute("GET", API + "/me", guests::me),
+                new HttpRoute("POST", API + "/bidders", guests::checkIn),
+                new HttpRoute("GET", API + "/sales", sales::list),
+                new HttpRoute("GET", API + "/sales/{saleId}", sales::sale),
+                new HttpRoute("GET", API + "/sales/{saleId}/events", events::ofSale),
+                new HttpRoute("POST", API + "/sales/{saleId}/bidders", guests::checkIn),
+                new HttpRoute("GET", API + "/sales/{saleId}/lots/{lot}", sales::lot),
+                new HttpRoute("GET", API + "/sales/{saleId}/lots/{lot}/bids", sales::bids),
+                new HttpRoute("POST", API + "/sales/{saleId}/lots/{lot}/bids", guests::bid));
     }
 
     private Reply event() {

@@ -13,7 +13,7 @@ import org.eclipse.jetty.util.thread.Invocable;
 final class EventResponse implements EventSink {
     private final Response response;
     private final Callback completion;
-    private final Connections.Client client;
+    private final OpenConnections.Client client;
     private final SendBudget budget;
     /** Is null unless the stream is compressed. */
     private final CRC32 checksum;
@@ -27,7 +27,7 @@ final class EventResponse implements EventSink {
     /** Ends a stream whose client is gone or too slow, which is not worth a line in the log. */
     private static final class Abandoned extends EOFException implements QuietException {}
 
-    EventResponse(Response response, Callback completion, Connections.Client client, SendBudget budget, boolean gzip) {
+    EventResponse(Response response, Callback completion, OpenConnections.Client client, SendBudget budget, boolean gzip) {
         this.response = response;
         this.completion = completion;
         this.client = client;

@@ -35,7 +35,7 @@ public final class HttpPort implements AutoCloseable {
 
     private final Limits limits;
     private final Server server;
-    private final Connections connections;
+    private final OpenConnections connections;
     private final ReplyWriter writer = new ReplyWriter();
     private final ServerConnector connector;
     private volatile long pausedUntilNs = System.nanoTime();
@@ -55,7 +55,7 @@ public final class HttpPort implements AutoCloseable {
             writer.writeProblem(Problem.ofStatus(response.getStatus()).header("Connection", "close"), response, done);
             return true;
         });
-        connections = new Connections(limits);
+        connections = new OpenConnections(limits);
         connector = bind(at);
         server.addConnector(connector);
     }
@@ -92,7 +92,7 @@ public final class HttpPort implements AutoCloseable {
         return bound;
     }
 
-    public void start(List<Route> routes) throws IOException {
+    public void start(List<HttpRoute> routes) throws IOException {
         server.setHandler(new Dispatcher(new Router(routes, limits)));
         try {
             server.start();
@@ -142,7 +142,7 @@ public final class HttpPort implements AutoCloseable {
 
         @Override
         public boolean handle(Request request, Response response, Callback callback) {
-            Connections.Client client =
+            OpenConnections.Client client =
                     connections.client(request.getConnectionMetaData().getConnection());
             if (client == null) {
                 callback.succeeded();
@@ -163,7 +163,7 @@ public final class HttpPort implements AutoCloseable {
             return true;
         }
 
-        private void answer(Request request, Response response, Callback done, Connections.Client client) {
+        private void answer(Request request, Response response, Callback done, OpenConnections.Client client) {
             try {
                 router.answer(request, client)
                         .thenAccept(reply -> {
@@ -176,7 +176,7 @@ public final class HttpPort implements AutoCloseable {
             }
         }
 
-        private Void refuse(Throwable failure, Response response, Callback done, Connections.Client client) {
+        private Void refuse(Throwable failure, Response response, Callback done, OpenConnections.Client client) {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (!(cause instanceof Problem)) {
                 LOG.warn("a web request failed", cause);

@@ -33,7 +33,7 @@ final class ReplyWriter {
     private final SendBudget budget = new SendBudget(Limits.BUFFERED_BYTES);
 
     /** Throws a {@link Problem}, before anything is sent, if the reply cannot be sent. */
-    void write(Reply reply, Request request, Response response, Callback done, Connections.Client client) {
+    void write(Reply reply, Request request, Response response, Callback done, OpenConnections.Client client) {
         HttpFields.Mutable headers = writeHead(reply, response);
         boolean headOnly = request.getMethod().equals("HEAD");
         if (reply.content() instanceof Reply.Text text) {
@@ -85,7 +85,7 @@ final class ReplyWriter {
         return gzip;
     }
 
-    private void writeBytes(byte[] bytes, Response response, Callback done, Connections.Client client) {
+    private void writeBytes(byte[] bytes, Response response, Callback done, OpenConnections.Client client) {
         budget.hold(bytes, client);
         response.write(true, ByteBuffer.wrap(bytes), Callback.from(() -> budget.release(bytes, client), done));
     }

@@ -13,17 +13,17 @@ import org.eclipse.jetty.server.Request;
 
 /** Finds the route for a request. It answers CORS preflights itself. */
 final class Router {
-    private final List<Route> routes;
+    private final List<HttpRoute> routes;
     private final BodyReader bodies;
     private final RateLimit requests;
 
-    Router(List<Route> routes, Limits limits) {
+    Router(List<HttpRoute> routes, Limits limits) {
         this.routes = List.copyOf(routes);
         bodies = new BodyReader(limits);
         requests = new RateLimit(limits.requests(), "too-many-requests", "Your address has sent too many requests.");
     }
 
-    CompletionStage<Reply> answer(Request request, Connections.Client client) {
+    CompletionStage<Reply> answer(Request request, OpenConnections.Client client) {
         if (client.isSurplus()) {
             throw Problem.tooMany("too-many-connections", "This node has too many open connections.", 2)
                     .header("Connection", "close");
@@ -35,7 +35,7 @@ final class Router {
         }
         List<String> segments = segments(request.getHttpURI().getPath());
         Set<String> allowed = new TreeSet<>();
-        for (Route route : routes) {
+        for (HttpRoute route : routes) {
             Map<String, String> parameters = route.match(segments);
             if (parameters != null && route.method().equals(method)) {
                 return route.endpoint().answer(new Call(request, parameters, client.address(), bodies));

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gavel.node.catalogue.pictures.Picture;
 import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.text.AtomicFile;
 
 /**
@@ -64,14 +64,14 @@ final class PictureStore {
         Set<String> ids = new HashSet<>();
         for (Path file : list(folder, "*.jpg")) {
             Matcher name = STORED.matcher(file.getFileName().toString());
-            if (name.matches() && Picture.isId(name.group(1))) {
+            if (name.matches() && StoredPicture.isId(name.group(1))) {
                 ids.add(name.group(1));
             }
         }
         return ids;
     }
 
-    synchronized void put(Picture picture) throws IOException {
+    synchronized void put(StoredPicture picture) throws IOException {
         if (closed) {
             throw new IOException("the node is shutting down");
         }
@@ -116,7 +116,7 @@ final class PictureStore {
 
     private synchronized void removeIfDamaged(String id) throws IOException {
         if (!has(id)
-                || !Picture.of(read(id, PictureSize.SMALL), read(id, PictureSize.LARGE))
+                || !StoredPicture.of(read(id, PictureSize.SMALL), read(id, PictureSize.LARGE))
                         .id()
                         .equals(id)) {
             remove(id);
@@ -125,7 +125,7 @@ final class PictureStore {
 
     private byte[] read(String id, PictureSize size) throws IOException {
         try (var in = Files.newInputStream(file(id, size))) {
-            return in.readNBytes(Picture.BYTES_MAX);
+            return in.readNBytes(StoredPicture.BYTES_MAX);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.gavel.node.catalogue.pictures.Picture;
+import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.WebDirectory;
 import org.slf4j.Logger;
@@ -28,7 +28,7 @@ final class PictureSync {
 
     /** Downloads a picture from one other web node. */
     interface Source {
-        Optional<Picture> download(String server, String id) throws IOException;
+        Optional<StoredPicture> download(String server, String id) throws IOException;
     }
 
     private final PictureStore store;
@@ -101,7 +101,7 @@ final class PictureSync {
             if (store.has(id)) {
                 return;
             }
-            Optional<Picture> picture = isWorthAsking(server) ? download(server, id) : Optional.empty();
+            Optional<StoredPicture> picture = isWorthAsking(server) ? download(server, id) : Optional.empty();
             if (picture.isPresent()) {
                 store.put(picture.get());
             }
@@ -114,7 +114,7 @@ final class PictureSync {
                 && (failedMs == null || nowMs.getAsLong() - failedMs >= FAILED_SERVER_AVOIDED_MS);
     }
 
-    private Optional<Picture> download(String server, String id) {
+    private Optional<StoredPicture> download(String server, String id) {
         try {
             return source.download(server, id);
         } catch (IOException e) {

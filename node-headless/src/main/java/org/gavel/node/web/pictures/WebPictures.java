@@ -11,16 +11,16 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.gavel.node.catalogue.pictures.Picture;
 import org.gavel.node.catalogue.pictures.PictureClient;
 import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.web.http.Call;
+import org.gavel.node.web.http.HttpRoute;
 import org.gavel.node.web.http.Problem;
 import org.gavel.node.web.http.Reply;
-import org.gavel.node.web.http.Route;
 import org.gavel.protocol.web.WebDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,12 +82,12 @@ public final class WebPictures implements AutoCloseable {
         return pictures;
     }
 
-    public List<Route> routes() {
-        return List.of(route(PictureSize.SMALL), route(PictureSize.LARGE), new Route("PUT", PATH, this::put));
+    public List<HttpRoute> routes() {
+        return List.of(route(PictureSize.SMALL), route(PictureSize.LARGE), new HttpRoute("PUT", PATH, this::put));
     }
 
-    private Route route(PictureSize size) {
-        return new Route("GET", PATH + "/" + size.word(), call -> get(call, size));
+    private HttpRoute route(PictureSize size) {
+        return new HttpRoute("GET", PATH + "/" + size.word(), call -> get(call, size));
     }
 
     private CompletableFuture<Reply> get(Call call, PictureSize size) {
@@ -118,7 +118,7 @@ public final class WebPictures implements AutoCloseable {
     /** The body is read only for a picture that is wanted, so that strangers cannot occupy the upload buffers. */
     private CompletableFuture<Reply> put(Call call) {
         String length = call.header("Content-Length");
-        if (length != null && Long.parseLong(length) > Picture.BYTES_MAX) {
+        if (length != null && Long.parseLong(length) > StoredPicture.BYTES_MAX) {
             throw new Problem(413, "too-large", "The picture is too large. Give it with 'gavel-node pictures'.");
         }
         String id = id(call);
@@ -126,7 +126,7 @@ public final class WebPictures implements AutoCloseable {
             return CompletableFuture.completedFuture(Reply.empty(204));
         }
         return requireNamed(id)
-                .thenComposeAsync(nothing -> call.body(Picture.BYTES_MAX), call.threads())
+                .thenComposeAsync(nothing -> call.body(StoredPicture.BYTES_MAX), call.threads())
                 .thenApplyAsync(body -> save(id, body), call.threads());
     }
 
@@ -150,7 +150,7 @@ public final class WebPictures implements AutoCloseable {
     }
 
     private Reply save(String id, byte[] body) {
-        Picture picture = Picture.verify(id, body)
+        StoredPicture picture = StoredPicture.verify(id, body)
                 .orElseThrow(() ->
                         new Problem(422, "picture-mismatch", "The content does not match the ID. Upload it again."));
         try {
@@ -164,7 +164,7 @@ public final class WebPictures implements AutoCloseable {
 
     private static String id(Call call) {
         String id = call.param("id");
-        if (!Picture.isId(id)) {
+        if (!StoredPicture.isId(id)) {
             throw noSuchPicture("This is not the ID of a picture. Use the field 'picture' of a lot.");
         }
         return id;

@@ -72,14 +72,14 @@ final class ClusterFollower {
     }
 
     void start() {
-        new Poll<>(client, POLL_MS, client.web()::directory, this::onDirectory).start();
+        new RepeatedRequest<>(client, POLL_MS, client.web()::directory, this::onDirectory).start();
     }
 
     /** Sales and bills are read once the directory is there, because it has their pictures and paddles. */
     private void startOtherPolls() {
         started = true;
-        new Poll<>(client, POLL_MS, client::recentAuctions, this::onAuctions).start();
-        new Poll<>(client, LEDGER_POLL_MS, client::ledger, this::onLedger).start();
+        new RepeatedRequest<>(client, POLL_MS, client::recentAuctions, this::onAuctions).start();
+        new RepeatedRequest<>(client, LEDGER_POLL_MS, client::ledger, this::onLedger).start();
         host.schedule(LOADING_MS, () -> {
             loaded = true;
             publishSoon();

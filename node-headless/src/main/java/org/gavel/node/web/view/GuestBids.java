@@ -13,7 +13,7 @@ final class GuestBids {
     private GuestBids() {}
 
     /** Places a bid in a sale that has a view. It throws a {@link GuestRefusal}, or fails with one. */
-    static CompletableFuture<BidAnswer> place(FollowedSale sale, GuestView guest, String lot, Offer offer, String key) {
+    static CompletableFuture<BidAnswer> place(FollowedSale sale, GuestView guest, String lot, GuestOffer offer, String key) {
         LotView known = sale.view()
                 .lots()
                 .find(lot)
@@ -33,7 +33,7 @@ final class GuestBids {
         return sale.bid(bid).thenApply(answer -> answer(sale.ownLots(), bid, answer));
     }
 
-    private static BidKind kind(Offer offer) {
+    private static BidKind kind(GuestOffer offer) {
         return switch (offer.kind()) {
             case AMOUNT -> BidKind.BID;
             case MAXIMUM -> BidKind.MAXIMUM;

@@ -111,7 +111,7 @@ public final class LiveModel implements WebModel {
     }
 
     @Override
-    public CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, Offer offer, String key) {
+    public CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, GuestOffer offer, String key) {
         return call(() -> follower.find(saleId)
                 .thenCompose(sale -> GuestBids.place(
                         sale.orElseThrow(

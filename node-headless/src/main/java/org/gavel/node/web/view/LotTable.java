@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.client.BidConfirmation;
+import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.client.LotInfo;
 
 /** Turns the lots of one sale into views, and keeps each lot's recent bids and the seqs of its latest changes. */
@@ -15,10 +15,10 @@ final class LotTable {
     /** Bids whose lot has yet to be reported, by lot, newest first. */
     private final Map<String, List<LotView.Bid>> placed = new HashMap<>();
 
-    private LotViews lots = LotViews.of(List.of());
+    private LotVersions lots = LotVersions.of(List.of());
     private Map<String, String> pictures = Map.of();
 
-    LotViews lots() {
+    LotVersions lots() {
         return lots;
     }
 
@@ -34,7 +34,7 @@ final class LotTable {
             views.add(
                     restored ? new LotView(lot.lot(), view.text(), view.status(), seq, seq, view.recentBids()) : view);
         }
-        lots = LotViews.of(views);
+        lots = LotVersions.of(views);
     }
 
     void addBid(String lot, LotView.Bid bid) {

@@ -25,7 +25,7 @@ public record SaleView(
         int decimals,
         boolean takesMaximums,
         long listSeq,
-        LotViews lots) {
+        LotVersions lots) {
     /** The state of a sale that has ended. */
     public static final String FINISHED = "finished";
 

@@ -58,7 +58,7 @@ public interface WebModel {
      *
      * @param key the guest's idempotency key
      */
-    CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, Offer offer, String key);
+    CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, GuestOffer offer, String key);
 
     /** Returns the guest's own lots, maximums and bills. Equal accounts mean that nothing has changed. */
     Account account(GuestView guest);

@@ -84,7 +84,7 @@ class PictureScalerTest {
     @ParameterizedTest
     @CsvSource({"1600,1200,1280,960,320,240", "600,900,600,900,213,320", "1,1,1,1,1,1", "9000,2,1280,1,320,1"})
     void shouldFitBothSizesWithoutEnlarging(int width, int height, int lw, int lh, int sw, int sh) throws Exception {
-        Picture picture = PictureScaler.scale(file(encode(quarters(width, height), "jpeg")));
+        StoredPicture picture = PictureScaler.scale(file(encode(quarters(width, height), "jpeg")));
         BufferedImage large = decode(picture.jpeg(PictureSize.LARGE));
         BufferedImage small = decode(picture.jpeg(PictureSize.SMALL));
         assertThat(new int[] {large.getWidth(), large.getHeight(), small.getWidth(), small.getHeight()})
@@ -158,7 +158,7 @@ class PictureScalerTest {
     @Test
     void shouldDropMetadataAndGiveTheSameIdForTheSamePixels() throws Exception {
         byte[] jpeg = encode(quarters(96, 64), "jpeg");
-        Picture picture = PictureScaler.scale(file(withExif(jpeg, 1)));
+        StoredPicture picture = PictureScaler.scale(file(withExif(jpeg, 1)));
         assertThat(new String(picture.bytes(), StandardCharsets.ISO_8859_1)).doesNotContain("Exif", PLACE);
         assertThat(picture.id()).isEqualTo(PictureScaler.scale(file(jpeg)).id());
     }
@@ -202,8 +202,8 @@ class PictureScalerTest {
         Random random = new Random(1);
         int[] pixels = random.ints(1_280 * 1_280, 0, 2).map(bit -> -bit).toArray();
         noise.setRGB(0, 0, 1_280, 1_280, pixels, 0, 1_280);
-        Picture picture = PictureScaler.scale(file(encode(noise, "bmp")));
-        assertThat(Picture.verify(picture.id(), picture.bytes())).isPresent();
+        StoredPicture picture = PictureScaler.scale(file(encode(noise, "bmp")));
+        assertThat(StoredPicture.verify(picture.id(), picture.bytes())).isPresent();
     }
 
     @Test

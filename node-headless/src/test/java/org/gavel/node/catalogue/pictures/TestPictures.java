@@ -44,8 +44,8 @@ public final class TestPictures {
     }
 
     /** Returns a picture for code that never decodes it. */
-    public static Picture opaque(String content) {
-        return Picture.of(
+    public static StoredPicture opaque(String content) {
+        return StoredPicture.of(
                 ("small " + content).getBytes(StandardCharsets.UTF_8),
                 ("large " + content).getBytes(StandardCharsets.UTF_8));
     }

@@ -275,7 +275,7 @@ class PostgresStoreTest {
     /** A pooler gives the session to another program as soon as a transaction ends. */
     @Test
     void shouldLeaveNoSettingInTheSession() throws Exception {
-        Connections connections = new Connections(postgres.database());
+        ConnectionPool connections = new ConnectionPool(postgres.database());
         String changed = "SELECT name FROM pg_settings WHERE source = 'session' AND setting <> reset_val"
                 + " AND name <> 'application_name'";
 
@@ -313,7 +313,7 @@ class PostgresStoreTest {
                 Files.writeString(folder.resolve("pgpass"), "127.0.0.1:*:postgres:gavel:" + TemporaryPostgres.PASSWORD);
         String url = postgres.url().replaceFirst("//127.0.0.1(:\\d+)", "//localhost$1,127.0.0.1$1");
         System.setProperty("org.postgresql.pgpassfile", file.toString());
-        try (PostgresStore several = new PostgresStore(new Database(new DatabaseUrl(url), null))) {
+        try (PostgresStore several = new PostgresStore(new PostgresConnector(new DatabaseUrl(url), null))) {
             assertThat(several.add(LAMP, "")).isEqualTo(Status.DONE);
         } finally {
             System.clearProperty("org.postgresql.pgpassfile");

@@ -85,8 +85,8 @@ public final class TemporaryPostgres implements AutoCloseable {
         return folder.resolve("password.txt");
     }
 
-    public Database database() {
-        return new Database(new DatabaseUrl(url()), PASSWORD);
+    public PostgresConnector database() {
+        return new PostgresConnector(new DatabaseUrl(url()), PASSWORD);
     }
 
     /** Returns the running server's main process. */

@@ -16,7 +16,7 @@ import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.SaleResults;
+import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;

@@ -10,8 +10,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import org.gavel.node.web.OpenApi;
 import org.gavel.node.web.Phone;
 import org.gavel.node.web.http.HttpPort;
+import org.gavel.node.web.http.HttpRoute;
 import org.gavel.node.web.http.Limits;
-import org.gavel.node.web.http.Route;
 
 /** Serves the real API on loopback, over a {@link FakeModel}. */
 final class ApiServer implements AutoCloseable {
@@ -32,7 +32,7 @@ final class ApiServer implements AutoCloseable {
 
     final FakeModel model = new FakeModel();
     final OpenApi openApi = new OpenApi();
-    final List<Route> routes = new ArrayList<>();
+    final List<HttpRoute> routes = new ArrayList<>();
     /** Has neither a token nor a join code. */
     final Phone stranger;
 
@@ -42,7 +42,7 @@ final class ApiServer implements AutoCloseable {
             new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
     private final HttpPort port;
 
-    ApiServer(String joinCode, Limits limits, List<Route> otherRoutes) throws IOException {
+    ApiServer(String joinCode, Limits limits, List<HttpRoute> otherRoutes) throws IOException {
         port = HttpPort.open(new InetSocketAddress("127.0.0.1", 0), limits);
         routes.addAll(new WebApi(model, "hall", joinCode, limits, thread, port::isPaused).routes());
         routes.addAll(otherRoutes);

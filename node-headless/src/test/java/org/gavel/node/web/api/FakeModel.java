@@ -10,10 +10,10 @@ import java.util.stream.IntStream;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.BidAnswer;
 import org.gavel.node.web.view.EventView;
+import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.LotVersions;
 import org.gavel.node.web.view.LotView;
-import org.gavel.node.web.view.LotViews;
-import org.gavel.node.web.view.Offer;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.identity.Uid;
@@ -26,7 +26,7 @@ final class FakeModel implements WebModel {
     /** The seq at which the lots were listed. */
     static final long LIST_SEQ = 10;
 
-    final List<Offer> offers = new CopyOnWriteArrayList<>();
+    final List<GuestOffer> offers = new CopyOnWriteArrayList<>();
     volatile EventView event = new EventView("first", true, List.of("http://127.0.0.1:8080"), List.of(), Set.of());
     volatile List<SaleView> sales = List.of(sale(SALE, 3));
     volatile long maximumCents = 50_00;
@@ -41,10 +41,10 @@ final class FakeModel implements WebModel {
         List<LotView> lots = IntStream.rangeClosed(1, lotCount)
                 .mapToObj(number -> lot("" + number, 10_00, LIST_SEQ))
                 .toList();
-        return sale(saleId, LIST_SEQ, LotViews.of(lots));
+        return sale(saleId, LIST_SEQ, LotVersions.of(lots));
     }
 
-    static SaleView sale(String saleId, long seq, LotViews lots) {
+    static SaleView sale(String saleId, long seq, LotVersions lots) {
         SaleView.Clock clock = new SaleView.Clock(0, true, 0);
         return new SaleView(
                 saleId, "Evening", "silent", "running", seq, clock, true, 0, "EUR", 2, true, LIST_SEQ, lots);
@@ -128,7 +128,7 @@ final class FakeModel implements WebModel {
     }
 
     @Override
-    public CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, Offer offer, String key) {
+    public CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, GuestOffer offer, String key) {
         offers.add(offer);
         return answer(new BidAnswer("rejected", 11, 10_00, 11_00, "too low", "bid-too-low", true, 50_00, false));
     }

@@ -13,8 +13,8 @@ import org.gavel.node.web.Phone;
 import org.gavel.node.web.WebCluster;
 import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.view.EventView;
-import org.gavel.node.web.view.LotViews;
-import org.gavel.node.web.view.Offer;
+import org.gavel.node.web.view.GuestOffer;
+import org.gavel.node.web.view.LotVersions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +71,7 @@ class GuestRoutesTest {
                 .bid(SALE, "1", "{\"amountCents\":null,\"maximumCents\":9000000000000000}")
                 .ok();
 
-        assertThat(server.model.offers).containsExactly(new Offer(Offer.Kind.MAXIMUM, 9_000_000_000_000_000L));
+        assertThat(server.model.offers).containsExactly(new GuestOffer(GuestOffer.Kind.MAXIMUM, 9_000_000_000_000_000L));
     }
 
     @Test
@@ -92,7 +92,7 @@ class GuestRoutesTest {
     @Test
     void shouldFindALotWhoseNumberNeedsEscaping() throws Exception {
         server = new ApiServer("", Limits.STANDARD);
-        LotViews lots = LotViews.of(List.of(FakeModel.lot("1/2 +%\\é;", 1, 1)));
+        LotVersions lots = LotVersions.of(List.of(FakeModel.lot("1/2 +%\\é;", 1, 1)));
         server.model.sales = List.of(FakeModel.sale(SALE, 1, lots));
 
         assertThat(server.guest

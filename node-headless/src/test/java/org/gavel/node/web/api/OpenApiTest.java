@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.gavel.node.catalogue.pictures.Picture;
+import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.web.EventStream;
 import org.gavel.node.web.OpenApi;
@@ -41,8 +41,8 @@ class OpenApiTest {
             .toList();
     private static final List<String> STREAMS = List.of(API + "/events", API + "/sales/" + SALE + "/events");
 
-    private final Picture lamp = picture(1);
-    private final Picture vase = picture(2);
+    private final StoredPicture lamp = picture(1);
+    private final StoredPicture vase = picture(2);
     private final WebDirectory directory = WebDirectory.of(
             "",
             List.of(),
@@ -57,9 +57,9 @@ class OpenApiTest {
     private ApiServer server;
     private Phone visitor;
 
-    private static Picture picture(int shade) {
+    private static StoredPicture picture(int shade) {
         byte[] jpeg = {(byte) 0xff, (byte) 0xd8, (byte) 0xff, (byte) shade, (byte) 0xff, (byte) 0xd9};
-        return Picture.of(jpeg, jpeg);
+        return StoredPicture.of(jpeg, jpeg);
     }
 
     @BeforeEach
@@ -147,7 +147,7 @@ class OpenApiTest {
         visitor.send("PUT", path, lamp.bytes());
         visitor.send("PUT", path, lamp.bytes());
         visitor.send("PUT", unknown, lamp.bytes());
-        visitor.send("PUT", unknown, new byte[Picture.BYTES_MAX + 1]);
+        visitor.send("PUT", unknown, new byte[StoredPicture.BYTES_MAX + 1]);
         for (String size : List.of("/small", "/large")) {
             visitor.get(path + size);
             visitor.get(unknown + size);

@@ -37,10 +37,10 @@ class HttpPortTest {
                 new Limits(connections, connections, 1, 1, rate, rate, rate, rate, requestMs, responseMs, 1));
         Body text = new Body(TEXT.getBytes(ISO_8859_1));
         port.start(List.of(
-                new Route("GET", "/text", call -> completedFuture(Reply.of(200, "text/plain", text))),
-                new Route("GET", "/events", call -> completedFuture(Reply.events(stream::complete))),
-                new Route("GET", "/bug", call -> CompletableFuture.failedFuture(new IllegalStateException("secret"))),
-                new Route("POST", "/echo", call -> call.body(10).thenApply(body -> Reply.bytes(200, null, body)))));
+                new HttpRoute("GET", "/text", call -> completedFuture(Reply.of(200, "text/plain", text))),
+                new HttpRoute("GET", "/events", call -> completedFuture(Reply.events(stream::complete))),
+                new HttpRoute("GET", "/bug", call -> CompletableFuture.failedFuture(new IllegalStateException("secret"))),
+                new HttpRoute("POST", "/echo", call -> call.body(10).thenApply(body -> Reply.bytes(200, null, body)))));
     }
 
     private void serve() throws IOException {

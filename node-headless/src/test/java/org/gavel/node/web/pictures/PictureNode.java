@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.web.http.HttpPort;
+import org.gavel.node.web.http.HttpRoute;
 import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.http.Reply;
-import org.gavel.node.web.http.Route;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
 
@@ -25,8 +25,8 @@ public final class PictureNode implements AutoCloseable {
     public PictureNode(Path dataFolder, AuctionHouse house, Supplier<WebDirectory> polled) throws IOException {
         port = HttpPort.open(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), Limits.STANDARD);
         pictures = new WebPictures(PictureStore.inDataFolder(dataFolder), house, polled, this::url);
-        List<Route> routes = new ArrayList<>(pictures.routes());
-        routes.add(new Route(
+        List<HttpRoute> routes = new ArrayList<>(pictures.routes());
+        routes.add(new HttpRoute(
                 "GET",
                 "/api/v1/event",
                 call -> CompletableFuture.completedFuture(Reply.json(200, Json.object("cluster", "test")))));

@@ -7,16 +7,16 @@ import static org.gavel.node.catalogue.pictures.TestPictures.opaque;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.gavel.node.catalogue.pictures.Picture;
 import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PictureStoreTest {
-    private final Picture vase = opaque("vase");
-    private final Picture lamp = opaque("lamp");
+    private final StoredPicture vase = opaque("vase");
+    private final StoredPicture lamp = opaque("lamp");
 
     @TempDir
     Path folder;
@@ -39,8 +39,8 @@ class PictureStoreTest {
     @Test
     void shouldRemoveDamagedAndUnfinishedFilesButNoOthers() throws IOException {
         PictureStore store = PictureStore.inDataFolder(folder);
-        Picture chair = opaque("chair");
-        for (Picture picture : new Picture[] {vase, lamp, chair}) {
+        StoredPicture chair = opaque("chair");
+        for (StoredPicture picture : new StoredPicture[] {vase, lamp, chair}) {
             store.put(picture);
         }
         Files.writeString(store.file(lamp.id(), PictureSize.LARGE), "large lamb");

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.gavel.node.catalogue.pictures.Picture;
+import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.WebAddress;
@@ -24,9 +24,9 @@ class PictureSyncTest {
     private static final String SILENT = "http://192.168.1.2:8080";
     private static final String OTHER = "http://192.168.1.3:8080";
 
-    private final Picture vase = opaque("vase");
-    private final Picture lamp = opaque("lamp");
-    private final List<Picture> elsewhere = new ArrayList<>();
+    private final StoredPicture vase = opaque("vase");
+    private final StoredPicture lamp = opaque("lamp");
+    private final List<StoredPicture> elsewhere = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
     private WebDirectory directory = WebDirectory.EMPTY;
     private long nowMs;
@@ -39,7 +39,7 @@ class PictureSyncTest {
         sync = new PictureSync(store, this::download, () -> directory, () -> OWN, () -> nowMs);
     }
 
-    private Optional<Picture> download(String server, String id) throws IOException {
+    private Optional<StoredPicture> download(String server, String id) throws IOException {
         asked.add(server);
         if (server.equals(SILENT)) {
             throw new IOException("timed out");
@@ -47,7 +47,7 @@ class PictureSyncTest {
         return elsewhere.stream().filter(picture -> picture.id().equals(id)).findFirst();
     }
 
-    private void name(Picture... pictures) {
+    private void name(StoredPicture... pictures) {
         directory = WebDirectory.of(
                 "",
                 List.of(),

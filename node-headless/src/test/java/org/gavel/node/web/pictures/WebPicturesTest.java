@@ -18,9 +18,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.gavel.node.catalogue.pictures.Picture;
 import org.gavel.node.catalogue.pictures.PictureClient;
 import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.identity.Uid;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WebPicturesTest {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Picture vase = opaque("vase");
+    private final StoredPicture vase = opaque("vase");
     private volatile WebDirectory polled;
     private volatile CompletableFuture<WebDirectory> current;
     private PictureNode first;
@@ -104,7 +104,7 @@ class WebPicturesTest {
 
     @Test
     void shouldRefuseAnUnwantedUploadWithoutWaitingForItsBody() throws Exception {
-        assertThat(announceUpload(vase.id(), Picture.BYTES_MAX + 1)).contains(" 413 ");
+        assertThat(announceUpload(vase.id(), StoredPicture.BYTES_MAX + 1)).contains(" 413 ");
         assertThat(announceUpload(opaque("lamp").id(), 100)).contains(" 404 ");
         assertThat(announceUpload("vase.jpg", 100)).contains(" 404 ");
         current = CompletableFuture.failedFuture(new NoAnswerException("no node answers"));

@@ -57,12 +57,12 @@ public final class FileStore implements Store, AutoCloseable {
 
     /** A queued write, which may wait {@code delayMs} for others. If {@code changes} is null, the file is deleted. */
     private record Write(
-            long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs, FollowUp followUp) {
-        Write(long group, boolean whole, List<Change> changes, Runnable onStored, long delayMs) {
+            long group, boolean whole, List<JournalChange> changes, Runnable onStored, long delayMs, FollowUp followUp) {
+        Write(long group, boolean whole, List<JournalChange> changes, Runnable onStored, long delayMs) {
             this(group, whole, changes, onStored, delayMs, FollowUp.NONE);
         }
 
-        Write(long group, boolean whole, List<Change> changes, Runnable onStored) {
+        Write(long group, boolean whole, List<JournalChange> changes, Runnable onStored) {
             this(group, whole, changes, onStored, 0);
         }
     }
@@ -249,8 +249,8 @@ public final class FileStore implements Store, AutoCloseable {
         long group = groupOf(file);
         String problem;
         try (JournalReader reader = JournalReader.open(file)) {
-            for (Change change = reader.next(); change != null; change = reader.next()) {
-                if (change.kind() == Change.Kind.FACT) {
+            for (JournalChange change = reader.next(); change != null; change = reader.next()) {
+                if (change.kind() == JournalChange.Kind.FACT) {
                     cacheFact(change.text(0), change.parts().size() > 1 ? change.text(1) : null);
                 } else {
                     change.applyTo(memory, group);
@@ -289,7 +289,7 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void storePromise(long group, long promisedEpoch, long logId, Runnable onStored) {
         memory.storePromise(group, promisedEpoch, logId, () -> {});
-        add(group, Change.promise(promisedEpoch, logId), onStored);
+        add(group, JournalChange.promise(promisedEpoch, logId), onStored);
     }
 
     @Override
@@ -302,17 +302,17 @@ public final class FileStore implements Store, AutoCloseable {
         add(group, cacheEntries(group, firstIndex, entries), onStored, LAZY_ENTRIES_DELAY_MS);
     }
 
-    private Change cacheEntries(long group, long firstIndex, List<byte[]> entries) {
+    private JournalChange cacheEntries(long group, long firstIndex, List<byte[]> entries) {
         List<byte[]> kept = List.copyOf(entries);
         memory.storeEntries(group, firstIndex, kept, () -> {});
-        return Change.entries(firstIndex, kept);
+        return JournalChange.entries(firstIndex, kept);
     }
 
     @Override
     public void storeSnapshot(long group, long index, byte[] snapshot, Runnable onStored) {
         memory.storeSnapshot(group, index, snapshot, () -> {});
         if (addedBytes.getOrDefault(group, 0L) < REWRITE_BYTES) {
-            add(group, Change.snapshot(index, snapshot), onStored);
+            add(group, JournalChange.snapshot(index, snapshot), onStored);
             return;
         }
         addedBytes.remove(group);
@@ -320,22 +320,22 @@ public final class FileStore implements Store, AutoCloseable {
     }
 
     /** Returns the records that reproduce a group's complete state. */
-    private List<Change> whole(long group) {
+    private List<JournalChange> whole(long group) {
         return group == FACTS
                 ? facts.entrySet().stream()
-                        .map(fact -> Change.fact(fact.getKey(), fact.getValue()))
+                        .map(fact -> JournalChange.fact(fact.getKey(), fact.getValue()))
                         .toList()
                 : memory.recover(group).map(FileStore::whole).orElse(List.of());
     }
 
-    private static List<Change> whole(Recovered state) {
-        List<Change> changes = new ArrayList<>();
-        changes.add(Change.promise(state.promisedEpoch(), state.logId()));
+    private static List<JournalChange> whole(Recovered state) {
+        List<JournalChange> changes = new ArrayList<>();
+        changes.add(JournalChange.promise(state.promisedEpoch(), state.logId()));
         if (state.snapshot() != null) {
-            changes.add(Change.snapshot(state.snapshotIndex(), state.snapshot()));
+            changes.add(JournalChange.snapshot(state.snapshotIndex(), state.snapshot()));
         }
-        changes.add(Change.entries(state.firstIndex(), state.entries()));
-        changes.add(Change.committed(state.committedIndex()));
+        changes.add(JournalChange.entries(state.firstIndex(), state.entries()));
+        changes.add(JournalChange.committed(state.committedIndex()));
         return changes;
     }
 
@@ -343,7 +343,7 @@ public final class FileStore implements Store, AutoCloseable {
     public void storeFact(String key, String value, Runnable onStored) {
         cacheFact(key, value);
         if (addedBytes.getOrDefault(FACTS, 0L) < REWRITE_BYTES) {
-            add(FACTS, Change.fact(key, value), onStored);
+            add(FACTS, JournalChange.fact(key, value), onStored);
         } else {
             addedBytes.remove(FACTS);
             writes.add(new Write(FACTS, true, whole(FACTS), onStored));
@@ -367,7 +367,7 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void storeCommitted(long group, long index) {
         memory.storeCommitted(group, index);
-        writes.add(new Write(group, false, List.of(Change.committed(index)), null, COMMIT_INDEX_DELAY_MS));
+        writes.add(new Write(group, false, List.of(JournalChange.committed(index)), null, COMMIT_INDEX_DELAY_MS));
     }
 
     @Override
@@ -414,11 +414,11 @@ public final class FileStore implements Store, AutoCloseable {
         return memory.recover(group);
     }
 
-    private void add(long group, Change change, Runnable onStored) {
+    private void add(long group, JournalChange change, Runnable onStored) {
         add(group, change, onStored, 0);
     }
 
-    private void add(long group, Change change, Runnable onStored, long delayMs) {
+    private void add(long group, JournalChange change, Runnable onStored, long delayMs) {
         addedBytes.merge(group, (long) change.length(), Long::sum);
         writes.add(new Write(group, false, List.of(change), onStored, delayMs));
     }
@@ -488,12 +488,12 @@ public final class FileStore implements Store, AutoCloseable {
         }
     }
 
-    private Change checkpointFact() {
-        return Change.fact(CHECKPOINT, Long.toString(checkpointCount));
+    private JournalChange checkpointFact() {
+        return JournalChange.fact(CHECKPOINT, Long.toString(checkpointCount));
     }
 
     private void write(List<Write> batch) throws IOException {
-        Map<Long, List<Change>> added = new LinkedHashMap<>();
+        Map<Long, List<JournalChange>> added = new LinkedHashMap<>();
         for (Write write : batch) {
             if (write.whole) {
                 added.remove(write.group); // The rewrite or deletion supersedes earlier appends.
@@ -503,7 +503,7 @@ public final class FileStore implements Store, AutoCloseable {
                 added.computeIfAbsent(write.group, group -> new ArrayList<>()).addAll(write.changes);
             }
         }
-        for (Map.Entry<Long, List<Change>> one : added.entrySet()) {
+        for (Map.Entry<Long, List<JournalChange>> one : added.entrySet()) {
             meter.onWriteStarted();
             journal(one.getKey()).append(one.getValue());
             meter.onFsynced();
@@ -525,7 +525,7 @@ public final class FileStore implements Store, AutoCloseable {
 
     private void replace(Write write) throws IOException {
         if (write.changes != null) {
-            List<Change> changes = new ArrayList<>(write.changes);
+            List<JournalChange> changes = new ArrayList<>(write.changes);
             if (write.group == FACTS && checkpointCount > 0) {
                 changes.add(checkpointFact());
             }

@@ -74,16 +74,16 @@ final class Journal implements AutoCloseable {
     }
 
     /** Appends the changes, and returns once they are fsynced. */
-    void append(List<Change> changes) throws IOException {
-        int length = JournalReader.PREFIX_BYTES + Change.forced(end).length();
-        for (Change change : changes) {
+    void append(List<JournalChange> changes) throws IOException {
+        int length = JournalReader.PREFIX_BYTES + JournalChange.forced(end).length();
+        for (JournalChange change : changes) {
             length += JournalReader.PREFIX_BYTES + change.length();
         }
         if (buffer.capacity() < length) {
             buffer = ByteBuffer.allocateDirect(Math.max(length, 2 * buffer.capacity()));
         }
         buffer.clear();
-        put(Change.forced(end));
+        put(JournalChange.forced(end));
         changes.forEach(this::put);
         buffer.flip();
         for (long at = end; buffer.hasRemaining(); ) {
@@ -98,7 +98,7 @@ final class Journal implements AutoCloseable {
         buffer.get(length - TAIL_BYTES, tail.array());
     }
 
-    private void put(Change change) {
+    private void put(JournalChange change) {
         int start = buffer.position();
         buffer.putInt(change.length()).putInt(0);
         change.write(buffer);
@@ -115,7 +115,7 @@ final class Journal implements AutoCloseable {
     }
 
     /** Atomically replaces the file's content with these changes. A crash leaves either the old or the new content. */
-    void rewrite(List<Change> changes) throws IOException {
+    void rewrite(List<JournalChange> changes) throws IOException {
         written = file.resolveSibling(file.getFileName() + ".new");
         FileChannel before = channel;
         channel = FileChannel.open(

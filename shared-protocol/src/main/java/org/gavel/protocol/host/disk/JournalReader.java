@@ -21,7 +21,7 @@ public final class JournalReader implements AutoCloseable {
 
     /** Each record is prefixed with its length and its checksum, four bytes each. */
     static final int PREFIX_BYTES = 8;
-    /** The distance from the start of a {@link Change.Kind#FORCED} record to its magic number. */
+    /** The distance from the start of a {@link JournalChange.Kind#FORCED} record to its magic number. */
     private static final int BEFORE_MARK = PREFIX_BYTES + 1 + 8;
 
     private static final int MARKED_BYTES = BEFORE_MARK + Long.BYTES;
@@ -63,11 +63,11 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /** Returns the next record, or null after the last readable one. */
-    public Change next() throws IOException {
+    public JournalChange next() throws IOException {
         if (header == null) {
             return null;
         }
-        Change change = read();
+        JournalChange change = read();
         if (change != null) {
             return change;
         }
@@ -80,7 +80,7 @@ public final class JournalReader implements AutoCloseable {
         return change;
     }
 
-    private Change read() throws IOException {
+    private JournalChange read() throws IOException {
         if (!load(offset, PREFIX_BYTES)) {
             return null;
         }
@@ -90,7 +90,7 @@ public final class JournalReader implements AutoCloseable {
         }
         int at = (int) (offset - windowAt);
         int next = checksum(checksum, window, at + PREFIX_BYTES, at + PREFIX_BYTES + length);
-        Change change = next == window.getInt(at + 4) ? Change.read(window.slice(at + PREFIX_BYTES, length)) : null;
+        JournalChange change = next == window.getInt(at + 4) ? JournalChange.read(window.slice(at + PREFIX_BYTES, length)) : null;
         if (change != null) {
             checksum = next;
             offset += PREFIX_BYTES + length;
@@ -135,14 +135,14 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Returns whether a complete {@link Change.Kind#FORCED} record starts at this position, after the last readable
+     * Returns whether a complete {@link JournalChange.Kind#FORCED} record starts at this position, after the last readable
      * record.
      */
     private boolean isMark(int i) {
         int mark = i + BEFORE_MARK;
         return windowAt + i > offset
                 && mark + Long.BYTES <= window.limit()
-                && window.getLong(mark) == Change.FORCED_MARK
+                && window.getLong(mark) == JournalChange.FORCED_MARK
                 && window.getLong(mark - Long.BYTES) == windowAt + i;
     }
 

@@ -123,7 +123,7 @@ class FileStoreTest {
     @Test
     void shouldGrowAFileInSmallStepsWithOneFsyncForEachWrite() throws Exception {
         List<Boolean> withLengths = new ArrayList<>();
-        Change entry = Change.entries(1, List.of(new byte[100 << 10]));
+        JournalChange entry = JournalChange.entries(1, List.of(new byte[100 << 10]));
         try (Journal journal = Journal.create(groupFile(), 1, (path, channel, length) -> withLengths.add(length))) {
             for (int i = 0; i < 30; i++) {
                 long before = Files.size(groupFile());
@@ -206,7 +206,7 @@ class FileStoreTest {
     private static int lastForced(byte[] bytes, int end) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         for (int at = end - Long.BYTES; at > 0; at--) {
-            if (in.getLong(at) == Change.FORCED_MARK) {
+            if (in.getLong(at) == JournalChange.FORCED_MARK) {
                 return at - Long.BYTES - 1 - JournalReader.PREFIX_BYTES;
             }
         }

@@ -50,7 +50,7 @@ final class Customers implements OperationObserver {
     private final Rivals rivals;
     private final SaleCustomers sales;
     private final Offers offers;
-    private final Guests guests;
+    private final SimulatedGuests guests;
     private int nextItem;
     private int clients;
 
@@ -64,7 +64,7 @@ final class Customers implements OperationObserver {
         rivals = new Rivals(world, spec.seed(), stopsAtMs, UNDER_WAY_MAX, joined, coverage);
         offers = new Offers(spec);
         sales = new SaleCustomers(world, spec, stopsAtMs, offers, coverage);
-        guests = new Guests(world, spec, stopsAtMs, offers, coverage, crashed -> replace(crashed, dice.split()));
+        guests = new SimulatedGuests(world, spec, stopsAtMs, offers, coverage, crashed -> replace(crashed, dice.split()));
         for (int i = 0; i < spec.clients() && spec.auctions() > 0; i++) {
             open(dice.split());
         }

@@ -39,7 +39,7 @@ final class AuctionModel {
     private long endIndex;
     private long timeMs;
     /** Null in an auction of one item. */
-    private SaleModel sale;
+    private ReferenceSale sale;
 
     AuctionModel(GroupKey key) {
         this.key = key;
@@ -59,7 +59,7 @@ final class AuctionModel {
     }
 
     /** Null unless many lots are sold. */
-    SaleModel sale() {
+    ReferenceSale sale() {
         return sale;
     }
 
@@ -178,7 +178,7 @@ final class AuctionModel {
         seller = Uid.parseHex(body.get("seller").getAsString());
         extendMs = body.get("extendWindowMs").getAsLong();
         endsAtMs = entry.timeMs() + body.get("durationMs").getAsLong();
-        sale = item.has("sale") ? new SaleModel(body, entry.timeMs()) : null;
+        sale = item.has("sale") ? new ReferenceSale(body, entry.timeMs()) : null;
     }
 
     private static long cents(JsonObject item, String name) {
@@ -186,7 +186,7 @@ final class AuctionModel {
     }
 
     private void word(LogEntry entry, Uid sender, JsonObject body, Outcome outcome) {
-        SaleModel.Ruling ruling = sale.apply(sender, entry.timeMs(), body);
+        ReferenceSale.Ruling ruling = sale.apply(sender, entry.timeMs(), body);
         boolean bid = BidKind.ofType(outcome.type()) != null;
         expect(ruling.accepted(), entry, outcome, bid ? InvariantNames.HIGHEST_WINS : InvariantNames.LOT_BY_LOT);
         LotModel lot = ruling.lot();

@@ -23,7 +23,7 @@ import org.gavel.protocol.ledger.SaleResult;
 
 /**
  * Checks that each acknowledged entry of the ledger is kept exactly once, that no bill is paid by two desks, and that
- * every bill that a client sees equals that of the {@link LedgerModel}. Each entry is recognised by its unique reason.
+ * every bill that a client sees equals that of the {@link ReferenceLedger}. Each entry is recognised by its unique reason.
  */
 public final class LedgerCheck implements OperationObserver {
     /** An acknowledged entry may take this long to reach every member of the ring. */
@@ -96,8 +96,8 @@ public final class LedgerCheck implements OperationObserver {
         ledger.sales().stream()
                 .filter(one -> one.finished() && finished.containsKey(one.saleId()))
                 .forEach(this::checkSale);
-        List<LedgerModel.Account> expected = LedgerModel.bills(ledger.sales(), ledger.entries(), ledger.checkedIn());
-        List<LedgerModel.Account> actual =
+        List<ReferenceLedger.Account> expected = ReferenceLedger.bills(ledger.sales(), ledger.entries(), ledger.checkedIn());
+        List<ReferenceLedger.Account> actual =
                 ledger.bills().stream().map(LedgerCheck::account).toList();
         if (actual.size() != expected.size() || !actual.containsAll(expected)) {
             throw new Violation(
@@ -116,7 +116,7 @@ public final class LedgerCheck implements OperationObserver {
                 if (earlier.number() > payment.seen()
                         && earlier.change() instanceof Change.Payment other
                         && other.guest().id().equals(payment.guest().id())
-                        && known.stream().noneMatch(one -> LedgerModel.reverses(one, earlier))) {
+                        && known.stream().noneMatch(one -> ReferenceLedger.reverses(one, earlier))) {
                     throw new Violation(InvariantNames.BILLS_RIGHT, entry + " pays the same bill as " + earlier);
                 }
             }
@@ -139,11 +139,11 @@ public final class LedgerCheck implements OperationObserver {
         }
     }
 
-    static LedgerModel.Account account(Bill bill) {
+    static ReferenceLedger.Account account(Bill bill) {
         Stream<Integer> entries = Stream.concat(
                 bill.extras().stream().map(Bill.Extra::entry),
                 bill.payments().stream().map(Bill.Paid::entry));
-        return new LedgerModel.Account(
+        return new ReferenceLedger.Account(
                 bill.guest().name().toLowerCase(Locale.ROOT),
                 Set.copyOf(bill.guest().paddles()),
                 bill.currency(),

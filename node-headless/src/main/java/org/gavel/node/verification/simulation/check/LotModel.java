@@ -12,7 +12,7 @@ import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.identity.Uid;
 
-/** One lot in the {@link SaleModel}, with its state after each command that can be undone. */
+/** One lot in the {@link ReferenceSale}, with its state after each command that can be undone. */
 final class LotModel {
     /** This many of the most recent bids can be undone. */
     private static final int UNDO_DEPTH_MAX = 3;

@@ -60,7 +60,7 @@ final class LotTimeCheck {
     }
 
     /** Checks an entry that the sale's model has just applied. */
-    void onEntry(String saleId, SaleModel sale, LogEntry entry) {
+    void onEntry(String saleId, ReferenceSale sale, LogEntry entry) {
         BiddingPeriod now = periods.get(saleId);
         LotModel ended = sale.endedByClock();
         BiddingPeriod opened = ended == null ? null : openedIn.get(ended);

@@ -32,7 +32,7 @@ final class SaleReplicaCheck implements OperationObserver {
         this.violations = violations;
     }
 
-    private SaleModel model(String saleId) {
+    private ReferenceSale model(String saleId) {
         AuctionRecord auction = auctions.apply(saleId);
         return auction == null ? null : auction.model().sale();
     }
@@ -68,7 +68,7 @@ final class SaleReplicaCheck implements OperationObserver {
 
     @Override
     public void onSale(String process, SaleInfo sale) {
-        SaleModel model = model(sale.saleId());
+        ReferenceSale model = model(sale.saleId());
         String expected = model == null ? null : sale.seq() == 0 ? model.digest() : model.digestAt(sale.seq());
         if (expected == null || !expected.equals(SaleDigest.of(sale))) {
             violations.accept(new Violation(
@@ -83,7 +83,7 @@ final class SaleReplicaCheck implements OperationObserver {
     /** Checks a node that has applied more of its auction's log. */
     void look(SimulatedNode node, long committedIndex) {
         AuctionState state = node.inside().auctionState();
-        SaleModel model = state != null && state.isSale() ? model(node.inside().auctionId()) : null;
+        ReferenceSale model = state != null && state.isSale() ? model(node.inside().auctionId()) : null;
         String expected = model == null ? null : model.digestAt(committedIndex);
         if (expected != null && !expected.equals(SaleDigest.of(state.snapshot()))) {
             throw new Violation(
@@ -101,7 +101,7 @@ final class SaleReplicaCheck implements OperationObserver {
      * @return whether the ring has a record
      */
     boolean isKept(SimulatedNode node, DirectoryEntry sale) {
-        SaleModel model = model(sale.auctionId());
+        ReferenceSale model = model(sale.auctionId());
         if (model == null || !model.isOver() || !sale.result().startsWith("{\"type\":\"closed\"")) {
             return false;
         }

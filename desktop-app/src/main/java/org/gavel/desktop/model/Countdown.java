@@ -1,0 +1,109 @@
+package org.gavel.desktop.model;
+
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * The countdown of one auction. It runs only while the nodes' own auction time does, which is while an auctioneer can
+ * commit (protocol.md, section 9).
+ *
+ * <p>The nodes resume from the time in the last heartbeat that a quorum stored, which is a few seconds earlier than the
+ * moment at which they stopped. The countdown does not jump back by those seconds: it keeps its value until the nodes'
+ * clock has reached it, so it never shows more time than bidders have. Used on one thread.
+ */
+public final class Countdown {
+    /** The time left of an auction for which no node has reported one. */
+    public static final long UNKNOWN = -1;
+
+    /** An auctioneer's clock stops when its heartbeat is this late. */
+    private static final long LATE_MS = 500;
+    /**
+     * The most that the nodes' clock can be set back: the stored time is up to two heartbeats old, and a silent
+     * auctioneer is noticed one heartbeat and a little later.
+     */
+    private static final long SETBACK_MAX_MS = 4 * ClusterModel.HEARTBEAT_MS;
+    /** Reports are fetched once a second, so their ages differ by this much. A larger gain extends the auction. */
+    private static final long JITTER_MS = 1_200;
+    /** A new auctioneer's time reaches the app within this time. */
+    private static final long FIRST_REPORT_MS = 2 * ClusterModel.HEARTBEAT_MS;
+
+    private long shownMs = UNKNOWN;
+    private long reportedLeftMs = UNKNOWN;
+    private long reportedAtMs = Long.MIN_VALUE;
+    private long listedLeftMs = UNKNOWN;
+    private long stoppedAtMs = Long.MIN_VALUE;
+    private long resumingUntilMs = Long.MIN_VALUE;
+    private Uid auctioneer;
+    private boolean stopped;
+    private boolean catchingUp;
+
+    /**
+     * Moves the countdown to the view's moment. Call this on every tick.
+     *
+     * @param info the auction as the manager last listed it
+     * @param leftMs the newest time left that the caller knows, or {@link #UNKNOWN}
+     * @param atMs when that time arrived, by the feed's clock
+     * @return the time left to show, or {@link #UNKNOWN}
+     */
+    public long update(AuctionInfo info, long leftMs, long atMs, ClusterView view) {
+        // A failover may be over between two ticks, so a new auctioneer is a sign of a stop too.
+        Uid present = view.group(info.auctionId()).map(GroupView::active).orElse(Uid.NOBODY);
+        if (auctioneer != null && !present.equals(auctioneer)) {
+            resumingUntilMs = view.nowMs() + FIRST_REPORT_MS;
+        }
+        auctioneer = present;
+        if (standsStill(info, view)) {
+            stopped = true;
+            stoppedAtMs = view.nowMs();
+            shownMs = shownMs == UNKNOWN ? leftMs : shownMs;
+            return shownMs;
+        }
+        // A time from before a stop would count the stop as elapsed.
+        boolean recent = leftMs != UNKNOWN && atMs > stoppedAtMs && atMs >= reportedAtMs;
+        // The manager repeats an auctioneer's report until the next heartbeat. Only its first arrival dates it.
+        boolean repeated = leftMs == reportedLeftMs || leftMs == listedLeftMs;
+        if (recent && (stopped || !repeated)) {
+            reportedLeftMs = leftMs;
+            reportedAtMs = atMs;
+        } else if (stopped || reportedLeftMs == UNKNOWN) {
+            return shownMs;
+        }
+        listedLeftMs = info.endsInMs();
+        long nodesLeftMs = Math.max(0, reportedLeftMs - Math.max(0, view.nowMs() - reportedAtMs));
+        long setbackMs = nodesLeftMs - shownMs;
+        boolean resuming = stopped || catchingUp || view.nowMs() <= resumingUntilMs;
+        boolean hold = shownMs != UNKNOWN && setbackMs > 0 && setbackMs <= (resuming ? SETBACK_MAX_MS : JITTER_MS);
+        catchingUp = hold && resuming;
+        stopped = false;
+        shownMs = hold ? shownMs : nodesLeftMs;
+        return shownMs;
+    }
+
+    /** Returns whether the countdown was paused at the last {@link #update}, because nobody can bid. */
+    public boolean isStopped() {
+        return stopped;
+    }
+
+    /** Returns whether the auction's time is paused, as far as the view shows. */
+    public static boolean standsStill(AuctionInfo info, ClusterView view) {
+        if (info.standsStill() || view.isStale()) {
+            return true;
+        }
+        boolean anyMember = false;
+        for (NodeView node : view.nodes()) {
+            if (Served.by(node.status()).isThatOf(info)) {
+                anyMember = true;
+                if (isServing(node)) {
+                    return info.state().equals("paused");
+                }
+            }
+        }
+        return anyMember || !info.state().equals("running");
+    }
+
+    private static boolean isServing(NodeView node) {
+        return node.role() == Role.ACTIVE
+                && node.health().isLiving()
+                && node.seenMsAgo() <= ClusterModel.heartbeatMs(node.status()) + LATE_MS;
+    }
+}

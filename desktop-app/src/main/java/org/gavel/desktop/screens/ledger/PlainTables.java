@@ -1,0 +1,50 @@
+package org.gavel.desktop.screens.ledger;
+
+import java.util.List;
+import java.util.function.Function;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+import org.gavel.desktop.ui.ReadingOrder;
+
+/** Builds and fills tables whose cells are plain text. */
+public final class PlainTables {
+    private PlainTables() {}
+
+    /** Adds a column. The columns share the table's width in the proportion of their {@code widthPx}. */
+    public static <T> TableColumn<T, String> column(
+            TableView<T> table, String name, double widthPx, Function<T, String> text) {
+        TableColumn<T, String> column = new TableColumn<>(name);
+        column.setCellValueFactory(
+                cell -> new ReadOnlyStringWrapper(ReadingOrder.leftToRight(text.apply(cell.getValue()))));
+        column.setSortable(false);
+        column.setReorderable(false);
+        column.setPrefWidth(widthPx);
+        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
+        table.getColumns().add(column);
+        return column;
+    }
+
+    /** Adds a column that is aligned to the right and never becomes narrower, because a cut amount is misread. */
+    public static <T> void numberColumn(TableView<T> table, String name, double widthPx, Function<T, String> text) {
+        TableColumn<T, String> column = column(table, name, widthPx, text);
+        column.getStyleClass().add("number");
+        column.setMinWidth(widthPx);
+    }
+
+    /** Replaces the rows if they differ, and keeps the selection on the row with the same key. */
+    public static <T> void fill(TableView<T> table, List<T> rows, Function<T, ?> key) {
+        if (table.getItems().equals(rows)) {
+            return;
+        }
+        T selected = table.getSelectionModel().getSelectedItem();
+        table.getItems().setAll(rows);
+        table.getSelectionModel().clearSelection();
+        if (selected != null) {
+            rows.stream()
+                    .filter(row -> key.apply(row).equals(key.apply(selected)))
+                    .findFirst()
+                    .ifPresent(table.getSelectionModel()::select);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package org.gavel.node.client.prompts;
+
+import java.util.Optional;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.client.Quote;
+
+/**
+ * Holds the question that the terminal and the desktop app ask before a bid that is probably a mistake, because an
+ * accepted bid is binding.
+ *
+ * @param risk a sentence that says what is unusual about the bid
+ * @param question a question to answer with yes or no
+ */
+public record BidConfirmation(String risk, String question) {
+    /** A bid above this multiple of the asking price probably has an extra digit or a misplaced decimal point. */
+    static final long FACTOR_MAX = 10;
+    /**
+     * The asking price counts as at least this much, or every first bid on an item that starts at 0 would look like a
+     * typo.
+     */
+    static final long ASKING_CENTS_MIN = 100;
+
+    /** Returns the amount above which a bid or a maximum needs a confirmation, given the asking price. */
+    public static long confirmAboveCents(long minimumCents) {
+        // The product cannot overflow, because amounts are limited.
+        return Math.min(FACTOR_MAX * Math.max(minimumCents, ASKING_CENTS_MIN), Money.AMOUNT_CENTS_MAX);
+    }
+
+    /**
+     * Returns the question before a plain bid, or nothing if the bid is ordinary or will be rejected anyway.
+     *
+     * @param amountCents the amount that the user typed
+     * @param priceCents the high bid so far
+     * @param minimumCents the asking price, or a negative value if it is not known
+     * @param isHighBidder whether the high bid is this user's own
+     */
+    public static Optional<BidConfirmation> before(
+            long amountCents, long priceCents, long minimumCents, boolean isHighBidder) {
+        return before(BidKind.BID, amountCents, new Quote(priceCents, minimumCents, isHighBidder));
+    }
+
+    /**
+     * Returns the question before a bid of any kind, or nothing if the bid is ordinary or will be rejected anyway. A
+     * buy-now always has a question, because it cannot be undone.
+     */
+    public static Optional<BidConfirmation> before(BidKind kind, long amountCents, Quote quote) {
+        String amount = Money.format(amountCents);
+        if (kind == BidKind.BUY_NOW) {
+            return Optional.of(new BidConfirmation(
+                    "Buying now ends the bidding at once and is binding.", "Buy it now for " + amount + "?"));
+        }
+        if (quote.minimumCents() < 0 || amountCents < quote.minimumCents()) {
+            return Optional.empty();
+        }
+        String risk = kind == BidKind.BID ? riskOfBid(amountCents, quote) : riskOfMaximum(amountCents, quote);
+        String question = (kind == BidKind.BID ? "Bid " : "Bid up to ") + amount + " anyway?";
+        return risk.isEmpty() ? Optional.empty() : Optional.of(new BidConfirmation(risk, question));
+    }
+
+    private static String riskOfBid(long amountCents, Quote quote) {
+        String own = quote.leads()
+                ? "You are already the high bidder at " + Money.format(quote.priceCents())
+                        + ". This raises your own bid."
+                : "";
+        return (own + " " + typo(amountCents, quote)).strip();
+    }
+
+    /** A high bidder's new maximum does not bid against its owner, and lowering one is never a risk. */
+    private static String riskOfMaximum(long amountCents, Quote quote) {
+        return quote.maximumCents() != null && amountCents <= quote.maximumCents() ? "" : typo(amountCents, quote);
+    }
+
+    private static String typo(long amountCents, Quote quote) {
+        return amountCents > confirmAboveCents(quote.minimumCents())
+                ? Money.format(amountCents) + " is more than ten times the asking price of "
+                        + Money.format(quote.minimumCents()) + "."
+                : "";
+    }
+}

@@ -1,0 +1,108 @@
+package org.gavel.node.server.catalogue;
+
+import java.util.function.Consumer;
+import org.gavel.node.catalogue.store.ItemStore;
+import org.gavel.node.catalogue.store.StoreExecutor;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+
+/** The manager's access to the external catalogue's database, and what it knows about the database's health. */
+final class DatabaseAccess {
+    private final NodeContext context;
+    /** Counts this node's terms as the manager. Answers to the calls of an earlier term are dropped. */
+    private long term;
+
+    private boolean checking;
+    private String problem = "";
+    private long sinceMs;
+    private ItemStore.Health health = new ItemStore.Health(0, "");
+
+    DatabaseAccess(NodeContext context) {
+        this.context = context;
+    }
+
+    /** Returns the sentence for a request that failed because of the database. */
+    static String unavailable(String reason) {
+        return "the catalogue's database is unavailable (" + reason
+                + "); try again when 'status' shows that it is back";
+    }
+
+    <T> void call(StoreExecutor.Call<T> call, Consumer<T> onAnswer, Consumer<String> onFailure) {
+        if (context.database() == null) {
+            String reason = "the manager " + context.self().name()
+                    + " was started without --catalogue; restart it with that option";
+            Consumer<String> failure = inThisTerm(onFailure);
+            context.host().schedule(0, () -> failure.accept(reason));
+        } else {
+            context.database().submit(call, inThisTerm(onAnswer), inThisTerm(onFailure));
+        }
+    }
+
+    private <T> Consumer<T> inThisTerm(Consumer<T> callback) {
+        long calledIn = term;
+        return value -> {
+            if (calledIn == term) {
+                callback.accept(value);
+            }
+        };
+    }
+
+    /** Asks the database for its health, unless the previous question is still open. */
+    void check() {
+        if (!checking) {
+            checking = true;
+            call(ItemStore::check, this::onHealth, this::onChecked);
+        }
+    }
+
+    private void onHealth(ItemStore.Health current) {
+        if (current.invalidRows() > 0 && !current.equals(health)) {
+            trace(
+                    "catalogue-invalid",
+                    "skips invalid rows of the catalogue (" + current.invalidRows() + " in all): "
+                            + current.firstInvalid());
+        }
+        health = current;
+        onChecked("");
+    }
+
+    private void onChecked(String reason) {
+        checking = false;
+        boolean changed = reason.isEmpty() != problem.isEmpty();
+        if (changed || sinceMs == 0) {
+            sinceMs = context.host().wallClockMs();
+        }
+        if (changed && reason.isEmpty()) {
+            trace(ExternalCatalogue.TRACE_UP, "reaches the catalogue's database again");
+        } else if (changed) {
+            trace(ExternalCatalogue.TRACE_DOWN, "cannot reach the catalogue's database: " + reason);
+        }
+        problem = reason;
+    }
+
+    void trace(String kind, String sentence) {
+        context.trace("ring", kind, Links.RING_GROUP, Uid.NOBODY, sentence);
+    }
+
+    /** Returns why the latest check failed, or an empty string if it did not. */
+    String problem() {
+        return problem;
+    }
+
+    /** Returns since when this manager has found the database as it is, by the wall clock; 0 before the first check. */
+    long sinceMs() {
+        return sinceMs;
+    }
+
+    ItemStore.Health health() {
+        return health;
+    }
+
+    void stop() {
+        term++;
+        checking = false;
+        problem = "";
+        sinceMs = 0;
+    }
+}

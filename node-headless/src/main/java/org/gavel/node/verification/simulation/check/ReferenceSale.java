@@ -1,0 +1,470 @@
+package org.gavel.node.verification.simulation.check;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * The reference model of a multi-lot sale: an independent implementation of what each committed command must do. It
+ * keeps a digest of the state after every entry, so that any node's or client's state can be compared with it.
+ */
+final class ReferenceSale {
+    private static final long LEFT_MS_MIN = 30_000;
+
+    /** Whether a command is accepted, and the lot it applies to. */
+    record Ruling(boolean accepted, LotModel lot) {}
+
+    private static final Ruling REFUSED = new Ruling(false, null);
+    private static final Ruling DONE = new Ruling(true, null);
+
+    private final String way;
+    private final long eachMs;
+    private final long staggerMs;
+    private final long softCloseMs;
+    private final JsonArray steps;
+    private final Uid organiser;
+    private final long lastsUntilMs;
+    private final Set<Uid> clerks = new HashSet<>();
+    private final SaleParticipants participants = new SaleParticipants();
+    private final Map<Long, String> digests = new HashMap<>();
+    private final List<LotModel> lots = new ArrayList<>();
+    private LotModel front;
+    private LotModel endedByClock;
+    private boolean begun;
+    private boolean over;
+    private boolean deskClosed;
+    private long pausedAtMs = -1;
+
+    /** @param open the command that opened the sale at auction time {@code timeMs} */
+    ReferenceSale(JsonObject open, long timeMs) {
+        JsonObject terms = open.getAsJsonObject("item").getAsJsonObject("sale");
+        way = terms.get("way").getAsString();
+        eachMs = terms.get("eachMs").getAsLong();
+        staggerMs = terms.get("staggerMs").getAsLong();
+        softCloseMs = terms.get("softCloseMs").getAsLong();
+        steps = terms.getAsJsonArray("steps");
+        organiser = Uid.parseHex(open.get("seller").getAsString());
+        lastsUntilMs = timeMs + open.get("durationMs").getAsLong();
+    }
+
+    boolean isOver() {
+        return over;
+    }
+
+    List<LotModel> lots() {
+        return List.copyOf(lots);
+    }
+
+    long eachMs() {
+        return eachMs;
+    }
+
+    /** Returns the lot that the last entry ended because its own time was up, or null. */
+    LotModel endedByClock() {
+        return endedByClock;
+    }
+
+    long soldCents() {
+        return lots.stream()
+                .filter(lot -> lot.is("sold"))
+                .mapToLong(LotModel::priceCents)
+                .sum();
+    }
+
+    /** Returns the digest of the state after an entry, or null if it is not known. */
+    String digestAt(long index) {
+        return digests.get(index);
+    }
+
+    String digest() {
+        return SaleDigest.sale(
+                over ? "finished" : !begun ? "prepared" : pausedAtMs < 0 ? "running" : "paused",
+                front == null ? "" : front.number(),
+                lots.stream()
+                        .map(lot -> lot.digest(isClocked(), participants.nameOf(lot.leader())))
+                        .toList(),
+                participants.digests());
+    }
+
+    /** Records the state after an entry. Every entry has an index, whatever its kind. */
+    void passed(long index) {
+        digests.put(index, digest());
+    }
+
+    private boolean isClocked() {
+        return !way.equals("live");
+    }
+
+    Ruling apply(Uid by, long nowMs, JsonObject command) {
+        String type = command.get("type").getAsString();
+        endedByClock = null;
+        if (by.isNobody()) {
+            return over ? REFUSED : auctioneer(type, command, nowMs);
+        }
+        if (type.equals("leave")) {
+            return participants.leave(by) ? DONE : REFUSED;
+        }
+        if (over || nowMs >= lastsUntilMs) {
+            return REFUSED;
+        }
+        return switch (type) {
+            case "join" -> {
+                participants.join(by, text(command, "name"), (int) number(command, "paddle"));
+                yield DONE;
+            }
+            case "bid", "maximum", "buy-now" -> bid(by, command, nowMs);
+            case "clerk" -> {
+                boolean may = !deskClosed || isClerk(by);
+                if (may) {
+                    clerks.add(by);
+                }
+                yield may ? DONE : REFUSED;
+            }
+            case "close-desk", "open-desk" -> by.equals(organiser) ? desk(type.equals("close-desk")) : REFUSED;
+            default -> isClerk(by) ? clerk(type, command, nowMs) : REFUSED;
+        };
+    }
+
+    private Ruling auctioneer(String type, JsonObject command, long nowMs) {
+        return switch (type) {
+            case "close" -> clock(nowMs);
+            case "go-on" -> resumeAfterOutage(nowMs);
+            case "end-maximums" -> {
+                lots.forEach(lot -> lot.endMaximums(Uid.parseHex(text(command, "bidder"))));
+                yield DONE;
+            }
+            default -> REFUSED;
+        };
+    }
+
+    private static String text(JsonObject command, String name) {
+        return command.has(name) ? command.get(name).getAsString() : "";
+    }
+
+    private static long number(JsonObject command, String name) {
+        return command.has(name) ? command.get(name).getAsLong() : 0;
+    }
+
+    private Ruling desk(boolean close) {
+        deskClosed = close;
+        clerks.removeIf(clerk -> close);
+        return DONE;
+    }
+
+    private Ruling admit(Uid who) {
+        if (!participants.hasClient(who)) {
+            return REFUSED;
+        }
+        clerks.add(who);
+        return DONE;
+    }
+
+    private boolean isClerk(Uid who) {
+        return who.equals(organiser) || clerks.contains(who);
+    }
+
+    // ---------------------------------------------------------------- bids
+
+    private Ruling bid(Uid by, JsonObject command, long nowMs) {
+        int paddle = command.has("paddle") ? command.get("paddle").getAsInt() : 0;
+        LotModel lot = text(command, "lot").isEmpty() ? paddle > 0 ? front : null : lot(text(command, "lot"));
+        BidKind kind = BidKind.ofType(text(command, "type"));
+        if (lot == null || paddle != 0 && !isClerk(by)) {
+            return new Ruling(false, paddle != 0 && !isClerk(by) ? null : lot);
+        }
+        Uid bidder = paddle == 0 ? by : participants.paddleHolder(paddle);
+        boolean guest = command.has("guestPaddle");
+        int ownPaddle = guest ? (int) number(command, "guestPaddle") : paddle;
+        boolean sells = !lot.seller().isEmpty() && participants.isCalled(lot.seller(), bidder, ownPaddle);
+        boolean inTime = lot.is("open") && pausedAtMs < 0 && nowMs < lot.endsAtMs();
+        long bidsBefore = lot.bids();
+        boolean allowed = inTime && !sells && (isClocked() || kind == BidKind.BID);
+        if (!allowed || !lot.bid(kind, bidder, number(command, "amountCents"), paddle != 0)) {
+            return new Ruling(false, lot);
+        }
+        if (guest) {
+            participants.admit(bidder, text(command, "guestName"), ownPaddle);
+        }
+        if (lot.bids() > bidsBefore) {
+            participants.bids(bidder, paddle);
+            lot.endsAtMs(isClocked() ? Math.max(lot.endsAtMs(), nowMs + softCloseMs) : lot.endsAtMs());
+        }
+        return kind == BidKind.BUY_NOW ? end(lot, true) : new Ruling(true, lot);
+    }
+
+    private long stepAbove(long priceCents) {
+        long step = steps.isEmpty()
+                ? 50
+                : steps.get(0).getAsJsonObject().get("stepCents").getAsLong();
+        for (JsonElement row : steps) {
+            step = row.getAsJsonObject().get("fromCents").getAsLong() <= priceCents
+                    ? row.getAsJsonObject().get("stepCents").getAsLong()
+                    : step;
+        }
+        for (long power = 1; steps.isEmpty() && power * 10 <= priceCents; power *= 10) {
+            for (long round : new long[] {1, 2, 5}) {
+                step = round * power * 10 <= priceCents ? Math.max(step, round * power) : step;
+            }
+        }
+        return step;
+    }
+
+    // ---------------------------------------------------------------- clerks
+
+    private LotModel lot(String number) {
+        String wanted = number.strip().toLowerCase(Locale.ROOT);
+        return lots.stream()
+                .filter(lot -> lot.number().strip().toLowerCase(Locale.ROOT).equals(wanted))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Ruling clerk(String type, JsonObject command, long nowMs) {
+        LotModel target = text(command, "lot").isEmpty() ? front : lot(text(command, "lot"));
+        boolean open = target != null && target.is("open");
+        return switch (type) {
+            case "lots" -> list(command.getAsJsonArray("lots"), nowMs);
+            case "begin" -> begin(nowMs);
+            case "next" -> next(text(command, "lot").isEmpty() ? waiting() : target, nowMs);
+            case "call" -> front != null && front.is("open") ? act(front, LotModel::call) : REFUSED;
+            case "sold" -> open && !isClocked() && target.reachesReserve() ? end(target, true) : REFUSED;
+            case "passed" -> open && !isClocked() ? end(target, false) : REFUSED;
+            case "undo" -> undo(target);
+            case "withdraw" ->
+                target == null || target.is("sold") || target.isClosing() && target.reachesReserve()
+                        ? REFUSED
+                        : act(target, lot -> {
+                            lot.end("withdrawn");
+                            lot.settle();
+                        });
+            case "close-lots" -> closeLots(text(command, "lot"), nowMs);
+            case "accept" ->
+                target != null
+                                && (open || target.is("passed"))
+                                && target.bids() > 0
+                                && target.accept(number(command, "amountCents"))
+                        ? end(target, true)
+                        : REFUSED;
+            case "reoffer" -> reoffer(lot(text(command, "lot")), nowMs);
+            case "restore" -> restore(lot(text(command, "lot")), nowMs);
+            case "move-end" -> moveEnd(text(command, "lot"), number(command, "byMs"), nowMs);
+            case "admit" -> admit(Uid.parseHex(text(command, "text")));
+            case "pause" -> pause(nowMs);
+            case "resume" -> resume(nowMs);
+            case "paddle" -> {
+                int paddle = command.has("paddle") ? command.get("paddle").getAsInt() : 0;
+                if (paddle > 0) {
+                    participants.name(paddle, text(command, "text"));
+                }
+                yield paddle > 0 ? DONE : REFUSED;
+            }
+            case "end" -> {
+                over = lots.stream().noneMatch(lot -> lot.is("open"));
+                yield over ? DONE : REFUSED;
+            }
+            default -> REFUSED;
+        };
+    }
+
+    private static Ruling act(LotModel lot, java.util.function.Consumer<LotModel> change) {
+        change.accept(lot);
+        return new Ruling(true, lot);
+    }
+
+    private Ruling list(JsonArray given, long nowMs) {
+        int place = lots.size();
+        for (JsonElement one : given) {
+            LotModel known = lot(one.getAsJsonObject().get("lot").getAsString());
+            if (known == null) {
+                lots.add(place, new LotModel(one.getAsJsonObject(), this::stepAbove));
+            } else {
+                known.correct(one.getAsJsonObject());
+                place = lots.indexOf(known);
+            }
+            place++;
+        }
+        if (begun && way.equals("silent")) {
+            openAll(nowMs);
+        }
+        return DONE;
+    }
+
+    /** Returns the sale's time, which stops while the sale is paused. */
+    private long saleTimeMs(long nowMs) {
+        return pausedAtMs < 0 ? nowMs : pausedAtMs;
+    }
+
+    private void openAll(long nowMs) {
+        long untilMs = saleTimeMs(nowMs) + eachMs;
+        for (LotModel lot : lots.stream().filter(one -> one.is("waiting")).toList()) {
+            lot.open(untilMs);
+            untilMs += staggerMs;
+        }
+    }
+
+    private LotModel waiting() {
+        return lots.stream().filter(lot -> lot.is("waiting")).findFirst().orElse(null);
+    }
+
+    private Ruling begin(long nowMs) {
+        if (begun || waiting() == null) {
+            return REFUSED;
+        }
+        begun = true;
+        if (way.equals("silent")) {
+            openAll(nowMs);
+            return DONE;
+        }
+        return open(waiting(), nowMs);
+    }
+
+    private Ruling next(LotModel lot, long nowMs) {
+        boolean may = begun
+                && !way.equals("silent")
+                && (front == null || !front.is("open"))
+                && lot != null
+                && !lot.is("sold");
+        return may ? open(lot, nowMs) : REFUSED;
+    }
+
+    private Ruling open(LotModel lot, long nowMs) {
+        if (front != null) {
+            front.settle();
+        }
+        front = lot;
+        lot.open(isClocked() ? saleTimeMs(nowMs) + eachMs : AuctionTerms.DURATION_MS_MAX);
+        return new Ruling(true, lot);
+    }
+
+    private Ruling end(LotModel lot, boolean sold) {
+        lot.end(sold ? "sold" : "passed");
+        if (way.equals("silent")) {
+            lot.settle();
+        }
+        return new Ruling(true, lot);
+    }
+
+    private Ruling undo(LotModel lot) {
+        if (lot != null && lot.canUndoBid()) {
+            return act(lot, LotModel::undoBid);
+        }
+        boolean hammer = lot != null && lot == front && !isClocked() && (lot.is("sold") || lot.is("passed"));
+        return hammer ? act(lot, one -> one.reopen(AuctionTerms.DURATION_MS_MAX)) : REFUSED;
+    }
+
+    private Ruling reoffer(LotModel lot, long nowMs) {
+        return lot != null && (lot.is("sold") || lot.is("passed")) ? startOver(lot, nowMs) : REFUSED;
+    }
+
+    private Ruling restore(LotModel lot, long nowMs) {
+        if (lot == null || !lot.is("withdrawn")) {
+            return REFUSED;
+        }
+        boolean keepsBids = lot.bids() > 0 && (lot == front || way.equals("silent"));
+        return keepsBids ? act(lot, one -> one.restore(endOnReturnMs(nowMs))) : startOver(lot, nowMs);
+    }
+
+    private Ruling startOver(LotModel lot, long nowMs) {
+        return act(lot, begun && way.equals("silent") ? one -> one.open(endOnReturnMs(nowMs)) : LotModel::reset);
+    }
+
+    /** Returns the end of a lot that comes back into the sale. */
+    private long endOnReturnMs(long nowMs) {
+        if (!way.equals("silent")) {
+            return isClocked() ? saleTimeMs(nowMs) + eachMs : AuctionTerms.DURATION_MS_MAX;
+        }
+        long untilMs = saleTimeMs(nowMs) + Math.min(LEFT_MS_MIN, eachMs);
+        for (LotModel lot : lots) {
+            untilMs = lot.is("open") ? Math.max(untilMs, lot.endsAtMs()) : untilMs;
+        }
+        return untilMs;
+    }
+
+    private Ruling moveEnd(String number, long byMs, long nowMs) {
+        List<LotModel> moving = lots.stream()
+                .filter(lot -> lot.is("open") && lot.endsAtMs() > saleTimeMs(nowMs))
+                .filter(lot -> number.isEmpty() || lot == lot(number))
+                .toList();
+        if (!isClocked() || byMs == 0 || moving.isEmpty()) {
+            return REFUSED;
+        }
+        for (LotModel lot : moving) {
+            long spareMs = Math.max(0, lot.endsAtMs() - saleTimeMs(nowMs) - Math.min(LEFT_MS_MIN, eachMs));
+            lot.endsAtMs(lot.endsAtMs() + Math.max(byMs, -spareMs));
+        }
+        return number.isEmpty() ? DONE : new Ruling(true, moving.get(0));
+    }
+
+    private Ruling closeLots(String number, long nowMs) {
+        List<LotModel> closing = lots.stream()
+                .filter(lot -> lot.is("open") && (number.isEmpty() || lot == lot(number)))
+                .toList();
+        if (!isClocked() || pausedAtMs >= 0 || closing.isEmpty()) {
+            return REFUSED;
+        }
+        closing.forEach(lot -> lot.closeEarly(nowMs));
+        return number.isEmpty() ? DONE : new Ruling(true, closing.get(0));
+    }
+
+    private Ruling pause(long nowMs) {
+        boolean runs = pausedAtMs < 0;
+        pausedAtMs = runs ? nowMs : pausedAtMs;
+        return runs ? DONE : REFUSED;
+    }
+
+    private Ruling resume(long nowMs) {
+        if (pausedAtMs < 0) {
+            return REFUSED;
+        }
+        long pausedMs = nowMs - pausedAtMs;
+        pausedAtMs = -1;
+        extendLots(pausedMs, nowMs);
+        return DONE;
+    }
+
+    // ---------------------------------------------------------------- the clock
+
+    private void extendLots(long pausedMs, long nowMs) {
+        if (isClocked()) {
+            lots.stream()
+                    .filter(lot -> lot.is("open") && !lot.isClosing())
+                    .forEach(lot ->
+                            lot.endsAtMs(Math.max(lot.endsAtMs() + pausedMs, nowMs + Math.min(LEFT_MS_MIN, eachMs))));
+        }
+    }
+
+    private Ruling resumeAfterOutage(long nowMs) {
+        if (pausedAtMs < 0) {
+            extendLots(0, nowMs);
+        }
+        return DONE;
+    }
+
+    private Ruling clock(long nowMs) {
+        boolean timeIsUp = nowMs >= lastsUntilMs;
+        LotModel due = lots.stream()
+                .filter(lot -> lot.is("open") && (timeIsUp || isClocked() && pausedAtMs < 0 && lot.endsAtMs() <= nowMs))
+                .findFirst()
+                .orElse(null);
+        if (due != null) {
+            endedByClock = timeIsUp || due.isClosing() ? null : due;
+            return end(due, due.reachesReserve());
+        }
+        boolean between = begun && isClocked() && lots.stream().noneMatch(lot -> lot.is("open"));
+        if (between && pausedAtMs < 0 && !timeIsUp && waiting() != null) {
+            return open(waiting(), nowMs);
+        }
+        over = timeIsUp || between && waiting() == null;
+        return over ? DONE : REFUSED;
+    }
+}

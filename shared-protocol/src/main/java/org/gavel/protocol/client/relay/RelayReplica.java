@@ -1,0 +1,231 @@
+package org.gavel.protocol.client.relay;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.FirstAnswer;
+import org.gavel.protocol.auction.GuestMemory;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.SaleRecord;
+import org.gavel.protocol.auction.SaleSnapshot;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.RelayListener;
+import org.gavel.protocol.client.view.SingleLot;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.MalformedException;
+
+/**
+ * A relay's replica of a sale or a single auction. It applies each entry with the nodes' rules and reports the lots
+ * that have changed. A bid touches only its own lot; any other command makes it compare all lots, by reference.
+ */
+public final class RelayReplica {
+    private final RelayListener listener;
+    private final AuctionState state = new AuctionState();
+    /** The lots of a sale as they were last reported, in order. */
+    private final Map<String, LotState> reported = new LinkedHashMap<>();
+    /** The sale after the last entry that was no bid, or null. */
+    private SaleSnapshot sale;
+
+    private long seq;
+    private boolean needsSnapshot = true;
+    /** Whether the stored result has shown an end that is not in the state. */
+    private boolean endedByResult;
+
+    public RelayReplica(RelayListener listener) {
+        this.listener = listener;
+    }
+
+    /** Returns true before the first snapshot, and if the replica has diverged from the nodes'. */
+    public boolean needsSnapshot() {
+        return needsSnapshot;
+    }
+
+    public void restore(long index, String json) {
+        try {
+            state.restore(AuctionSnapshot.fromBytes(json.getBytes(StandardCharsets.UTF_8)));
+        } catch (MalformedException e) {
+            needsSnapshot = true; // The node runs another version; its successor may not.
+            return;
+        }
+        needsSnapshot = false;
+        seq = index;
+        reportAll(true);
+    }
+
+    public void apply(LogEntry entry, byte[] expected) {
+        if (needsSnapshot) {
+            return;
+        }
+        if (entry.kind() != LogEntry.Kind.COMMAND) {
+            seq = entry.index();
+            return;
+        }
+        boolean wasPending = state.terms() == null;
+        org.gavel.protocol.auction.Outcome outcome = state.apply(entry);
+        needsSnapshot = !Arrays.equals(outcome.toJson(), expected);
+        if (needsSnapshot) {
+            return;
+        }
+        seq = entry.index();
+        if (!outcome.accepted()) {
+            return;
+        }
+        boolean isBid = outcome.type().equals("bid") || outcome.type().equals("maximum");
+        if (isBid) {
+            listener.onBid(lotNumber(outcome.lot()), outcome.by(), outcome.placedBids());
+        }
+        if (wasPending) {
+            reportAll(false);
+        } else if (!state.isSale()) {
+            listener.onLot(SingleLot.of(state));
+        } else if (isBid) {
+            report(state.lot(outcome.lot()).orElseThrow());
+        } else {
+            reportChanges();
+        }
+    }
+
+    /** Takes the end of the auction from its stored result, unless the replica has already reached it. */
+    public void finish(Outcome result) {
+        if (isOver()) {
+            return;
+        }
+        long index = Math.max(seq + 1, result.number("seq"));
+        String record = SaleRecord.of(result.json());
+        if (!record.isEmpty()) {
+            restore(index, record);
+            return;
+        }
+        seq = index;
+        endedByResult = true;
+        if (state.isSale()) { // The sale was cancelled, so it has no record and nothing was sold.
+            listener.onLots(
+                    reported.values().stream()
+                            .map(this::info)
+                            .map(RelayReplica::withdrawn)
+                            .toList(),
+                    true);
+        } else {
+            listener.onLots(List.of(SingleLot.of(state, result)), true);
+        }
+    }
+
+    private static LotInfo withdrawn(LotInfo lot) {
+        return new LotInfo(
+                lot.lot(),
+                lot.title(),
+                lot.description(),
+                LotPhase.WITHDRAWN.word(),
+                null,
+                lot.priceCents(),
+                0,
+                0,
+                null,
+                null,
+                0,
+                0,
+                0,
+                lot.seller(),
+                lot.photo());
+    }
+
+    private void reportAll(boolean restored) {
+        if (state.isSale()) {
+            sale = state.snapshot().sale();
+            reported.clear();
+            sale.lots().forEach(lot -> reported.put(lot.lot().number(), lot));
+            listener.onLots(sale.lots().stream().map(this::info).toList(), restored);
+        } else if (state.terms() != null) {
+            listener.onLots(List.of(SingleLot.of(state)), restored);
+        }
+    }
+
+    private void reportChanges() {
+        sale = state.snapshot().sale();
+        List<String> numbers =
+                sale.lots().stream().map(lot -> lot.lot().number()).toList();
+        if (numbers.equals(List.copyOf(reported.keySet()))) {
+            sale.lots().forEach(this::report);
+        } else {
+            reportAll(false);
+        }
+    }
+
+    private void report(LotState lot) {
+        if (reported.put(lot.lot().number(), lot) != lot) {
+            listener.onLot(info(lot));
+        }
+    }
+
+    private LotInfo info(LotState lot) {
+        int paddle =
+                participant(lot.standing().leader()).map(Participant::paddle).orElse(0);
+        return LotInfo.of(lot, paddle, null, state.terms().item().sale(), Uid.NOBODY);
+    }
+
+    private String lotNumber(String inState) {
+        return state.isSale() ? inState : AuctionRelay.ONLY_LOT;
+    }
+
+    public long seq() {
+        return seq;
+    }
+
+    /** Returns the auction time of the last entry. */
+    public long timeMs() {
+        return state.timeMs();
+    }
+
+    /** Returns the auction time at which a clerk paused the sale, or -1. */
+    public long pausedAtMs() {
+        return sale == null ? -1 : sale.pausedAtMs();
+    }
+
+    public boolean isOver() {
+        return endedByResult || state.phase().isOver() && !needsSnapshot;
+    }
+
+    public String state() {
+        if (isOver()) {
+            return "finished";
+        }
+        return sale != null && !sale.begun() ? "prepared" : pausedAtMs() >= 0 ? "paused" : "running";
+    }
+
+    public Optional<SaleTerms> saleTerms() {
+        return Optional.ofNullable(state.terms()).map(terms -> terms.item().sale());
+    }
+
+    public Optional<Participant> participant(Uid bidder) {
+        return state.participant(bidder);
+    }
+
+    public long maximumOf(Uid bidder, String lot) {
+        return isOver() ? 0 : state.maximumOf(bidder, lot);
+    }
+
+    /** A replica that has diverged knows no answers, because they may be wrong. */
+    Optional<FirstAnswer> answerTo(RelayedBid bid) {
+        return needsSnapshot ? Optional.empty() : state.answerTo(bid);
+    }
+
+    public Map<Uid, List<String>> lotsOfGuests() {
+        Map<Uid, List<String>> lots = new LinkedHashMap<>();
+        for (GuestMemory guest : state.snapshot().guests()) {
+            lots.put(guest.guest(), guest.lots().stream().map(this::lotNumber).toList());
+        }
+        return lots;
+    }
+}

@@ -1,0 +1,77 @@
+package org.gavel.protocol.client.requests;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.EntryJson;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.wire.Json;
+
+/** Sends the requests that change the ledger, or that change who may write to it. */
+public final class LedgerWriter {
+    /** The commands of a sale that apply to the checkout too. */
+    private static final Set<String> DESK_COMMANDS = Set.of("admit", "close-desk", "open-desk");
+
+    private final ServerCalls calls;
+    private final LedgerReader reader;
+    private final String name;
+
+    public LedgerWriter(ServerCalls calls, LedgerReader reader, String name) {
+        this.calls = calls;
+        this.reader = reader;
+        this.name = name;
+    }
+
+    /** Appends the changes in order, and stops at the first one that fails. */
+    public CompletableFuture<Ledger> record(List<Change> changes, String reason) {
+        CompletableFuture<String> recorded = CompletableFuture.completedFuture("{}");
+        for (Change change : changes) {
+            JsonObject argument = Json.object("byName", name, "reason", reason, "change", EntryJson.toJson(change));
+            recorded = recorded.thenCompose(previous -> calls.call("record", argument.toString()));
+        }
+        return recorded.thenCompose(
+                last -> reader.readUpTo(Outcome.of(last).number("entry")).exceptionally(failure -> {
+                    throw new NoAnswerException("the entry was recorded, so do not repeat it, but the ledger could"
+                            + " not be read afterwards: " + message(failure));
+                }));
+    }
+
+    public static boolean concernsCheckout(SaleWord command) {
+        return DESK_COMMANDS.contains(command.type());
+    }
+
+    /**
+     * Applies a desk command to the checkout once the sale has accepted it. The checkout outlasts the sale, so after
+     * the sale's end the command applies to the checkout alone.
+     */
+    public CompletableFuture<BidResult> applyToCheckout(String saleId, SaleWord command, BidResult answer) {
+        boolean isOver = !answer.accepted() && answer.seq() == 0;
+        if (!answer.accepted() && !isOver) {
+            return CompletableFuture.completedFuture(answer);
+        }
+        String argument = Json.object("auctionId", saleId, "action", command.type(), "clerk", command.text())
+                .toString();
+        CompletableFuture<String> applied = calls.call("desk", argument);
+        if (isOver) {
+            String accepted =
+                    Json.object("type", command.type(), "result", "accepted").toString();
+            return applied.thenApply(body -> new BidResult(0, Outcome.of(accepted)));
+        }
+        return applied.thenApply(body -> answer).exceptionally(failure -> {
+            throw new NoAnswerException(
+                    saleId + " accepted the command, but the checkout did not confirm it, so give it" + " again: "
+                            + message(failure));
+        });
+    }
+
+    private static String message(Throwable failure) {
+        return (failure instanceof CompletionException ? failure.getCause() : failure).getMessage();
+    }
+}

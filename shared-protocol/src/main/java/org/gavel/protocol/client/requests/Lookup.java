@@ -1,0 +1,96 @@
+package org.gavel.protocol.client.requests;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.Message;
+
+/**
+ * Broadcasts one question, 'where is the cluster' or 'where is the active of this auction', until it is stopped: at once, then after
+ * growing pauses (protocol.md section 4).
+ */
+public final class Lookup {
+    /** Pauses between the broadcasts of a first search; the last one repeats. They stay short while a silent manager would be replaced. */
+    static final long[] PAUSES_MS = {100, 200, 200, 200, 200, 200, 200, 400, 1_000};
+    /** After a crash hint a successor is due within a few hundred ms: ask densely at first, so that a bid need not wait for a pause. */
+    static final long[] HURRIED_PAUSES_MS = {50, 50, 50, 50, 50, 50, 100, 100, 100, 200, 400, 1_000};
+
+    /** Broadcasts without an answer, after which those who are known are asked one by one: a firewall, or a dead seed, may stand between. */
+    static final int UNANSWERED = 4;
+    /** After this many, a client that has never found a node asks which other clusters there are, so that it can name them. */
+    private static final int SURVEY_FROM = 2;
+
+    private final Host host;
+    private final Links links;
+    private final String auctionId;
+    private final Supplier<List<NodeRef>> known;
+    private Host.Cancellable next;
+    private long requestId;
+    private long[] pausesMs;
+    private int round;
+    private int unanswered;
+
+    /**
+     * @param auctionId null: just the cluster
+     * @param known     servers that were heard of
+     */
+    public Lookup(Host host, Links links, String auctionId, Supplier<List<NodeRef>> known) {
+        this.host = host;
+        this.links = links;
+        this.auctionId = auctionId;
+        this.known = known;
+    }
+
+    /** Asks at once and goes on asking; asking already, it does nothing. */
+    public void start(boolean hurried) {
+        if (next == null) {
+            pausesMs = hurried ? HURRIED_PAUSES_MS : PAUSES_MS;
+            round = 0;
+            requestId = host.random();
+            ask();
+        }
+    }
+
+    /** Whom it found turned us away: goes on with its pauses where they stood, else a house that names the wrong one would be asked as densely for ever. */
+    public void goOn(boolean hurried) {
+        if (round == 0) {
+            start(hurried);
+        } else if (next == null) {
+            next = host.schedule(pauseMs(), this::ask);
+        }
+    }
+
+    /** It has found what it looked for: the next one is another search. */
+    public void conclude() {
+        stop();
+        round = 0;
+    }
+
+    public void stop() {
+        unanswered = 0;
+        if (next != null) {
+            next.cancel();
+            next = null;
+        }
+    }
+
+    private void ask() {
+        Message question = new Message.Lookup(requestId, auctionId);
+        links.broadcast(Links.NODE_GROUP, question);
+        if (unanswered >= SURVEY_FROM && known.get().isEmpty()) {
+            host.survey();
+        }
+        if (unanswered++ >= UNANSWERED) {
+            known.get().forEach(server -> links.sendUnreliable(server, Links.NODE_GROUP, question));
+        }
+        round++;
+        next = host.schedule(pauseMs(), this::ask);
+    }
+
+    /** After the asks so far. */
+    private long pauseMs() {
+        return pausesMs[Math.min(round, pausesMs.length) - 1];
+    }
+}

@@ -1,0 +1,405 @@
+package org.gavel.protocol.client.requests;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.NoClusterException;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.ClusterListing;
+import org.gavel.protocol.wire.Message;
+
+/**
+ * Requests to the INM: looked up by broadcast, then sent over FIFO links to the INM and the other members that the answer names; the INM answers, the
+ * others drop it (protocol.md section 3). Repeated under the same request id on silence, crash hint and 'not-inm', until the deadline.
+ */
+public final class ServerCalls {
+    /** Calls under way; further ones are refused. */
+    static final int CALLS_MAX = 1_024;
+    /** Silence after which a request is repeated. */
+    static final long REPEAT_MS = 1_000;
+    /** An INM that ends has a successor by then; if not, the house lacks a majority, and only people can tell how long. */
+    static final long READ_ONLY_MS = 5_000;
+    /** So long whoever asks waits for the ring that was asked last, before another one's answer counts. */
+    public static final long OWN_RING_MS = 2_000;
+    /** A node that has just turned this client away is not asked again for this long, or both would flood the network. */
+    public static final long TURNED_AWAY_MS = 100;
+    /** An error message names this many other clusters. */
+    private static final int NAMED_MAX = 5;
+    /** Requests that may safely go to a second ring. */
+    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions");
+
+    private final Host host;
+    private final Links links;
+    private final ClientSettings settings;
+    private final Lookup lookup;
+    private final QuorumPreference preference;
+    private final ClusterWarning warning;
+    private final Map<Long, Call> calls = new LinkedHashMap<>();
+    private PeerId lastInm = PeerId.UNKNOWN;
+    /** Of the ring that was asked last; 0: none was. */
+    private long foundation;
+    /** When that ring last answered a lookup, in ms of the host's clock. */
+    private long ownHeardMs;
+    /** The foundation of that ring if its last answer had no quorum behind it; else 0. */
+    private long withoutQuorum;
+    private boolean heard;
+    private long heardAtMs;
+    /** Named by the latest answer. */
+    private List<NodeRef> servers = List.of();
+
+    public ServerCalls(Host host, Links links, ClientSettings settings) {
+        this.host = host;
+        this.links = links;
+        this.settings = settings;
+        this.lookup = new Lookup(host, links, null, this::servers);
+        preference = new QuorumPreference(host, settings);
+        warning = new ClusterWarning(host, settings.cluster());
+    }
+
+    private static final class Call {
+        final long id;
+        final String kind;
+        final LongFunction<String> argument;
+        final long sinceMs;
+        final CompletableFuture<String> answer = new CompletableFuture<>();
+        /** Sent to the servers of an answered lookup, and not silent since. */
+        boolean placed;
+        /** Whether a node has turned it away, so that it pauses before it is repeated. */
+        boolean turnedAway;
+        /** Who was asked, and the foundation of its ring; without those of rings that have refused. */
+        final Map<PeerId, Long> asked = new LinkedHashMap<>();
+        /** When it was first said that there is no manager, in ms of the host's clock; -1: never. */
+        long readOnlySinceMs = -1;
+        /** What the ring is waiting for, if the latest reply said that it is forming; otherwise null. */
+        String formingReason;
+        Host.Cancellable repeat;
+        Host.Cancellable discovery;
+        Host.Cancellable deadline;
+
+        Call(long id, String kind, LongFunction<String> argument, long sinceMs) {
+            this.id = id;
+            this.kind = kind;
+            this.argument = argument;
+            this.sinceMs = sinceMs;
+        }
+    }
+
+    /**
+     * @param kind     the request's name, such as list, status or start
+     * @param argument JSON
+     * @return the answer's JSON
+     */
+    public CompletableFuture<String> call(String kind, String argument) {
+        return call(kind, leftMs -> argument);
+    }
+
+    /** @param argument JSON, given how many ms are left for the answer each time that the question is sent */
+    public CompletableFuture<String> call(String kind, LongFunction<String> argument) {
+        return call(kind, argument, settings.timeoutMs());
+    }
+
+    /** @param timeoutMs how long to wait for the answer; 0 means no limit */
+    public CompletableFuture<String> call(String kind, LongFunction<String> argument, long timeoutMs) {
+        Call call = new Call(host.random(), kind, argument, host.nowMs());
+        if (calls.size() >= CALLS_MAX) {
+            call.answer.completeExceptionally(new RefusedException(CALLS_MAX + " requests are pending; wait for their answers"));
+            return call.answer;
+        }
+        calls.put(call.id, call);
+        call.repeat = host.schedule(REPEAT_MS, () -> onSilence(call));
+        call.discovery = host.schedule(settings.discoveryMs(), () -> onDiscoveryOver(call));
+        if (timeoutMs > 0) {
+            call.deadline = host.schedule(timeoutMs, () -> onDeadline(call));
+        }
+        lookup.start(false);
+        return call.answer;
+    }
+
+    public List<NodeRef> servers() {
+        return servers;
+    }
+
+    /** Any message at all arrived: there is a cluster. */
+    public void onHeard() {
+        heard = true;
+        heardAtMs = host.nowMs();
+    }
+
+    /** When any node was last heard, in ms of the host's clock. */
+    public long heardAtMs() {
+        return heardAtMs;
+    }
+
+    public boolean hasHeard() {
+        return heard;
+    }
+
+    /**
+     * Where two rings sell, whoever sees the list of one and starts or bids in the other does what nobody meant. So the one that was asked last is asked again,
+     * as long as it answers.
+     *
+     * @param sinceMs when the question was asked first
+     */
+    public boolean isOfAnotherRing(Message.LookupReply reply, long sinceMs) {
+        return foundation != 0 && !reply.view().isNone() && reply.view().foundation() != foundation
+                && host.nowMs() - Math.max(sinceMs, ownHeardMs) < OWN_RING_MS;
+    }
+
+    /** True if this reply must not choose the ring, as its sender has no quorum and another ring may have one. */
+    public boolean mayFindBetterThan(Message.LookupReply reply) {
+        return !(isOfOwnRing(reply) && staysWithOwnRing()) && preference.mayFindBetterThan(reply);
+    }
+
+    /** A change that was requested from one ring may still take effect there, and must not go to a second one. */
+    private boolean staysWithOwnRing() {
+        return foundation != 0 && (preference.trustsOwnRing()
+                || calls.values().stream().anyMatch(call -> !READS.contains(call.kind) && !call.asked.isEmpty()));
+    }
+
+    /** An auction is followed in the ring of this reply. */
+    public void onUsed(Message.LookupReply reply) {
+        warning.onUsed(reply);
+    }
+
+    public ClusterWarning warning() {
+        return warning;
+    }
+
+    public boolean isOfOwnRing(Message.LookupReply reply) {
+        return reply.view().foundation() == foundation;
+    }
+
+    /** Somebody answered where the cluster is. */
+    public void onCluster(Message.LookupReply reply) {
+        preference.onReply(reply);
+        warning.onReply(reply);
+        boolean quorum = QuorumPreference.hasQuorum(reply) && !reply.view().isNone();
+        if (quorum && foundation != 0 && foundation == withoutQuorum && !staysWithOwnRing()) {
+            foundation = reply.view().foundation();
+        }
+        if (isOfOwnRing(reply)) {
+            ownHeardMs = host.nowMs();
+        }
+        servers = serversOf(reply);
+        boolean allPlaced = true;
+        boolean used = false;
+        for (Call call : calls.values()) {
+            if (!call.placed && !isOfAnotherRing(reply, call.sinceMs) && !mayFindBetterThan(reply)) {
+                Message message = new Message.Request(call.id, settings.bidder(), call.kind, call.argument.apply(leftMs(call)));
+                for (NodeRef server : servers) {
+                    call.placed |= links.send(server, Links.NODE_GROUP, message);
+                    call.asked.put(server.peer(), reply.view().foundation());
+                }
+                foundation = reply.view().foundation();
+                used = true;
+            }
+            allPlaced &= call.placed;
+        }
+        if (isOfOwnRing(reply)) {
+            withoutQuorum = quorum ? 0 : foundation;
+            if (quorum) {
+                preference.onOwnQuorum();
+            }
+        }
+        if (reply.inm() != null && reply.view().foundation() == foundation) {
+            lastInm = reply.inm().peer();
+        }
+        if (allPlaced) {
+            lookup.stop();
+        }
+        if (used) {
+            warning.onUsed(reply);
+        }
+    }
+
+    private long leftMs(Call call) {
+        return (settings.timeoutMs() > 0 ? settings.timeoutMs() : ClientSettings.TIMEOUT_MS) - (host.nowMs() - call.sinceMs);
+    }
+
+    public void onReply(PeerId from, Message.Reply reply) {
+        Call call = calls.get(reply.requestId());
+        if (call == null) {
+            return;
+        }
+        call.formingReason = reply.code().equals("forming") ? reply.body() : null;
+        switch (reply.code()) {
+            case "ok" -> finish(call, reply.body(), null);
+            case "not-inm" -> onTurnedAway(call);
+            case "read-only" -> onReadOnly(call, reply.body());
+            case "forming" -> onForming(call, from);
+            case "unfounded" -> onRefusedByYoungRing(call, from, reply.body());
+            case "undecided" -> onUndecided(call, reply.body());
+            default -> onRefused(call, from, reply.body());
+        }
+    }
+
+    /** An INM that hands over turns starts away for up to 2 s and is still whom every lookup finds: asked again at once, both would talk as fast as the network can. */
+    private void onTurnedAway(Call call) {
+        call.repeat.cancel();
+        call.turnedAway = true;
+        call.repeat = host.schedule(TURNED_AWAY_MS, this::repeatTurnedAway);
+    }
+
+    /** Repeats all such calls together, because otherwise each of a web node's hundreds would broadcast its own lookup ten times a second. */
+    private void repeatTurnedAway() {
+        for (Call call : calls.values()) {
+            if (call.turnedAway) {
+                call.turnedAway = false;
+                call.repeat.cancel();
+                onSilence(call);
+            }
+        }
+    }
+
+    /** The request may still take effect, so the client keeps asking until there is just enough time left to report why. */
+    private void onUndecided(Call call, String reason) {
+        if (leftMs(call) > 3 * REPEAT_MS) {
+            onTurnedAway(call);
+        } else {
+            finish(call, null, new NoAnswerException(reason));
+        }
+    }
+
+    /** Nodes are just coming: nothing is decided yet, and another ring may be quicker. */
+    private void onForming(Call call, PeerId from) {
+        settle(call, from);
+        foundation = 0;
+        onTurnedAway(call);
+    }
+
+    /** It has not had its founders yet. A node that was cut off when it started leads such a ring for a moment, beside the one that sells: whoever answers next is asked, too. */
+    private void onRefusedByYoungRing(Call call, PeerId from, String reason) {
+        settle(call, from);
+        if (host.nowMs() - call.sinceMs < (call.asked.isEmpty() ? OWN_RING_MS : READ_ONLY_MS)) {
+            foundation = 0;
+            onTurnedAway(call);
+        } else {
+            onRefused(call, from, reason);
+        }
+    }
+
+    /** One ring refuses; another one that was asked before, and is silent, may do it yet. */
+    private void onRefused(Call call, PeerId from, String reason) {
+        settle(call, from);
+        finish(call, null, call.asked.isEmpty() ? new RefusedException(reason)
+                : new NoAnswerException(reason + "; the request was sent to another cluster earlier and may still take effect there"));
+    }
+
+    private static void settle(Call call, PeerId from) {
+        Long ring = call.asked.get(from);
+        call.asked.values().removeIf(other -> other.equals(ring));
+    }
+
+    /** Nobody can write at this moment. That is no refusal: what a former manager was asked may stand in its log, and take effect once there is another one. */
+    private void onReadOnly(Call call, String notice) {
+        if (call.readOnlySinceMs < 0) {
+            call.readOnlySinceMs = host.nowMs();
+        }
+        if (host.nowMs() - call.readOnlySinceMs < READ_ONLY_MS) {
+            onTurnedAway(call);
+        } else {
+            finish(call, null, new NoAnswerException(notice + "; your request may still take effect when there is a manager again, so check with '"
+                + (call.kind.equals("record") ? "ledger" : "list") + "'"));
+        }
+    }
+
+    /** The house turns this client away altogether: it speaks another version. */
+    public void onRefused(Message.Refused refused) {
+        for (Call call : new ArrayList<>(calls.values())) {
+            finish(call, null, new RefusedException(refused.sentence()));
+        }
+    }
+
+    public void onCrashHint(PeerId peer) {
+        if (peer.equals(lastInm) && !calls.isEmpty()) {
+            lastInm = PeerId.UNKNOWN;
+            calls.values().forEach(call -> call.placed = false);
+            lookup.start(true);
+        }
+    }
+
+    public void close() {
+        for (Call call : new ArrayList<>(calls.values())) {
+            finish(call, null, new NoAnswerException("the client was closed before the answer arrived"));
+        }
+        lookup.stop();
+    }
+
+    /** The sentence of exit code 3. */
+    public NoClusterException noCluster() {
+        List<ClusterListing> others = host.surveyed().stream().filter(other -> !other.name().equals(settings.cluster())).toList();
+        if (!others.isEmpty()) {
+            String names = others.stream().limit(NAMED_MAX).map(other -> "'" + other.name() + "' (" + other.size() + (other.secured() ? ", secured)" : ")"))
+                .collect(Collectors.joining(", "));
+            return new NoClusterException("no node of cluster '" + settings.cluster() + "' was found, but " + names + (others.size() > NAMED_MAX ? " and more" : "")
+                + " answered; choose with --cluster, or check --port and --bind." + host.outlook());
+        }
+        return new NoClusterException("no node of cluster '" + settings.cluster() + "' was found; is one running, and does it use the same --cluster, "
+                + "--port and --bind?" + host.outlook());
+    }
+
+    private void onSilence(Call call) {
+        call.placed = false;
+        lookup.start(false);
+        call.repeat = host.schedule(REPEAT_MS, () -> onSilence(call));
+    }
+
+    private void onDiscoveryOver(Call call) {
+        if (!heard) {
+            finish(call, null, noCluster());
+        }
+    }
+
+    private void onDeadline(Call call) {
+        if (call.formingReason != null) {
+            finish(call, null, new NoAnswerException(call.formingReason));
+            return;
+        }
+        finish(call, null, heard ? new NoAnswerException("the cluster is reachable, but no manager answered within "
+                + settings.timeoutMs() + " ms; try again, perhaps with a larger --timeout") : noCluster());
+    }
+
+    private void finish(Call call, String body, ClientException failure) {
+        calls.remove(call.id);
+        call.placed = true;
+        call.repeat.cancel();
+        call.discovery.cancel();
+        if (call.deadline != null) {
+            call.deadline.cancel();
+        }
+        if (calls.isEmpty()) {
+            lookup.stop();
+        }
+        if (failure == null) {
+            call.answer.complete(body);
+        } else {
+            call.answer.completeExceptionally(failure);
+        }
+    }
+
+    private static List<NodeRef> serversOf(Message.LookupReply reply) {
+        Map<PeerId, NodeRef> servers = new LinkedHashMap<>();
+        if (reply.inm() != null) {
+            servers.put(reply.inm().peer(), reply.inm());
+        }
+        if (reply.servers() != null) {
+            reply.servers().forEach(server -> servers.put(server.peer(), server));
+        }
+        if (reply.answerer() != null) {
+            servers.put(reply.answerer().peer(), reply.answerer());
+        }
+        return List.copyOf(servers.values());
+    }
+}

@@ -1,0 +1,97 @@
+package org.gavel.protocol.client.requests;
+
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.web.DirectoryPage;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/** Keeps a copy of the web directory, and asks the cluster only for what has changed. The copy never goes back. */
+public final class WebDirectoryReader {
+    private final ServerCalls calls;
+    private WebDirectory latest;
+    private boolean isAskingManager;
+    /** The answer for all who asked while a request to the manager was in flight, or null if nobody did. */
+    private CompletableFuture<WebDirectory> queued;
+
+    public WebDirectoryReader(ServerCalls calls, String joinCode) {
+        this.calls = calls;
+        latest = WebDirectory.empty(joinCode);
+    }
+
+    /** Reads from whichever node answers first, whose replica may lag. */
+    public CompletableFuture<WebDirectory> read() {
+        return readFrom(latest, true, false);
+    }
+
+    /**
+     * Reads from the manager. An answer that is in flight may predate the caller's reason to ask, so the caller waits
+     * for the next one, which it shares with all others who ask in the meantime.
+     */
+    public CompletableFuture<WebDirectory> readCurrent() {
+        if (queued == null) {
+            queued = new CompletableFuture<>();
+        }
+        CompletableFuture<WebDirectory> answer = queued.copy();
+        askManager();
+        return answer;
+    }
+
+    private void askManager() {
+        if (isAskingManager || queued == null) {
+            return;
+        }
+        CompletableFuture<WebDirectory> answer = queued;
+        queued = null;
+        isAskingManager = true;
+        readFrom(latest, false, false).whenComplete((directory, failure) -> {
+            isAskingManager = false;
+            if (failure == null) {
+                answer.complete(directory);
+            } else {
+                answer.completeExceptionally(failure);
+            }
+            askManager();
+        });
+    }
+
+    /** Fails the readers that are still queued, so that they send no request after the client has closed. */
+    public void close() {
+        CompletableFuture<WebDirectory> waiting = queued;
+        queued = null;
+        if (waiting != null) {
+            waiting.completeExceptionally(new NoAnswerException("the client was closed before the answer arrived"));
+        }
+    }
+
+    /** Each reading extends the copy that it started with, and nobody sees a copy that still lacks pages. */
+    private CompletableFuture<WebDirectory> readFrom(WebDirectory before, boolean fromAnyNode, boolean lacksPages) {
+        String argument =
+                Json.add(before.position().toJson(), "anyNode", fromAnyNode).toString();
+        return calls.call("web", argument).thenCompose(body -> {
+            DirectoryPage page = parse(body, DirectoryPage::fromJson);
+            WebDirectory after = before.with(page);
+            if (lacksPages && after == before) {
+                throw new NoAnswerException("the nodes that answer are out of date; try again");
+            }
+            if (page.more()) {
+                return readFrom(after, false, true);
+            }
+            if (after != before && after.position().supersedes(latest.position())) {
+                latest = after;
+            }
+            return CompletableFuture.completedFuture(latest);
+        });
+    }
+
+    public static <T> T parse(String body, JsonFields.Reader<T> reader) {
+        try {
+            return reader.read(JsonFields.parse(body.getBytes(StandardCharsets.UTF_8), "the answer"));
+        } catch (MalformedException e) {
+            throw new NoAnswerException("the cluster's answer cannot be read: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package org.gavel.protocol.client.view;
+
+import java.util.List;
+import java.util.function.Function;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.ledger.SaleResult.Bid;
+import org.gavel.protocol.ledger.SaleResult.Lot;
+import org.gavel.protocol.ledger.SaleResult.State;
+
+/** Converts what a client knows about sales and single auctions into the input of the ledger. */
+public final class SaleResults {
+    private SaleResults() {}
+
+    public static SaleResult of(SaleInfo sale) {
+        return of(sale, lot -> lot(sale.saleId(), lot));
+    }
+
+    /** Converts a sale that may never end. The high bid of each open lot is kept, as its runner-up. */
+    public static SaleResult interrupted(SaleInfo sale) {
+        String id = sale.saleId();
+        return of(sale, lot -> {
+            if (!lot.isOpen() || lot.bids() == 0) {
+                return lot(id, lot);
+            }
+            Bid high = new Bid(bidder(id, lot.leader(), lot.paddle(), lot.leaderName()), lot.priceCents());
+            return new Lot(lot.lot(), lot.title(), orEmpty(lot.seller()), State.OPEN, "", null, high, 0);
+        });
+    }
+
+    private static SaleResult of(SaleInfo sale, Function<LotInfo, Lot> lots) {
+        String id = sale.saleId();
+        return new SaleResult(
+                id,
+                sale.title(),
+                sale.currency(),
+                sale.premiumPermille(),
+                false,
+                sale.state().equals("finished"),
+                sale.bidders().stream()
+                        .map(one -> bidder(id, one.uid(), one.paddle(), one.name()))
+                        .toList(),
+                sale.lots().stream().map(lots).toList());
+    }
+
+    /** Converts an auction of one item. */
+    public static SaleResult of(AuctionInfo auction) {
+        String id = auction.auctionId();
+        boolean over = isOver(auction);
+        Lot lot;
+        if (auction.winner() != null) {
+            Bid winner = new Bid(winner(auction), auction.priceCents());
+            lot = Lot.sold(auction.itemId(), auction.title(), "", winner, null, 0);
+        } else {
+            String reason = over ? orEmpty(auction.notice()) : "";
+            lot = Lot.notSold(auction.itemId(), auction.title(), "", over ? State.UNSOLD : State.OPEN, reason);
+        }
+        return new SaleResult(id, auction.title(), "", 0, true, over, List.of(), List.of(lot));
+    }
+
+    /** A paddle of the room can win from a phone. The auction knows no paddles, so the ID has to tell which one. */
+    private static Bidder winner(AuctionInfo auction) {
+        Uid uid = Uid.parseHex(auction.winner());
+        int paddle = Bidder.roomPaddle(uid);
+        String name = orEmpty(auction.leader());
+        boolean isPlaceholder = paddle != 0 && (name.equals("paddle " + paddle) || name.equals(uid.shortForm()));
+        return new Bidder(auction.auctionId(), uid, paddle, isPlaceholder ? "" : name);
+    }
+
+    public static boolean isOver(AuctionInfo auction) {
+        return auction.state().equals("finished") || isCalledOff(auction);
+    }
+
+    /** Returns true if the auction was cancelled or never began, so that it has no result. */
+    public static boolean isCalledOff(AuctionInfo auction) {
+        return auction.state().equals("cancelled") || auction.state().equals("lapsed");
+    }
+
+    private static Lot lot(String saleId, LotInfo lot) {
+        String seller = orEmpty(lot.seller());
+        if (lot.isSold()) {
+            LotInfo.Bid second = lot.runnerUp();
+            Bid winner = new Bid(bidder(saleId, lot.leader(), lot.paddle(), lot.leaderName()), lot.priceCents());
+            Bid runnerUp = second == null
+                    ? null
+                    : new Bid(bidder(saleId, second.bidder(), second.paddle(), second.name()), second.amountCents());
+            return Lot.sold(lot.lot(), lot.title(), seller, winner, runnerUp, lot.soldAtMs());
+        }
+        if (lot.isOpen() || lot.state().equals(LotPhase.WAITING.word())) {
+            return Lot.notSold(lot.lot(), lot.title(), seller, lot.isOpen() ? State.OPEN : State.WAITING, "");
+        }
+        return Lot.notSold(lot.lot(), lot.title(), seller, State.UNSOLD, whyUnsold(lot));
+    }
+
+    private static String whyUnsold(LotInfo lot) {
+        if (lot.state().equals(LotPhase.WITHDRAWN.word())) {
+            return "withdrawn";
+        }
+        if (lot.bids() == 0) {
+            return "nobody bid";
+        }
+        return Boolean.FALSE.equals(lot.reserveMet()) ? "the reserve was not reached" : "passed";
+    }
+
+    private static Bidder bidder(String saleId, String uid, int paddle, String name) {
+        return new Bidder(saleId, Uid.parseHex(uid), paddle, orEmpty(name));
+    }
+
+    private static String orEmpty(String text) {
+        return text == null ? "" : text;
+    }
+}
