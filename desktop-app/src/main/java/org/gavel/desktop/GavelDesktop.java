@@ -1,9 +1,7 @@
 package org.gavel.desktop;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,18 +15,11 @@ import org.gavel.desktop.launch.NoToolkitException;
 import org.gavel.desktop.launch.SecondProcess;
 import org.gavel.desktop.launch.Start;
 import org.gavel.node.cli.GavelNode;
-import org.gavel.node.cli.options.Mistakes;
-import org.gavel.node.cli.options.Settings;
-import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.text.SystemText;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
 
 /** The window's program. Not itself a JavaFX application class: those cannot be started from the class path. */
 public final class GavelDesktop {
-    private static final int DONE = 0;
     private static final int USAGE = 2;
     /** Kept here: a logger that nobody holds may be collected, and its level with it. */
     private static final Logger JAVAFX = Logger.getLogger("javafx");
@@ -38,32 +29,8 @@ public final class GavelDesktop {
     public static void main(String[] given) {
         String[] args = SecondProcess.arguments(SystemText.arguments(given));
         DesktopOptions options = new DesktopOptions();
-        CommandLine line = new CommandLine(options);
-        Mistakes.nameNumbersPlainly(line);
-        Mistakes.nameFiles(line);
-        try {
-            // A machine's settings hold for its window as for its nodes: else it would look for another cluster than they make.
-            Settings settings = new Settings(SystemText.environment(), System.getProperty("os.name"), SystemText.home());
-            line.setDefaultValueProvider(option -> kept(settings, option));
-            if (CommandLine.printHelpIfRequested(line.parseArgs(args))) {
-                System.exit(DONE);
-            }
-            options.check();
-        } catch (ParameterException e) {
-            new PrintWriter(System.err, true).println(Mistakes.sentence(e) + "; run 'gavel-desktop --help' for usage");
-            System.exit(USAGE);
-        } catch (CliException e) {
-            System.err.println(e.getMessage());
-            System.exit(e.exitCode());
-        }
+        SharedOptions.parse(options, options::check, "gavel-desktop", args).ifPresent(System::exit);
         run(options, args, SystemText.environment(), System.getProperty("os.name"));
-    }
-
-    /** The machine's file of a closed cluster's words may be for its node alone: then the window asks the person, as without one. */
-    static String kept(Settings settings, ArgSpec argument) {
-        String value = settings.defaultValue(argument);
-        boolean words = argument instanceof OptionSpec option && List.of(option.names()).contains("--passphrase-file");
-        return value != null && words && !Files.isReadable(SystemText.path(value)) ? null : value;
     }
 
     private static void run(DesktopOptions options, String[] args, Map<String, String> environment, String osName) {

@@ -15,7 +15,13 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.scene.control.Dialog;
 import javafx.stage.Stage;
@@ -34,6 +40,21 @@ class DesktopArchitectureTest {
         "shell.bars", "shell.help", "shell.snapshot", "shell", "launch", "");
     /** The sale and the bid form are parts of the Auctions screen. */
     private static final List<String> SCREENS = List.of("cluster", "auctions", "timeline", "charts", "settings", "learn", "checkout");
+
+    /** What the app may use of the node module, and from which of its own packages. */
+    private static final Map<String, List<String>> NODE_SURFACE = Map.ofEntries(
+        Map.entry("client..", List.of(".")),
+        Map.entry("text", List.of(".")),
+        Map.entry("cli", List.of("", "launch", "feed", "screens.start")),
+        Map.entry("catalogue", List.of("model")),
+        Map.entry("catalogue.lots..", List.of("screens.sale", "screens.checkout")),
+        Map.entry("catalogue.merge", List.of("screens.sale")),
+        Map.entry("catalogue.pictures", List.of("screens.sale", "screens.bidform")),
+        Map.entry("catalogue.results", List.of("screens.ledger")),
+        Map.entry("tools.processes", List.of("feed", "launch", "shell", "screens.cluster")),
+        Map.entry("tools.recording", List.of("model", "model.replay")),
+        Map.entry("verification.simulation", List.of("feed", "screens.learn..")),
+        Map.entry("verification.mutation", List.of("screens.learn")));
 
     private final JavaClasses window = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.gavel.desktop");
 
@@ -56,6 +77,28 @@ class DesktopArchitectureTest {
             noClasses().that().resideInAPackage(qualified(LAYERS.get(layer))).should().dependOnClassesThat().resideInAnyPackage(above).check(window);
         }
         noClasses().that().resideInAPackage("org.gavel.desktop.shell..").should().dependOnClassesThat().resideInAPackage("org.gavel.node.server..").check(window);
+    }
+
+    @Test
+    void shouldUseOnlyTheNamedSurfaceOfTheNodeModule() {
+        String[] surface = NODE_SURFACE.keySet().stream().map(part -> "org.gavel.node." + part).toArray(String[]::new);
+        noClasses().should().dependOnClassesThat(resideInAnyPackage("org.gavel.node..").and(DescribedPredicate.not(resideInAnyPackage(surface)))).check(window);
+        NODE_SURFACE.forEach((part, users) -> noClasses().that()
+            .resideOutsideOfPackages(users.stream().map(DesktopArchitectureTest::qualified).toArray(String[]::new))
+            .should().dependOnClassesThat().resideInAPackage("org.gavel.node." + part).allowEmptyShould(true).check(window));
+    }
+
+    /** The exceptions are older classes and types of the Java client, which keep their names. */
+    @Test
+    void shouldNameEachClassOnceInAllModules() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String module : List.of("shared-protocol", "node-headless", "desktop-app")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+                files.map(file -> file.getFileName().toString()).filter(name -> name.matches("[A-Z].*\\.java")).forEach(names::add);
+            }
+        }
+        assertThat(names.stream().filter(name -> names.indexOf(name) != names.lastIndexOf(name)).distinct())
+            .containsExactlyInAnyOrder("Bidder.java", "Operation.java", "Outcome.java", "Recorder.java", "Verdicts.java");
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.gavel.desktop.launch.Start;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.cli.options.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,8 +47,8 @@ class LaunchTest {
         for (String name : List.of("passphrase-file", "class-file")) {
             OptionSpec option =
                     new CommandLine(new DesktopOptions()).getCommandSpec().findOption("--" + name);
-            assertThat(GavelDesktop.kept(settings(name, passphrase), option)).isEqualTo(passphrase.toString());
-            assertThat(GavelDesktop.kept(settings(name, folder.resolve("missing")), option))
+            assertThat(SharedOptions.setting(settings(name, passphrase), option)).isEqualTo(passphrase.toString());
+            assertThat(SharedOptions.setting(settings(name, folder.resolve("missing")), option))
                     .isNull();
         }
     }

@@ -77,12 +77,13 @@ class ArchitectureTest {
     void shouldLetTraceEventKnowNothingButIdentity() {
         noClasses().that().haveFullyQualifiedName(TRACE_EVENT).should()
                 .dependOnClassesThat(resideInAnyPackage("org.gavel..").and(DescribedPredicate.not(resideInAnyPackage(PROTOCOL + "identity")))
-                        .and(DescribedPredicate.not(named("itself", Set.of(TRACE_EVENT, TRACE_EVENT + "$Facts")))))
+                        .and(DescribedPredicate.not(describe("itself", c -> c.getName().startsWith(TRACE_EVENT)))))
                 .because("it is the one class of monitor that lower rooms use").check(CLASSES);
     }
 
     @Test
     void shouldHaveNoCyclesBetweenProtocols() {
+        slices().matching("org.gavel.protocol.client.(*)").should().beFreeOfCycles().check(CLASSES);
         slices().matching("org.gavel.protocol.(*)..").should().beFreeOfCycles()
                 .ignoreDependency(DescribedPredicate.alwaysTrue(), named("TraceEvent", Set.of(TRACE_EVENT))).check(CLASSES);
     }

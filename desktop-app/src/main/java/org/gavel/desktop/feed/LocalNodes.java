@@ -17,13 +17,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.gavel.node.server.context.NodeNames;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.LocalNode;
 import org.gavel.node.tools.processes.NodeFailedException;
 import org.gavel.node.tools.processes.NodeLaunch;
 import org.gavel.node.tools.processes.NodeProcesses;
 import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
 

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.client.Passphrases;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.identity.Address;
@@ -148,12 +149,10 @@ public final class DesktopOptions {
 
     /** As a node takes it: a machine, with a port or without. */
     static final class PeerConverter implements ITypeConverter<Address> {
-        private final org.gavel.node.cli.options.PeerConverter reader = new org.gavel.node.cli.options.PeerConverter();
-
         @Override
         public Address convert(String text) {
             try {
-                return reader.convert(text);
+                return SharedOptions.peer(text);
             } catch (TypeConversionException e) {
                 throw new TypeConversionException("--peer takes HOST:PORT, not '" + text + "': " + e.getMessage());
             }

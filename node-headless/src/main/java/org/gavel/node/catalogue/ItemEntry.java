@@ -13,7 +13,7 @@ import java.util.Set;
 import org.gavel.node.text.SavedJson;
 import org.gavel.node.text.Spelling;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -133,7 +133,7 @@ final class ItemEntry {
     /** Shows the value in cents, or an example if the value is not an amount. */
     private static String inCents(JsonElement value) {
         try {
-            long cents = Money.parse(value instanceof JsonPrimitive written ? written.getAsString() : "");
+            long cents = Money.parseFromFile(value instanceof JsonPrimitive written ? written.getAsString() : "");
             return cents + " for " + Money.format(cents);
         } catch (IllegalArgumentException e) {
             return "5000 for 50.00";

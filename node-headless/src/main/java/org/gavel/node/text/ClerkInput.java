@@ -7,7 +7,6 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWay;
@@ -16,6 +15,7 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.Names;
 
 /**

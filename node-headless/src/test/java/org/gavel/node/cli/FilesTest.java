@@ -16,7 +16,7 @@ import org.gavel.node.client.identity.IdentityException;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.runtime.storage.DataFolderException;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
-import org.gavel.node.server.context.NodeNames;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

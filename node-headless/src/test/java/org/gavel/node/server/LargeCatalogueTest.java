@@ -7,11 +7,11 @@ import java.util.List;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.text.Money;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -22,6 +22,7 @@ import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.text.Money;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -230,7 +231,7 @@ class MaximumBidsInClusterTest {
     }
 
     private static String question(SaleWord command, SaleInfo sale) {
-        return ClerkQuestion.before(command, sale, Map.of())
+        return ClerkQuestion.before(command, sale, Map.of(), Money::format)
                 .map(ClerkQuestion::text)
                 .orElse("");
     }

@@ -2,6 +2,7 @@ package org.gavel.protocol.auction;
 
 import java.util.Optional;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 
 /**
  * The bidding rules, as pure functions of an auction's state. Each check returns the reason for a rejection, or an

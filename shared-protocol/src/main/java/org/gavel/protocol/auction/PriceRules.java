@@ -2,6 +2,7 @@ package org.gavel.protocol.auction;
 
 import java.util.Optional;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 
 /**
  * Decides what a bid, a maximum or a buy-now does to the price of one lot or item (protocol.md section 12). Its

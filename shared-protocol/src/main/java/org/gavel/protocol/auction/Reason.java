@@ -4,6 +4,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -53,11 +55,16 @@ public record Reason(String code, List<String> arguments, String text) {
 
     /** Returns the reason in words, or an empty string for {@link #NONE}. An unknown code is shown as it is. */
     public String sentence() {
+        return sentence(Money::format);
+    }
+
+    /** Returns the reason in words, with its amounts written by {@code money}. */
+    public String sentence(LongFunction<String> money) {
         if (!text.isEmpty() || code.isEmpty()) {
             return text;
         }
         return ReasonCode.find(code)
-                .map(known -> known.sentence(arguments))
+                .map(known -> known.sentence(arguments, money))
                 .orElseGet(() -> arguments.isEmpty() ? code : code + " (" + String.join(", ", arguments) + ")");
     }
 

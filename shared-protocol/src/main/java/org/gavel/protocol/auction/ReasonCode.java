@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -179,19 +180,19 @@ public enum ReasonCode {
     }
 
     /** Fills in the sentence. The arguments come from the network, so a missing one is shown as a question mark. */
-    String sentence(List<String> arguments) {
+    String sentence(List<String> arguments, LongFunction<String> money) {
         return PLACEHOLDER.matcher(template).replaceAll(placeholder -> {
             int index = Integer.parseInt(placeholder.group(1));
             String argument = index < arguments.size() ? arguments.get(index) : "?";
-            return Matcher.quoteReplacement(format(argument, placeholder.group(2)));
+            return Matcher.quoteReplacement(format(argument, placeholder.group(2), money));
         });
     }
 
-    private static String format(String argument, String style) {
+    private static String format(String argument, String style, LongFunction<String> money) {
         if ("lots".equals(style)) {
             return argument + (argument.equals("1") ? " lot" : " lots");
         }
-        boolean money = "money".equals(style) && CENTS.matcher(argument).matches();
-        return money ? Money.format(Long.parseLong(argument)) : argument;
+        boolean isAmount = "money".equals(style) && CENTS.matcher(argument).matches();
+        return isAmount ? money.apply(Long.parseLong(argument)) : argument;
     }
 }

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;

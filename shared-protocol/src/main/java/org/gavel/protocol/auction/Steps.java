@@ -2,6 +2,7 @@ package org.gavel.protocol.auction;
 
 import java.util.List;
 import java.util.Optional;
+import org.gavel.protocol.text.Money;
 
 /**
  * The bid increments of a sale, which depend on the current price.

@@ -10,7 +10,7 @@
  * <p>States: {@link org.gavel.protocol.auction.AuctionPhase}; of a lot {@link org.gavel.protocol.auction.LotPhase}.
  * <p>Invariants: the price rises strictly with each command that places a bid; no outcome names a standing maximum; a rejected or void command changes nothing and moves no end; no accept at or after the
  * end; one close; the winner is the highest accepted bid, if it reaches the reserve; no command, whatever its bytes, throws.
- * <p>Limits: {@link org.gavel.protocol.auction.Money#AMOUNT_CENTS_MAX}, {@link org.gavel.protocol.auction.AuctionState#PARTICIPANTS_MAX},
+ * <p>Limits: {@link org.gavel.protocol.text.Money#AMOUNT_CENTS_MAX}, {@link org.gavel.protocol.auction.AuctionState#PARTICIPANTS_MAX},
  * {@link org.gavel.protocol.auction.AuctionTerms#DURATION_MS_MAX}, {@link org.gavel.protocol.auction.AuctionCommand#NOTE_CHARS_MAX},
  * {@link org.gavel.protocol.auction.SaleWord#LOTS_MAX} and {@code LOTS_BYTES_MAX}.
  * <p>Tested in {@code MoneyTest}, {@code AuctionStateTest}, {@code AuctionPropertyTest}, {@code OutcomeTest}, {@code SaleTest}, {@code MaximumBidsTest}, {@code BuyNowTest}.

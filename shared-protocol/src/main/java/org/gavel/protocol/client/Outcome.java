@@ -199,7 +199,8 @@ public final class Outcome {
         return fields().text(Reason.CODE_FIELD, null);
     }
 
-    private Reason why() {
+    /** Returns the reason as data, or {@link Reason#NONE}. */
+    public Reason why() {
         return reasonCode() == null ? Reason.ofText(fields().text(Reason.TEXT_FIELD, "")) : ReasonSentences.read(bytes, reasonCode());
     }
 

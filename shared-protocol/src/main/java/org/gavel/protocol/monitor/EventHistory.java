@@ -89,7 +89,8 @@ public final class EventHistory {
                         event.peer(),
                         event.message(),
                         event.peerName(),
-                        event.facts());
+                        event.facts(),
+                        event.entry());
     }
 
     /** Returns the number of the newest event. Numbers start at 1. */

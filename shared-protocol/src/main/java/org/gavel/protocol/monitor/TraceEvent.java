@@ -3,6 +3,7 @@ package org.gavel.protocol.monitor;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -21,9 +22,10 @@ import org.gavel.protocol.link.Links;
  * @param message  the sender's number for that message: with sender, receiver and group it joins a sending to its receipt; 0 for none
  * @param peerName name of a client at the other end, which tells nobody what it does, or of the subject of a verdict, which may never tell anything again; else empty
  * @param facts    what the sentence says, for programs that explain; null where nobody needs it
+ * @param entry    the log entry that this step of a command concerns; null for other events
  */
 public record TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message,
-                         String peerName, Facts facts) {
+                         String peerName, Facts facts, Entry entry) {
     /** How the sentence of a heartbeat's verdict ends that is more than silence. */
     public static final String KNOWN_ENDED = " (confirmed dead)";
     /** The same suffix in recordings of the released builds. */
@@ -43,10 +45,37 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
      */
     public record Facts(long log, long epoch, long index, List<Uid> parties) { }
 
+    /**
+     * The log entry that an event concerns. Only the auctioneer's commit has more than the index.
+     *
+     * @param bid the bid that the entry holds, or null
+     * @param highBid the highest bid after the entry, or null
+     */
+    public record Entry(long index, Bid bid, HighBid highBid) {
+        /** A bid and its result. */
+        public record Bid(long amountCents, boolean accepted) { }
+
+        /** The high bidder's name and the price. */
+        public record HighBid(String name, long priceCents) { }
+
+        /** Returns the sentence of the auctioneer's commit, with its amounts written by {@code money}. */
+        public String commitSentence(LongFunction<String> money) {
+            return "committed entry " + index
+                + (bid == null ? "" : " (bid of " + money.apply(bid.amountCents) + (bid.accepted ? " accepted)" : " rejected)"))
+                + (highBid == null ? "" : "; " + highBid.name + " is winning at " + money.apply(highBid.priceCents));
+        }
+    }
+
     public TraceEvent {
         // A node of an earlier version does not say them.
         peer = peer == null ? Uid.NOBODY : peer;
         peerName = peerName == null ? "" : peerName;
+    }
+
+    /** Creates an event that concerns no log entry. */
+    public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message, String peerName,
+                      Facts facts) {
+        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, null);
     }
 
     /** The sending or the receipt of a message between two nodes. */
@@ -66,12 +95,27 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** The same with what it says as numbers. */
     public TraceEvent with(long log, long epoch, long index, List<Uid> parties) {
-        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, new Facts(log, epoch, index, parties));
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, new Facts(log, epoch, index, parties), entry);
+    }
+
+    /** Returns this event as a step of the command in this entry. */
+    public TraceEvent about(Entry concerned) {
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, concerned);
+    }
+
+    /** Returns this event as a step of the command at this index of the log. */
+    public TraceEvent about(long index) {
+        return about(new Entry(index, null, null));
+    }
+
+    /** Returns the bid whose commit this event reports, or null. */
+    public Entry.Bid bid() {
+        return entry == null ? null : entry.bid();
     }
 
     /** The same by another clock: machines' own may be hours apart. */
     public TraceEvent at(long ms) {
-        return ms == atMs ? this : new TraceEvent(ms, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts);
+        return ms == atMs ? this : new TraceEvent(ms, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry);
     }
 
     /**

@@ -2,14 +2,15 @@ package org.gavel.protocol.text;
 
 import java.util.Currency;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Removes a currency before or after an amount. A cluster uses one currency and does not care which. A currency must
- * only be distinguished from a suffix that changes the amount, such as {@code 5k}, {@code 5 M€} or {@code 50 ct}, so
- * this class uses a fixed list and never guesses.
+ * Recognises currencies. A currency must be distinguished from a suffix that changes the amount, such as {@code 5k},
+ * {@code 5 M€} or {@code 50 ct}, so this class uses fixed lists and never guesses.
  */
 final class Currencies {
     /**
@@ -36,7 +37,32 @@ final class Currencies {
      */
     private static final Pattern COUNTRY_AND_SIGN = Pattern.compile("\\p{Lu}{1,3}" + SIGN);
 
+    private static final Map<String, String> CODES = Map.of(
+            "€", "EUR", "EURO", "EUR", "EUROS", "EUR", "£", "GBP", "¥", "JPY", "￥", "JPY", "円", "JPY", "YEN", "JPY",
+            "₩", "KRW", "원", "KRW");
+
+    /** Loads the JDK's table of currencies only when a bill needs it. */
+    private static final class WithoutDecimals {
+        static final Set<String> CODES = Currency.getAvailableCurrencies().stream()
+                .filter(one -> one.getDefaultFractionDigits() == 0)
+                .map(Currency::getCurrencyCode)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
     private Currencies() {}
+
+    static String key(String currency) {
+        String capitals = currency.strip().toUpperCase(Locale.ROOT);
+        return CODES.getOrDefault(capitals, capitals);
+    }
+
+    static boolean hasDecimals(String currency) {
+        return !WithoutDecimals.CODES.contains(key(currency));
+    }
+
+    static boolean endsWithSymbol(String currency) {
+        return Character.getType(currency.codePointBefore(currency.length())) == Character.CURRENCY_SYMBOL;
+    }
 
     /** Returns the number without its currency, or the unchanged text if the number is surrounded by anything else. */
     static String without(String amount) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

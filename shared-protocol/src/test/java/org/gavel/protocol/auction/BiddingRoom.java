@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.text.Amounts;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
@@ -145,6 +145,6 @@ final class BiddingRoom {
     }
 
     private static String amount(long cents) {
-        return Amounts.format(cents).replace(".00", "");
+        return Money.format(cents).replace(".00", "");
     }
 }

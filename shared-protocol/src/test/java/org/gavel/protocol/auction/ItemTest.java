@@ -3,6 +3,7 @@ package org.gavel.protocol.auction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import static org.gavel.protocol.auction.BiddingRoom.history;
 import java.util.Arrays;
 import java.util.List;
 import org.gavel.protocol.auction.BiddingRoom.Form;
+import org.gavel.protocol.text.Money;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

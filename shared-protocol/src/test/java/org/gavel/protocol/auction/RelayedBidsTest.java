@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.gavel.desktop.screens.bidform.OwnBid;
+import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Outcome;
@@ -146,7 +147,7 @@ final class AuctionBook {
         for (OwnBid bid : earlier) {
             iBid = true;
             keep(bid);
-            lines.putIfAbsent(bid.seq(), List.of(new BidLine(bid.seq(), bid.timeMs(), bid.receivedMs(), myName, true, bid.amountCents(), true, "", bid.lot())));
+            lines.putIfAbsent(bid.seq(), List.of(new BidLine(bid.seq(), bid.timeMs(), bid.receivedMs(), myName, true, bid.amountCents(), true, Reason.NONE, bid.lot())));
         }
     }
 

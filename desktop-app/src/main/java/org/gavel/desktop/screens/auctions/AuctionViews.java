@@ -7,6 +7,7 @@ import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
+import org.gavel.protocol.auction.Reason;
 
 /** Turns the board's rows and books into what the cards and the detail panels show. */
 final class AuctionViews {
@@ -102,7 +103,7 @@ final class AuctionViews {
                         bid.own() ? HistoryRow.YOU : bid.bidder(),
                         money.format(bid.amountCents()),
                         bid.accepted() && bid.amountCents() == row.priceCents(),
-                        bid.accepted() ? "" : bid.reason().isEmpty() ? "no reason given" : money.reformat(bid.reason()),
+                        bid.accepted() ? "" : bid.reason().equals(Reason.NONE) ? "no reason given" : bid.reason().sentence(money::format),
                         bid.origin()))
                 .toList());
     }

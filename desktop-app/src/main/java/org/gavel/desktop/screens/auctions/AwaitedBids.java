@@ -62,7 +62,7 @@ final class AwaitedBids {
                     prefix
                             + (ordered.accepted()
                                     ? "accepted"
-                                    : "rejected: " + bid.money().reformat(ordered.reason()))));
+                                    : "rejected: " + ordered.reason().sentence(bid.money()::format))));
         }
         if (book.iLead() && book.priceCents() == bid.amountCents()) {
             // The events in between were replaced by a snapshot or by the auction's result.

@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
-import java.util.Objects;
 import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.client.AuctionEvent;
@@ -34,7 +33,7 @@ final class BidLines {
                         bid.bidder().equals(me) || sentByUser && !bid.automatic(),
                         bid.amountCents(),
                         !accepted.isEmpty(),
-                        Objects.requireNonNullElse(outcome.reason(), ""),
+                        outcome.why(),
                         outcome.lot(),
                         BidOrigin.of(bid, outcome)))
                 .toList();

@@ -70,7 +70,7 @@ final class BidsCsv {
     private static String result(Auction auction, int place) {
         BidLine bid = auction.oldestFirst().get(place);
         if (!bid.accepted()) {
-            return "rejected: " + bid.reason();
+            return "rejected: " + bid.reason().sentence();
         }
         boolean last = auction.oldestFirst().subList(place + 1, auction.oldestFirst().size()).stream().noneMatch(BidLine::accepted);
         return auction.sold() && last ? "won" : "accepted";

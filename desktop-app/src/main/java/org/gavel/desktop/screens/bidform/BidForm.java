@@ -268,7 +268,7 @@ public final class BidForm extends VBox {
         more.setDisable(!model.canStep(1));
         BidConfirmation confirmation = model.question();
         if (confirmation != null) {
-            risk.setText(model.standing().money().reformat(confirmation.risk() + " " + confirmation.question()));
+            risk.setText(confirmation.risk() + " " + confirmation.question());
             yes.setText(model.confirmText());
         }
         showQuestion(confirmation != null);

@@ -4,8 +4,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.text.Money;
 
 /**
  * The state of the bid form: the typed amount, whether it is valid, and the outcome of the bid.
@@ -280,7 +280,7 @@ public final class BidFormModel {
 
     private Optional<Offer> propose(Offer next) {
         offer = next;
-        Optional<BidConfirmation> needed = BidConfirmation.before(next.kind(), next.cents(), standing.quote());
+        Optional<BidConfirmation> needed = BidConfirmation.before(next.kind(), next.cents(), standing.quote(), standing.money()::format);
         if (needed.isPresent()) {
             become(Phase.ASKING, "");
             confirmation = needed.get();
@@ -335,7 +335,7 @@ public final class BidFormModel {
                     (offer.kind() == BidKind.BUY_NOW ? "Not bought: " : "Bid rejected: ")
                             + (result.reason() == null
                                     ? "no reason given"
-                                    : standing.money().reformat(result.reason())));
+                                    : result.outcome().why().sentence(standing.money()::format)));
         }
     }
 

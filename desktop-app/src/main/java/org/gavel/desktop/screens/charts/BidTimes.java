@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.monitor.TraceEvent;
 
@@ -20,15 +18,13 @@ final class BidTimes {
     /** The trace of a bid and its arrival on the board are at most this far apart. */
     private static final long SAME_BID_MS = 200;
 
-    /** The match is anchored, because a bidder's name follows in the same sentence. */
-    private static final Pattern ACCEPTED = Pattern.compile("committed entry \\d+ \\(bid of \\S+ accepted\\)");
 
     private final NavigableSet<Long> timesMs = new TreeSet<>();
     private Map<String, Long> counts = Map.of();
 
     void addAll(List<TraceEvent> events) {
         for (TraceEvent event : events) {
-            if (Sentences.isCommit(event) && ACCEPTED.matcher(event.sentence()).lookingAt()) {
+            if (event.bid() != null && event.bid().accepted()) {
                 add(event.atMs());
             }
         }

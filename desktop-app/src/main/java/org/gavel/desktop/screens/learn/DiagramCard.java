@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.learn;
 
 import java.util.Locale;
-import java.util.function.UnaryOperator;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -80,9 +79,8 @@ final class DiagramCard {
      * Shows the playback's current frame.
      *
      * @param tall whether the card is beside the ring, where the tables below a message diagram each get a line
-     * @param amounts rewrites the amounts in a text in the auction's currency
      */
-    void show(DiagramPlayback current, boolean tall, UnaryOperator<String> amounts) {
+    void show(DiagramPlayback current, boolean tall) {
         playback = current;
         controls.setVisible(playback.canStepBack() || playback.canStepForward());
         past.setVisible(playback.isInThePast());
@@ -99,10 +97,10 @@ final class DiagramCard {
         title.setText(diagram.title());
         caption.setText(diagram.caption());
         Visibility.show(!diagram.lanes().isEmpty(), lanes);
-        lanes.show(diagram, amounts);
+        lanes.show(diagram);
         tables.getChildren().clear();
         for (Table table : diagram.tables()) {
-            Region box = grid(table, amounts);
+            Region box = grid(table);
             if (tall && !diagram.lanes().isEmpty()) {
                 box.prefWidthProperty().bind(tables.widthProperty());
             }
@@ -126,13 +124,13 @@ final class DiagramCard {
         return true;
     }
 
-    private static Region grid(Table table, UnaryOperator<String> amounts) {
+    private static Region grid(Table table) {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("diagram-table");
         for (Row row : table.rows()) {
             Pane cells = new HBox();
             cells.getStyleClass().add("diagram-cells");
-            row.cells().forEach(cell -> cells.getChildren().add(cell(cell, amounts)));
+            row.cells().forEach(cell -> cells.getChildren().add(cell(cell)));
             if (row.cells().isEmpty()) {
                 cells.getChildren().add(Labels.untruncated("empty", "caption", "diagram-empty"));
             }
@@ -147,9 +145,9 @@ final class DiagramCard {
         return box;
     }
 
-    private static Label cell(Cell cell, UnaryOperator<String> amounts) {
+    private static Label cell(Cell cell) {
         String tone = cell.tone().name().toLowerCase(Locale.ROOT);
-        Label label = Labels.of(amounts.apply(cell.text()), "diagram-cell", "tone-" + tone);
+        Label label = Labels.of(cell.text(), "diagram-cell", "tone-" + tone);
         switch (cell.tone()) {
             case DONE -> label.setGraphic(new FontIcon(Feather.CHECK));
             case WAITING -> label.setGraphic(new FontIcon(Feather.CLOCK));

@@ -85,7 +85,7 @@ final class LessonStage extends BorderPane {
         boolean drawn = !election.isPresenting() && !playback.current().equals(Diagram.NONE);
         // Tables alone are short, so only a message diagram needs the full height.
         boolean tall = drawn && wide && !playback.current().lanes().isEmpty();
-        diagram.show(playback, tall, ring.money()::reformat);
+        diagram.show(playback, tall);
         Region beside = tall ? diagram.root() : wide && !drawn && election.wantsSide() ? election.side() : null;
         Region below = drawn && !tall ? diagram.root() : null;
         if (getBottom() != below) {

@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.learn;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
@@ -27,7 +26,6 @@ final class MessageLanes extends Pane {
     private static final int ROWS = 4;
 
     private Diagram diagram = Diagram.NONE;
-    private UnaryOperator<String> amounts = UnaryOperator.identity();
     private double em;
 
     MessageLanes() {
@@ -44,9 +42,8 @@ final class MessageLanes extends Pane {
         draw();
     }
 
-    void show(Diagram next, UnaryOperator<String> formatAmounts) {
+    void show(Diagram next) {
         diagram = next;
-        amounts = formatAmounts;
         draw();
     }
 
@@ -120,7 +117,7 @@ final class MessageLanes extends Pane {
         double side =
                 Stream.concat(arrow.from().stream(), arrow.to().stream()).anyMatch(name -> laneX(name) < hub) ? -1 : 1;
         double gap = getWidth() / diagram.lanes().size();
-        text(amounts.apply(arrow.label()), hub + side * gap / 2, y - em - tip / 2 - 1, 2 * gap, "message-label", age);
+        text(arrow.label(), hub + side * gap / 2, y - em - tip / 2 - 1, 2 * gap, "message-label", age);
     }
 
     private double laneX(String name) {

@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.learn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javafx.fxml.FXML;
 import javafx.geometry.Insets;
@@ -143,10 +142,8 @@ final class PageCard {
 
     /**
      * Updates the card and returns whether its content changed.
-     *
-     * @param amounts rewrites the amounts in a text in the auction's currency
      */
-    boolean show(UnaryOperator<String> amounts) {
+    boolean show() {
         LessonView now = model.view();
         boolean last = model.isOver() && !model.canAdvance() && actions.hasNextLesson();
         back.setDisable(!model.canGoBack());
@@ -165,7 +162,7 @@ final class PageCard {
         if (!now.title().isEmpty()) {
             texts.add(label(now.title(), "lesson-heading"));
         }
-        now.lines().forEach(line -> texts.add(paragraph(line.kind(), amounts.apply(line.text()))));
+        now.lines().forEach(line -> texts.add(paragraph(line.kind(), line.text())));
         if (now.state() == State.PLAYING || now.state() == State.PREPARING) {
             texts.add(label(
                     now.state() == State.PLAYING ? "Watch what happens…" : "The nodes are discovering each other…",

@@ -10,7 +10,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -82,11 +81,6 @@ final class RingCard extends VBox {
     /** Hides the legend to leave more room for the ring. */
     void setCompact(boolean compact) {
         Visibility.show(!compact && RingLegend.fits(getHeight(), fontPx), legend);
-    }
-
-    /** Returns the format of the amounts in the cluster's auction. */
-    MoneyFormat money() {
-        return board.isEmpty() ? MoneyFormat.PLAIN : board.get(0).money();
     }
 
     private static String sentence(NodeView node) {

@@ -5,8 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -25,9 +23,6 @@ final class BidJourneys {
     /** The most log entries whose events are kept. A busy auction traces four entries a second. */
     private static final int KEPT_MAX = 64;
 
-    private static final Pattern ENTRY = Pattern.compile("entry (\\d{1,18})");
-    private static final Pattern OUTCOME =
-            Pattern.compile("^committed entry \\d+ \\(bid of (\\d{1,14})\\.(\\d\\d) (accepted|rejected)");
 
     /** The parts of a journey, in order. */
     enum Leg {
@@ -79,11 +74,10 @@ final class BidJourneys {
     }
 
     private void absorb(TraceEvent event, long clockMs) {
-        Matcher index = ENTRY.matcher(event.sentence());
-        if (!index.find()) {
+        if (event.entry() == null) {
             return;
         }
-        Entry entry = new Entry(event.group(), Long.parseLong(index.group(1)));
+        Entry entry = new Entry(event.group(), event.entry().index());
         Trace trace = traces.get(entry);
         // A new auctioneer can give the index of an uncommitted entry to another command.
         if (trace == null || trace.submitted != null && event.kind().equals("submit-received")) {
@@ -109,10 +103,9 @@ final class BidJourneys {
         if (trace.submitted == null || !trace.submitted.node().equals(committed.node())) {
             return;
         }
-        Matcher outcome = OUTCOME.matcher(committed.sentence());
-        if (outcome.find()) {
-            trace.cents = Long.parseLong(outcome.group(1) + outcome.group(2));
-            trace.accepted = outcome.group(3).equals("accepted");
+        if (committed.bid() != null) {
+            trace.cents = committed.bid().amountCents();
+            trace.accepted = committed.bid().accepted();
         } else {
             trace.submitted = null;
         }

@@ -22,7 +22,7 @@ final class ClerkAnswers {
             return "It is too late to undo lot " + row.number() + ". Correct or void it under Results, or type #"
                     + row.number() + " reoffer to put it up again.";
         }
-        return result.reason() == null ? "Rejected" : sale.money().reformat(result.reason());
+        return result.reason() == null ? "Rejected" : result.outcome().why().sentence(sale.money()::format);
     }
 
     private static String effect(SaleModel sale, SaleWord command, BidResult result) {

@@ -129,7 +129,7 @@ final class ClerkDialogs {
     }
 
     void end() {
-        String text = ClerkQuestion.before(SaleWord.end(), sale.get().info(), Map.of())
+        String text = ClerkQuestion.before(SaleWord.end(), sale.get().info(), Map.of(), sale.get().money()::format)
                 .map(ClerkQuestion::text)
                 .orElse("No more bids will be accepted. The results are kept.");
         Dialogs.confirm(

@@ -227,7 +227,7 @@ final class ClerkPane extends HBox implements SaleTab {
         answer.getStyleClass().setAll("label", "clerk-answer", controller.isError() ? "trouble" : "good-text");
         Visibility.show(!sale.isOver(), entry);
         boolean asking = controller.question().isPresent();
-        controller.question().ifPresent(asked -> question.show(asked, sale.money()));
+        controller.question().ifPresent(asked -> question.show(asked));
         Visibility.show(asking, question);
         Visibility.show(!asking, keyRow);
         Visibility.show(!asking || controller.isError(), answer);

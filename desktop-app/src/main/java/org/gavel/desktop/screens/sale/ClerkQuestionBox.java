@@ -5,7 +5,6 @@ import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.client.prompts.ClerkQuestion;
@@ -33,8 +32,8 @@ final class ClerkQuestionBox extends VBox {
         no.setOnAction(event -> onReply.accept(false));
     }
 
-    void show(ClerkQuestion question, MoneyFormat money) {
-        text.setText(ReadingOrder.leftToRight(money.reformat(question.text())));
+    void show(ClerkQuestion question) {
+        text.setText(ReadingOrder.leftToRight(question.text()));
         yes.setText(question.action() + "  Y Enter");
     }
 }

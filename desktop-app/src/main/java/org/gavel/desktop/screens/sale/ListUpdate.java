@@ -18,7 +18,7 @@ final class ListUpdate {
     /** Plans the update for the sale as it stands. An empty list means that there is no usable one. */
     void review(Optional<LotList> usable) {
         list = usable.orElse(null);
-        plan = list == null ? null : MergePlan.of(sale.info(), list);
+        plan = list == null ? null : MergePlan.of(sale.info(), list, sale.money()::format);
     }
 
     Optional<MergePlan> plan() {
@@ -27,7 +27,7 @@ final class ListUpdate {
 
     /** Returns the warning that a lot with a bid may become a different thing. */
     Optional<String> risk() {
-        return plan().flatMap(MergePlan::risk).map(sale.money()::reformat);
+        return plan().flatMap(reviewed -> reviewed.risk(sale.money()::format));
     }
 
     /** @param sameThings whether the clerk has confirmed that the lots with bids are still the same things */
@@ -39,7 +39,7 @@ final class ListUpdate {
      * Returns the command, or an empty result if bids or lots that arrived during the review have outdated the plan.
      */
     Optional<SaleWord> command() {
-        return plan().filter(reviewed -> reviewed.covers(MergePlan.of(sale.info(), list)))
+        return plan().filter(reviewed -> reviewed.covers(MergePlan.of(sale.info(), list, sale.money()::format)))
                 .map(MergePlan::command);
     }
 }

@@ -88,7 +88,7 @@ final class ListUpdateDialog {
                     ? "no start price"
                     : "starts at " + sale.money().format(startCents);
         }
-        return sale.money().reformat(String.join("\n", change.details()));
+        return String.join("\n", change.details());
     }
 
     void show(Path file) {

@@ -29,7 +29,6 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.cli.options.PeerConverter;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.ClusterListing;
@@ -202,7 +201,7 @@ public final class StartScreen {
                 "Search",
                 "Cancel");
         Dialogs.askForText(desk, question, field, StartScreen::complaint, typed -> false, typed -> {
-            typedPeers.add(new PeerConverter().convert(typed.strip()));
+            typedPeers.add(SharedOptions.peer(typed.strip()));
         });
     }
 
@@ -210,7 +209,7 @@ public final class StartScreen {
     private static String complaint(String typed) {
         try {
             if (typed.strip().matches("\\d{1,3}(\\.\\d{1,3}){3}(:\\d+)?")) {
-                new PeerConverter().convert(typed.strip());
+                SharedOptions.peer(typed.strip());
                 return "";
             }
             return "Enter four numbers with dots between them.";

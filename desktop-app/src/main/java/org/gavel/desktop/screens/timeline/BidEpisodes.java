@@ -6,22 +6,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.gavel.desktop.model.Sentences;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 
 /** Groups the messages of each traced command, from its submission to the answer. */
 final class BidEpisodes {
-    private static final Pattern ENTRY = Pattern.compile(".*entry (\\d{1,18})\\b");
-    private static final Pattern COMMITTED = Pattern.compile("^committed entry (\\d{1,18})");
-    private static final Pattern BID = Pattern.compile("^committed entry \\d+ \\(bid of (\\S+) (\\w+)\\)");
-
     private record Key(long group, long index) {}
 
     private record Session(long group, Uid client) {}
@@ -65,7 +59,7 @@ final class BidEpisodes {
 
         boolean isBid() {
             return committed != null
-                    && BID.matcher(committed.event().sentence()).find();
+                    && committed.event().bid() != null;
         }
 
         Episode episode(String title, String detail, String answer) {
@@ -147,10 +141,8 @@ final class BidEpisodes {
         return List.copyOf(episodes.values());
     }
 
-    /** Events name the log entry only in their sentence. */
     private static Key key(TraceEvent event) {
-        Matcher index = (Sentences.isCommit(event) ? COMMITTED : ENTRY).matcher(event.sentence());
-        return new Key(event.group(), index.lookingAt() ? Long.parseLong(index.group(1)) : -1);
+        return new Key(event.group(), event.entry() == null ? -1 : event.entry().index());
     }
 
     /** A command that is not known to be a bid, such as a join, is called a request. */
@@ -161,12 +153,12 @@ final class BidEpisodes {
         TraceEvent committed = command.committed.event();
         String took = " in "
                 + Episode.duration(committed.atMs() - command.submitted.event().atMs());
-        Matcher bid = BID.matcher(committed.sentence());
-        if (!bid.find()) {
+        TraceEvent.Entry.Bid bid = committed.bid();
+        if (bid == null) {
             return command.episode("Request", "committed" + took, "Answer");
         }
-        String amount = wording.money(committed.group()).reformat(bid.group(1));
-        String answer = bid.group(2).equals("accepted") ? "Accepted" : "Rejected";
-        return command.episode("Bid " + amount, bid.group(2) + took, answer);
+        String amount = wording.money(committed.group()).format(bid.amountCents());
+        String answer = bid.accepted() ? "Accepted" : "Rejected";
+        return command.episode("Bid " + amount, answer.toLowerCase(Locale.ROOT) + took, answer);
     }
 }

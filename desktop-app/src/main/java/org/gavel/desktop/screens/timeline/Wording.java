@@ -102,7 +102,9 @@ final class Wording {
                         + event.node().shortForm() + ", is higher.";
             }
         }
-        String text = Way.of(event) == Way.BID ? money(event.group()).reformat(traced(entry)) : traced(entry);
+        String text = Sentences.isCommit(event) && event.entry() != null
+                ? event.entry().commitSentence(money(event.group())::format)
+                : traced(entry);
         if (text.isEmpty()) {
             return text;
         }

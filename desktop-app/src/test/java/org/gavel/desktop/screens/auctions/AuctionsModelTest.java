@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
+import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -121,8 +122,8 @@ class AuctionsModelTest {
             + "\"endsAtMs\":60000,\"reason\":\"bid at least 55.00\"}"));
         tick(2_000);
         AuctionBook book = model.book("lamp-1");
-        assertThat(book.ladder()).containsExactly(new BidLine(4, 1_100, 2_000, "mika", true, 5_000, false, "bid at least 55.00", ""),
-            new BidLine(3, 1_000, 2_000, "noa", false, 5_000, true, "", ""));
+        assertThat(book.ladder()).containsExactly(new BidLine(4, 1_100, 2_000, "mika", true, 5_000, false, Reason.ofText("bid at least 55.00"), ""),
+            new BidLine(3, 1_000, 2_000, "noa", false, 5_000, true, Reason.NONE, ""));
         assertThat(book.steps()).containsExactly(new PriceStep(1_000, 5_000));
         assertThat(book.participants()).containsExactly(Map.entry(Auctions.NOA, "noa"));
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.client.AuctionListener;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,7 @@ class BidsCsvTest {
     private static final long EVENING_MS = 1_797_879_600_000L;
 
     private static BidLine bid(long seq, long timeMs, long receivedMs, String bidder, long cents, String reason) {
-        return new BidLine(seq, timeMs, EVENING_MS + receivedMs, bidder, false, cents, reason.isEmpty(), reason, "");
+        return new BidLine(seq, timeMs, EVENING_MS + receivedMs, bidder, false, cents, reason.isEmpty(), Reason.ofText(reason), "");
     }
 
     private static String csv(Locale region, BidsCsv.Auction... auctions) {
@@ -129,7 +130,7 @@ class BidsCsvTest {
 
     @Test
     void shouldNameTheLotOfASale() {
-        BidLine bid = new BidLine(3, 0, EVENING_MS, "noa", false, 5_050, true, "", "12a");
+        BidLine bid = new BidLine(3, 0, EVENING_MS, "noa", false, 5_050, true, Reason.NONE, "12a");
         assertThat(csv(Locale.US, new BidsCsv.Auction("An evening", "evening-1", List.of(bid), 0, false)))
                 .contains("\"An evening, lot 12a\",\"evening-1\",3,");
     }

@@ -17,6 +17,7 @@ import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceEvent.Entry;
 import org.junit.jupiter.api.Test;
 
 class MarkersTest {
@@ -44,8 +45,8 @@ class MarkersTest {
         return Failover.of(new Election(account, "summary"), view);
     }
 
-    private static TraceEvent committed(long atMs, String sentence) {
-        return new TraceEvent(atMs, Statuses.uid(1), "replication", "committed", 2, Uid.NOBODY, sentence);
+    private static TraceEvent committed(long atMs, Entry.Bid bid) {
+        return new TraceEvent(atMs, Statuses.uid(1), "replication", "committed", 2, Uid.NOBODY, "").about(new Entry(9, bid, null));
     }
 
     @Test
@@ -74,7 +75,7 @@ class MarkersTest {
         BidTimes bids = new BidTimes();
         bids.watch(List.of(BoardLine.of("lamp-1", "Lamp", 5_000, 3, MoneyFormat.PLAIN)), 1_000);
         bids.watch(List.of(BoardLine.of("lamp-1", "Lamp", 5_500, 4, MoneyFormat.PLAIN)), 2_000);
-        bids.addAll(List.of(committed(2_950, "committed entry 9 (bid of 60.00 accepted)")));
+        bids.addAll(List.of(committed(2_950, new Entry.Bid(60_00, true))));
         bids.watch(List.of(BoardLine.of("lamp-1", "Lamp", 6_000, 5, MoneyFormat.PLAIN)), 3_000);
         assertThat(bids.between(0, 9_000)).containsExactly(2_000L, 2_950L);
     }
@@ -83,9 +84,9 @@ class MarkersTest {
     void shouldKeepARememberedBidAtTheTimeOfItsCommit() {
         BidTimes bids = new BidTimes();
         bids.addAll(List.of(
-                committed(133_000, "committed entry 9 (bid of 55.00 accepted); kim is winning at 55.00"),
-                committed(134_000, "committed entry 10 (bid of 50.00 rejected); kim is winning at 55.00"),
-                committed(38_000, "committed entry 4")));
+                committed(133_000, new Entry.Bid(55_00, true)),
+                committed(134_000, new Entry.Bid(50_00, false)),
+                committed(38_000, null)));
         assertThat(bids.between(0, 200_000)).containsExactly(133_000L);
     }
 

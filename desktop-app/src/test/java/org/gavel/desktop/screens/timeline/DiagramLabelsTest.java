@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.node.tools.recording.EarlierEvents;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class DiagramLabelsTest {
     }
 
     private void add(Uid node, String protocol, String kind, String text, Uid peer, long message, String client) {
-        TraceEvent event = new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, text, peer, message, client);
+        TraceEvent event = EarlierEvents.completed(new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, text, peer, message, client));
         for (TraceEvent end : ClientEnds.with(event)) {
             entries.add(new TimelineEntry(entries.size(), end, end.node().equals(node) ? "" : client));
         }

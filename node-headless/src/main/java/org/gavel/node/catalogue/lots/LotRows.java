@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.auction.PriceRules;
-import org.gavel.protocol.text.Amounts;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -231,7 +231,7 @@ final class LotRows {
                     + String.join(
                             ", ",
                             below.stream()
-                                    .map(lot -> lot.lot() + " (" + Amounts.format(lot.reserveCents()) + ")")
+                                    .map(lot -> lot.lot() + " (" + Money.format(lot.reserveCents()) + ")")
                                     .toList()));
         }
         return notes;

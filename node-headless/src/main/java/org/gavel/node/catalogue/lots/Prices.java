@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.node.catalogue.lots.table.Row;
-import org.gavel.protocol.auction.Money;
-import org.gavel.protocol.text.Amounts;
+import org.gavel.protocol.text.Money;
 
 /**
  * Parses the amounts of one list. On its own, {@code 1.250} may mean 1250 or 1.25. A list has one author, however, so
@@ -108,7 +107,7 @@ final class Prices {
         boolean grouped = decimalMark != UNKNOWN
                 && ambiguous.matches()
                 && ambiguous.group(2).charAt(0) != decimalMark;
-        return Amounts.parse(grouped ? ambiguous.group(1) + ambiguous.group(3) : text, Money.AMOUNT_CENTS_MAX);
+        return Money.parseFromFile(grouped ? ambiguous.group(1) + ambiguous.group(3) : text);
     }
 
     /** Returns whether the cell is empty, a dash, a currency symbol alone, or words such as 'no reserve'. */

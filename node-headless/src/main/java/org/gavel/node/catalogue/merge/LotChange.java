@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.gavel.protocol.auction.LotPhase;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.LotInfo;
 
@@ -42,15 +42,15 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
      * @param sharedTitle true if several lots or rows have this title, so that only the description tells them apart
      * @param live true in a live sale, which offers no buy-now prices
      */
-    static LotChange of(LotInfo before, SaleLot lot, boolean sharedTitle, boolean live) {
+    static LotChange of(LotInfo before, SaleLot lot, boolean sharedTitle, boolean live, LongFunction<String> money) {
         List<String> details = textChanges(before, lot);
         if (before.isSold()) {
             return new LotChange(Kind.KEEP, lot, before, List.of("it is sold"));
         }
         boolean pricesFixed = before.isOpen() && before.bids() > 0;
         if (!pricesFixed) {
-            details.addAll(priceChanges(before, lot));
-            buyNowChange(before, lot).filter(change -> !live).ifPresent(details::add);
+            details.addAll(priceChanges(before, lot, money));
+            buyNowChange(before, lot, money).filter(change -> !live).ifPresent(details::add);
         }
         Kind kind = before.bids() > 0 && isAnotherThing(before, lot, sharedTitle)
                 ? Kind.MOVES_BID
@@ -86,12 +86,12 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
         }
     }
 
-    private static List<String> priceChanges(LotInfo before, SaleLot lot) {
+    private static List<String> priceChanges(LotInfo before, SaleLot lot, LongFunction<String> money) {
         List<String> changes = new ArrayList<>();
         boolean showsStartPrice = before.bids() == 0 && !before.state().equals(LotPhase.WITHDRAWN.word());
         if (showsStartPrice && before.priceCents() != lot.startPriceCents()) {
-            changes.add("the start price " + Money.format(before.priceCents()) + " becomes "
-                    + Money.format(lot.startPriceCents()));
+            changes.add("the start price " + money.apply(before.priceCents()) + " becomes "
+                    + money.apply(lot.startPriceCents()));
         }
         if ((before.reserveMet() != null) != (lot.reserveCents() > 0)) {
             changes.add(lot.reserveCents() > 0 ? "a reserve is added" : "the reserve is removed");
@@ -100,16 +100,16 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
     }
 
     /** Clients know a buy-now price only while the lot is waiting or open. */
-    private static Optional<String> buyNowChange(LotInfo before, SaleLot lot) {
+    private static Optional<String> buyNowChange(LotInfo before, SaleLot lot, LongFunction<String> money) {
         long cents = Objects.requireNonNullElse(before.buyNowCents(), 0L);
         if (cents == lot.buyNowCents() || !before.isOpen() && !before.state().equals(LotPhase.WAITING.word())) {
             return Optional.empty();
         }
         if (cents == 0) {
-            return Optional.of("a buy-now price of " + Money.format(lot.buyNowCents()) + " is added");
+            return Optional.of("a buy-now price of " + money.apply(lot.buyNowCents()) + " is added");
         }
-        return Optional.of("the buy-now price " + Money.format(cents)
-                + (lot.buyNowCents() == 0 ? " is removed" : " becomes " + Money.format(lot.buyNowCents())));
+        return Optional.of("the buy-now price " + money.apply(cents)
+                + (lot.buyNowCents() == 0 ? " is removed" : " becomes " + money.apply(lot.buyNowCents())));
     }
 
     static String orEmpty(String text) {
@@ -129,8 +129,8 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
     }
 
     /** Returns the sentence that warns of a {@link Kind#MOVES_BID} change. */
-    String risk() {
-        return "Lot " + lot.number() + " has a bid of " + Money.format(before.priceCents()) + " for '" + before.title()
+    String risk(LongFunction<String> money) {
+        return "Lot " + lot.number() + " has a bid of " + money.apply(before.priceCents()) + " for '" + before.title()
                 + "', and the list may make it a different thing (" + details.get(0) + ").";
     }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
@@ -26,7 +27,7 @@ public record MergePlan(List<LotChange> changes) {
         changes = List.copyOf(changes);
     }
 
-    public static MergePlan of(SaleInfo sale, LotList list) {
+    public static MergePlan of(SaleInfo sale, LotList list, LongFunction<String> money) {
         List<SaleLot> rows = list.lots().stream().map(Lot::toSell).toList();
         Map<String, Long> lotsByTitle = sale.lots().stream()
                 .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
@@ -38,7 +39,7 @@ public record MergePlan(List<LotChange> changes) {
             LotInfo before = sale.lot(row.number());
             String title = Titles.key(row.title());
             boolean sharedTitle = lotsByTitle.getOrDefault(title, 0L) > 1 || rowsByTitle.get(title) > 1;
-            changes.add(before == null ? LotChange.added(row) : LotChange.of(before, row, sharedTitle, live));
+            changes.add(before == null ? LotChange.added(row) : LotChange.of(before, row, sharedTitle, live, money));
         }
         if (!list.hasLotNumbers()) {
             // A sale inserts a new lot after the row above it, and appends the new lots that lead the list.
@@ -90,10 +91,10 @@ public record MergePlan(List<LotChange> changes) {
     }
 
     /** Returns the warning that a person must confirm if a lot with a bid may become a different thing. */
-    public Optional<String> risk() {
+    public Optional<String> risk(LongFunction<String> money) {
         return changes.stream()
                 .filter(change -> change.kind() == Kind.MOVES_BID)
-                .map(LotChange::risk)
+                .map(change -> change.risk(money))
                 .reduce((first, second) -> first + " " + second);
     }
 

@@ -12,6 +12,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.text.Money;
 
 /**
  * The first step of opening a sale, which the list and {@code begin} follow. Any step can time out, so a repeat takes
@@ -73,7 +74,7 @@ public record SaleOpening(String saleId, long group, Stage stage) {
         LotInfo lot = sale.lot(row.number());
         return lot != null
                 && List.of(LotChange.Kind.SAME, LotChange.Kind.KEEP)
-                        .contains(LotChange.of(lot, row, false, sale.way().equals(SaleWay.LIVE.word()))
+                        .contains(LotChange.of(lot, row, false, sale.way().equals(SaleWay.LIVE.word()), Money::format)
                                 .kind());
     }
 }

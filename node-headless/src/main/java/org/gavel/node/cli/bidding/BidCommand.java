@@ -17,6 +17,7 @@ import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Quote;
+import org.gavel.protocol.text.Money;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -89,7 +90,7 @@ public final class BidCommand extends BidderCommand {
         if (!yes && cents > 0 && Question.isWelcome(context)) {
             Quote quote =
                     await(quote(house, id, lot).completeOnTimeout(Quote.UNKNOWN, QUOTE_MS_MAX, TimeUnit.MILLISECONDS));
-            BidConfirmation.before(kind, cents, quote)
+            BidConfirmation.before(kind, cents, quote, Money::format)
                     .ifPresent(caution -> Question.ask(context, caution.risk(), caution.question()));
         }
         BidResult result = InterruptNotice.during(

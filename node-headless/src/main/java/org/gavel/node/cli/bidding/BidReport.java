@@ -2,9 +2,9 @@ package org.gavel.node.cli.bidding;
 
 import com.google.gson.JsonObject;
 import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.Json;
 
 /**

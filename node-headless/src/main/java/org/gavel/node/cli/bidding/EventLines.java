@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.Json;
 
 /** An event of an auction as a line, for people or as JSON. */

@@ -1,6 +1,6 @@
 package org.gavel.node.cli.options;
 
-import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.text.Money;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads an amount of money as people write it, {@code 125}, {@code 125,50} or {@code 1 250 EUR}, as cents. */

@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 
 /** Lists for people. */

@@ -19,7 +19,6 @@ import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
@@ -31,6 +30,7 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.text.Money;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -201,7 +201,7 @@ public final class ClerkCommand extends BidderCommand {
             ledger.lookUp(command.paddle(), info);
         }
         Map<Integer, String> guests = ledger.names();
-        Optional<ClerkQuestion> question = ClerkQuestion.before(command, doubt, info.withGuestNames(guests), guests);
+        Optional<ClerkQuestion> question = ClerkQuestion.before(command, doubt, info.withGuestNames(guests), guests, Money::format);
         if (question.isPresent() && !isConfirmed(question.get().text())) {
             ledger.forget(command.paddle());
             return refuse(DECLINED);

@@ -3,9 +3,9 @@ package org.gavel.node.cli.sale;
 import java.util.List;
 import java.util.Locale;
 import org.gavel.node.client.prompts.CorrectionDoubts;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.Money;
 
 /**
  * A {@code correct} or {@code void} that a clerk typed. It may also be written like the command {@code correct}, with

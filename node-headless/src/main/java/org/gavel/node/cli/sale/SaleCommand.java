@@ -10,9 +10,9 @@ import org.gavel.node.cli.output.Tables;
 import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.Money;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -13,6 +13,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 
@@ -25,20 +26,20 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
      */
     void run(LotList list, Runnable report, boolean dryRun, boolean confirmed) {
         SaleInfo sale = unfinishedSale();
-        MergePlan plan = MergePlan.of(sale, list);
+        MergePlan plan = MergePlan.of(sale, list, Money::format);
         report.run();
         list.noteFor(SaleWay.valueOf(sale.way().toUpperCase(Locale.ROOT))).ifPresent(context.lines()::err);
         if (!json) {
             plan.lines().forEach(line -> context.lines().out(PlainText.line(line)));
         }
         if (dryRun) {
-            plan.risk().ifPresent(context.lines()::err);
+            plan.risk(Money::format).ifPresent(context.lines()::err);
             print(plan, false, plan.summary() + "; this was a dry run, so " + saleId + " is unchanged");
             return;
         }
-        if (!confirmed && (plan.risk().isPresent() || Question.isWelcome(context))) {
-            Question.ask(context, plan.risk().orElse("Lots: " + plan.summary() + "."), "Update " + saleId + "?");
-            if (!plan.covers(MergePlan.of(unfinishedSale(), list))) {
+        if (!confirmed && (plan.risk(Money::format).isPresent() || Question.isWelcome(context))) {
+            Question.ask(context, plan.risk(Money::format).orElse("Lots: " + plan.summary() + "."), "Update " + saleId + "?");
+            if (!plan.covers(MergePlan.of(unfinishedSale(), list, Money::format))) {
                 throw new RefusedException(saleId + " got new bids or lots meanwhile, so the list was not sent; "
                         + "run the command again to see what it would change");
             }

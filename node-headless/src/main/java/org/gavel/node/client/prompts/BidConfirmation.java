@@ -1,9 +1,10 @@
 package org.gavel.node.client.prompts;
 
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.Quote;
+import org.gavel.protocol.text.Money;
 
 /**
  * Holds the question that the terminal and the desktop app ask before a bid that is probably a mistake, because an
@@ -28,24 +29,11 @@ public record BidConfirmation(String risk, String question) {
     }
 
     /**
-     * Returns the question before a plain bid, or nothing if the bid is ordinary or will be rejected anyway.
-     *
-     * @param amountCents the amount that the user typed
-     * @param priceCents the high bid so far
-     * @param minimumCents the asking price, or a negative value if it is not known
-     * @param isHighBidder whether the high bid is this user's own
-     */
-    public static Optional<BidConfirmation> before(
-            long amountCents, long priceCents, long minimumCents, boolean isHighBidder) {
-        return before(BidKind.BID, amountCents, new Quote(priceCents, minimumCents, isHighBidder));
-    }
-
-    /**
      * Returns the question before a bid of any kind, or nothing if the bid is ordinary or will be rejected anyway. A
      * buy-now always has a question, because it cannot be undone.
      */
-    public static Optional<BidConfirmation> before(BidKind kind, long amountCents, Quote quote) {
-        String amount = Money.format(amountCents);
+    public static Optional<BidConfirmation> before(BidKind kind, long amountCents, Quote quote, LongFunction<String> money) {
+        String amount = money.apply(amountCents);
         if (kind == BidKind.BUY_NOW) {
             return Optional.of(new BidConfirmation(
                     "Buying now ends the bidding at once and is binding.", "Buy it now for " + amount + "?"));
@@ -53,28 +41,28 @@ public record BidConfirmation(String risk, String question) {
         if (quote.minimumCents() < 0 || amountCents < quote.minimumCents()) {
             return Optional.empty();
         }
-        String risk = kind == BidKind.BID ? riskOfBid(amountCents, quote) : riskOfMaximum(amountCents, quote);
+        String risk = kind == BidKind.BID ? riskOfBid(amountCents, quote, money) : riskOfMaximum(amountCents, quote, money);
         String question = (kind == BidKind.BID ? "Bid " : "Bid up to ") + amount + " anyway?";
         return risk.isEmpty() ? Optional.empty() : Optional.of(new BidConfirmation(risk, question));
     }
 
-    private static String riskOfBid(long amountCents, Quote quote) {
+    private static String riskOfBid(long amountCents, Quote quote, LongFunction<String> money) {
         String own = quote.leads()
-                ? "You are already the high bidder at " + Money.format(quote.priceCents())
+                ? "You are already the high bidder at " + money.apply(quote.priceCents())
                         + ". This raises your own bid."
                 : "";
-        return (own + " " + typo(amountCents, quote)).strip();
+        return (own + " " + typo(amountCents, quote, money)).strip();
     }
 
     /** A high bidder's new maximum does not bid against its owner, and lowering one is never a risk. */
-    private static String riskOfMaximum(long amountCents, Quote quote) {
-        return quote.maximumCents() != null && amountCents <= quote.maximumCents() ? "" : typo(amountCents, quote);
+    private static String riskOfMaximum(long amountCents, Quote quote, LongFunction<String> money) {
+        return quote.maximumCents() != null && amountCents <= quote.maximumCents() ? "" : typo(amountCents, quote, money);
     }
 
-    private static String typo(long amountCents, Quote quote) {
+    private static String typo(long amountCents, Quote quote, LongFunction<String> money) {
         return amountCents > confirmAboveCents(quote.minimumCents())
-                ? Money.format(amountCents) + " is more than ten times the asking price of "
-                        + Money.format(quote.minimumCents()) + "."
+                ? money.apply(amountCents) + " is more than ten times the asking price of "
+                        + money.apply(quote.minimumCents()) + "."
                 : "";
     }
 }

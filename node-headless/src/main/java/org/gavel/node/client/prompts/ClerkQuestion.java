@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.LotPhase;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -33,16 +33,16 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
      *
      * @param guests the names by paddle from elsewhere in the event: from the ledger or from another sale
      */
-    public static Optional<ClerkQuestion> before(SaleWord command, SaleInfo sale, Map<Integer, String> guests) {
+    public static Optional<ClerkQuestion> before(SaleWord command, SaleInfo sale, Map<Integer, String> guests, LongFunction<String> money) {
         LotInfo lot = command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot());
         boolean open = lot != null && lot.isOpen();
         return switch (command.type()) {
             case "bid", "maximum", "buy-now" -> {
                 boolean possible = open && (command.bidKind() == BidKind.BID || sale.takesMaximums());
-                yield possible && command.paddle() != 0 ? beforeBid(command, lot, sale, guests) : Optional.empty();
+                yield possible && command.paddle() != 0 ? beforeBid(command, lot, sale, guests, money) : Optional.empty();
             }
-            case "sold" -> open && sale.way().equals(SaleWay.LIVE.word()) ? beforeHammer(lot) : Optional.empty();
-            case "accept" -> lot != null ? beforeAccept(lot, sale) : Optional.empty();
+            case "sold" -> open && sale.way().equals(SaleWay.LIVE.word()) ? beforeHammer(lot, money) : Optional.empty();
+            case "accept" -> lot != null ? beforeAccept(lot, sale, money) : Optional.empty();
             case "end" -> beforeEnd(command, sale);
             default -> Optional.empty();
         };
@@ -54,8 +54,8 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
      * @param doubt sentences that say how an ambiguous line was read, or an empty string
      */
     public static Optional<ClerkQuestion> before(
-            SaleWord command, String doubt, SaleInfo sale, Map<Integer, String> guests) {
-        Optional<ClerkQuestion> question = before(command, sale, guests);
+            SaleWord command, String doubt, SaleInfo sale, Map<Integer, String> guests, LongFunction<String> money) {
+        Optional<ClerkQuestion> question = before(command, sale, guests, money);
         if (doubt.isEmpty()) {
             return question;
         }
@@ -64,18 +64,18 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
     }
 
     /** The answer names the price, so that the lot does not sell at another if the maximum changes meanwhile. */
-    private static Optional<ClerkQuestion> beforeAccept(LotInfo lot, SaleInfo sale) {
+    private static Optional<ClerkQuestion> beforeAccept(LotInfo lot, SaleInfo sale, LongFunction<String> money) {
         Long cents = sale.acceptPrices().get(lot.lot());
         if (cents == null || !lot.isOpen() && !lot.state().equals(LotPhase.PASSED.word())) {
             return Optional.empty();
         }
-        String text = "The highest bid on lot " + lot.lot() + " is " + Money.format(lot.priceCents())
-                + ", but the bidder's maximum counts. Sell it to " + lot.who() + " for " + Money.format(cents) + "?";
+        String text = "The highest bid on lot " + lot.lot() + " is " + money.apply(lot.priceCents())
+                + ", but the bidder's maximum counts. Sell it to " + lot.who() + " for " + money.apply(cents) + "?";
         return Optional.of(new ClerkQuestion(text, "Sell the lot", SaleWord.accept(lot.lot(), cents)));
     }
 
     private static Optional<ClerkQuestion> beforeBid(
-            SaleWord bid, LotInfo lot, SaleInfo sale, Map<Integer, String> guests) {
+            SaleWord bid, LotInfo lot, SaleInfo sale, Map<Integer, String> guests, LongFunction<String> money) {
         List<String> doubts = new ArrayList<>();
         boolean hasAskingPrice = lot.priceCents() > 0;
         if (bid.bidKind() == BidKind.BUY_NOW) {
@@ -84,8 +84,8 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
             }
             doubts.add("This sells the lot at once, and 'undo' cannot take it back.");
         } else if (hasAskingPrice && bid.amountCents() >= ASKING_PRICE_FACTOR * lot.minimumCents()) {
-            doubts.add(Money.format(bid.amountCents()) + " is at least ten times the asking price of "
-                    + Money.format(lot.minimumCents()) + ".");
+            doubts.add(money.apply(bid.amountCents()) + " is at least ten times the asking price of "
+                    + money.apply(lot.minimumCents()) + ".");
         }
         String name = guests.getOrDefault(bid.paddle(), "");
         boolean namedInSale = sale.bidders().stream()
@@ -103,7 +103,7 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
                     case BUY_NOW -> "purchase";
                 };
         String text = String.join(" ", doubts) + " Record " + (bid.bidKind() == BidKind.BID ? "" : "a " + noun + " of ")
-                + Money.format(bid.amountCents()) + " by paddle " + bid.paddle() + " on lot " + lot.lot() + "?";
+                + money.apply(bid.amountCents()) + " by paddle " + bid.paddle() + " on lot " + lot.lot() + "?";
         return doubts.isEmpty() ? Optional.empty() : Optional.of(new ClerkQuestion(text, "Record the " + noun, bid));
     }
 
@@ -125,12 +125,12 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         return !known && (namedInTheRoom || !ofClients.containsAll(guests));
     }
 
-    private static Optional<ClerkQuestion> beforeHammer(LotInfo lot) {
+    private static Optional<ClerkQuestion> beforeHammer(LotInfo lot, LongFunction<String> money) {
         if (lot.bids() == 0 || !Boolean.FALSE.equals(lot.reserveMet())) {
             return Optional.empty();
         }
         String text = "The reserve of lot " + lot.lot() + " has not been reached. Sell it to " + lot.who() + " for "
-                + Money.format(lot.priceCents()) + " anyway?";
+                + money.apply(lot.priceCents()) + " anyway?";
         return Optional.of(
                 new ClerkQuestion(text, "Sell below the reserve", SaleWord.accept(lot.lot(), lot.priceCents())));
     }

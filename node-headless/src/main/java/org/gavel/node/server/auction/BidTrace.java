@@ -6,7 +6,6 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.Sampling;
 import org.gavel.node.server.replication.SubmitResult;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.host.BoundedCollections;
@@ -14,6 +13,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -63,16 +63,16 @@ final class BidTrace {
                 "appends command " + submit.sequence() + " from " + name(client) + " as entry " + result.index(),
                 submit.client(),
                 client,
-                alone ? submit.sequence() << CODE_BITS | SUBMIT : 0);
+                alone ? submit.sequence() << CODE_BITS | SUBMIT : 0,
+result.index());
     }
 
     /** Traces an entry that has been applied here, with the bid that it holds and the resulting price. */
     void onCommitted(LogEntry entry, byte[] outcome) {
         if (context.host().tracingMessages() && isSampled(entry.index())) {
             Standing standing = replica.state().standing();
-            String price = standing.leaderName().isEmpty()
-                    ? ""
-                    : "; " + standing.leaderName() + " is winning at " + Money.format(standing.priceCents());
+            TraceEvent.Entry committed = new TraceEvent.Entry(entry.index(), bid(entry, outcome),
+                    standing.leaderName().isEmpty() ? null : new TraceEvent.Entry.HighBid(standing.leaderName(), standing.priceCents()));
             context.host()
                     .trace(new TraceEvent(
                                     context.host().wallClockMs(),
@@ -81,7 +81,7 @@ final class BidTrace {
                                     "committed",
                                     replica.number(),
                                     Uid.NOBODY,
-                                    "committed entry " + entry.index() + bid(entry, outcome) + price)
+                                    committed.commitSentence(Money::format)).about(committed)
                             .with(replica.number(), log.epoch(), entry.index(), null));
         }
     }
@@ -95,7 +95,7 @@ final class BidTrace {
                     "delivers entry " + entry.index() + " to " + name(client),
                     entry.client(),
                     client,
-                    entry.index() << CODE_BITS | DELIVERED);
+                    entry.index() << CODE_BITS | DELIVERED, entry.index());
         }
     }
 
@@ -103,20 +103,17 @@ final class BidTrace {
         inFlight.clear();
     }
 
-    /** Describes the bid in an entry, such as " (bid of 55.00 accepted)". The result is empty for other entries. */
-    private static String bid(LogEntry entry, byte[] json) {
+    /** Returns the bid in an entry, or null if it holds none. */
+    private static TraceEvent.Entry.Bid bid(LogEntry entry, byte[] json) {
         if (entry.kind() != LogEntry.Kind.COMMAND) {
-            return "";
+            return null;
         }
         try {
             Outcome outcome = Outcome.fromJson(json);
-            return outcome.type().equals("bid")
-                    ? " (bid of " + Money.format(outcome.amountCents()) + " "
-                            + outcome.result().word() + ")"
-                    : "";
+            return outcome.type().equals("bid") ? new TraceEvent.Entry.Bid(outcome.amountCents(), outcome.accepted()) : null;
         } catch (MalformedException e) {
             // A trace only describes, so it must not stop the auctioneer.
-            return "";
+            return null;
         }
     }
 
@@ -134,7 +131,7 @@ final class BidTrace {
         return named == null || named.name().isBlank() ? client.uid().shortForm() : named.name();
     }
 
-    private void emit(String protocol, String kind, String text, Uid subject, NodeRef client, long messageNumber) {
+    private void emit(String protocol, String kind, String text, Uid subject, NodeRef client, long messageNumber, long index) {
         context.host()
                 .trace(new TraceEvent(
                         context.host().wallClockMs(),
@@ -146,6 +143,6 @@ final class BidTrace {
                         text,
                         client.uid(),
                         messageNumber,
-                        name(client)));
+                        name(client)).about(index));
     }
 }

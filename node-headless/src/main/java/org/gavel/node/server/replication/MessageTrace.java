@@ -102,7 +102,7 @@ final class MessageTrace {
         }
         long index = chosenIn(m);
         if (index > 0) {
-            tell("append-sent", "sends entry " + index + " to " + peer.shortForm(), peer, number(epoch, index, APPEND));
+            host.trace(event("append-sent", "sends entry " + index + " to " + peer.shortForm(), peer, number(epoch, index, APPEND)).about(index));
         }
     }
 
@@ -111,7 +111,7 @@ final class MessageTrace {
         long index = Sampling.firstWithin(log, heldSent > 0 ? heldSent + 1 : m.index(), m.index());
         heldSent = m.index();
         if (index > 0) {
-            tell("held-sent", "acknowledges entry " + index + " to " + peer.shortForm(), peer, number(epoch, m.index(), HELD));
+            host.trace(event("held-sent", "acknowledges entry " + index + " to " + peer.shortForm(), peer, number(epoch, m.index(), HELD)).about(index));
         }
     }
 
@@ -161,7 +161,7 @@ final class MessageTrace {
         commitNumber = number(epoch, m.commitIndex(), COMMIT);
         long index = chosenIn(m);
         if (index > log.last()) {
-            tell("append-received", "receives entry " + index + " from " + peer.shortForm(), peer, number(epoch, index, APPEND));
+            host.trace(event("append-received", "receives entry " + index + " from " + peer.shortForm(), peer, number(epoch, index, APPEND)).about(index));
         }
     }
 
@@ -172,7 +172,7 @@ final class MessageTrace {
         Long before = heldBy.put(peer, m.index());
         long index = Sampling.firstWithin(log, before != null && before > 0 ? before + 1 : m.index(), m.index());
         if (index > 0) {
-            tell("held-received", peer.shortForm() + " acknowledges entry " + index, peer, number(epoch, m.index(), HELD));
+            host.trace(event("held-received", peer.shortForm() + " acknowledges entry " + index, peer, number(epoch, m.index(), HELD)).about(index));
         }
     }
 
@@ -231,6 +231,10 @@ final class MessageTrace {
     }
 
     private void tell(String kind, String sentence, Uid peer, long number) {
-        host.trace(new TraceEvent(host.wallClockMs(), self, "replication", kind, group, peer, sentence, peer, number));
+        host.trace(event(kind, sentence, peer, number));
+    }
+
+    private TraceEvent event(String kind, String sentence, Uid peer, long number) {
+        return new TraceEvent(host.wallClockMs(), self, "replication", kind, group, peer, sentence, peer, number);
     }
 }

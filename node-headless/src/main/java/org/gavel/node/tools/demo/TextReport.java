@@ -3,12 +3,12 @@ package org.gavel.node.tools.demo;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 
 /** For people: short paragraphs, a line a fact. */
 final class TextReport implements DemoReport {

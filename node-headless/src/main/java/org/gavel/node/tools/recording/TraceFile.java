@@ -143,7 +143,7 @@ public final class TraceFile {
         if (line.has("event")) {
             TraceEvent event = parseReport(line, "event", json -> MonitorJson.readEvents("[" + json + "]")
                     .get(0));
-            return Moment.of(atMs, event);
+            return Moment.of(atMs, EarlierEvents.completed(event));
         }
         if (line.has("lost")) {
             return Moment.lost(atMs, line.uid("lost").toString(), line.textOr("why", TEXT_CHARS_MAX, "not responding"));

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.protocol.auction.Money;
+import org.gavel.protocol.text.Money;
 
 /**
  * Explains an answer that fits no order, by finding the few other answers that it directly contradicts.

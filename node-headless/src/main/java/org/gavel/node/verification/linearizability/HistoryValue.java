@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.StreamSupport;
 import org.gavel.node.text.Spelling;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -109,7 +109,7 @@ record HistoryValue(JsonFields in, ClientIds parties) {
         JsonElement value = in.raw(amount);
         try {
             JsonPrimitive plain = value.getAsJsonPrimitive();
-            return plain.isNumber() ? cents(plain.getAsBigDecimal()) : Money.parse(plain.getAsString());
+            return plain.isNumber() ? cents(plain.getAsBigDecimal()) : Money.parseFromFile(plain.getAsString());
         } catch (IllegalStateException | IllegalArgumentException | ArithmeticException e) {
             throw new MalformedException(
                     amount + " is " + value + ", which is not an amount; write \"" + amount + "\":12.50 or \"" + amount

@@ -1,7 +1,7 @@
 package org.gavel.node.verification.linearizability;
 
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 
 /** Describes operations and answers in auction terms. */
 record OperationText(LineDetails notes) {

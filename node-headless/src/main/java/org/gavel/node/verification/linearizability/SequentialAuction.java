@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 
 /**
  * The rules of protocol.md section 12 for one client at a time: what each operation must answer at a place of the order, and what it leaves

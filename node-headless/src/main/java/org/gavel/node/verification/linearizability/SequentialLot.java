@@ -9,10 +9,10 @@ import org.gavel.node.verification.linearizability.LotPosition.Phase;
 import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 
 /**
  * The sequential specification of one lot: how bidders, clerks and the clock change it.

@@ -13,10 +13,10 @@ import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.LogEntry;
 
 /** Records what clients are told, and detects the failures they would notice: a lost bid or an item sold twice. */

@@ -2,8 +2,8 @@ package org.gavel.node.verification.prices;
 
 import java.util.function.LongUnaryOperator;
 import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 
 /**
  * Computes what a bid, a maximum or a buy-now does to an open lot or item.

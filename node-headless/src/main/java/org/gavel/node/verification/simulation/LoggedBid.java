@@ -3,8 +3,8 @@ package org.gavel.node.verification.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.auction.AuctionCommand;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 

@@ -1,4 +1,4 @@
-// Writes amounts as the desktop app does, and reads them by the grammar of org.gavel.protocol.text.Amounts.
+// Writes and reads amounts by the rules of org.gavel.protocol.text.Money.
 
 const CENTS_MAX = 9e15;
 const NUMBER = /^(\d+|[1-9]\d{0,2}([., '_\u066c])\d{3}(?:\2\d{3})*|\d{1,2}(?:,\d\d)+,\d{3})?(?:([.,\u066b])(\d\d?))?$/;
@@ -39,7 +39,7 @@ export function parseMoney(text, currency = "") {
   const cents = Number((parts[1] ?? "").replace(/\D/g, "") + (parts[4] ?? "").padEnd(2, "0"));
   return cents > CENTS_MAX
     ? { cents: 0, error: "That amount is too large." }
-    : { cents, ambiguous: /^[1-9]\d{0,2}[.,]\d{3}$/.test(number) };
+    : { cents, ambiguous: /^[1-9]\d{0,2}\.\d{3}$/.test(number) };
 }
 
 /**

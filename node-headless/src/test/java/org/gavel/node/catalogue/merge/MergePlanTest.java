@@ -9,6 +9,7 @@ import org.gavel.node.catalogue.merge.LotChange.Kind;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.Money;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +27,7 @@ class MergePlanTest {
     private static MergePlan plan(Lot row, LotInfo... lots) {
         SaleInfo sale = new SaleInfo(
                 "sale-1", "Sale", "silent", "running", 1, 0, null, 0, "", List.of(), "", List.of(lots), List.of());
-        return MergePlan.of(sale, new LotList(List.of(row), List.of()));
+        return MergePlan.of(sale, new LotList(List.of(row), List.of()), Money::format);
     }
 
     @ParameterizedTest
@@ -45,13 +46,13 @@ class MergePlanTest {
         MergePlan plan = plan(row("1", after, null), lot("1", before, null, "open", 1));
 
         assertThat(plan.changes().get(0).kind()).isEqualTo(kind);
-        assertThat(plan.risk().isPresent()).isEqualTo(kind == Kind.MOVES_BID);
+        assertThat(plan.risk(Money::format).isPresent()).isEqualTo(kind == Kind.MOVES_BID);
     }
 
     @Test
     void shouldWarnOfAnotherSellerAndLeaveASoldLotAlone() {
         assertThat(plan(row("1", "Voucher", "Bakery"), lot("1", "Voucher", "Cinema", "open", 1))
-                        .risk())
+                        .risk(Money::format))
                 .hasValueSatisfying(risk -> assertThat(risk).contains("Bakery"));
         assertThat(plan(row("1", "Jam", null), lot("1", "Bicycle", null, "sold", 1))
                         .lines())

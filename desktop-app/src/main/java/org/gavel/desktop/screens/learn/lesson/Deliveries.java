@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.desktop.model.SampleItems;
 import org.gavel.node.verification.simulation.OperationObserver;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.Outcome;
 
@@ -22,7 +22,7 @@ final class Deliveries implements OperationObserver {
         }
 
         String label() {
-            return "#" + number + " " + bidder + " " + Money.format(cents);
+            return "#" + number + " " + bidder + " " + SampleItems.MONEY.format(cents);
         }
     }
 

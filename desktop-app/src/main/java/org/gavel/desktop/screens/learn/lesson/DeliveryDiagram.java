@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.gavel.desktop.model.SampleItems;
 import org.gavel.desktop.screens.learn.lesson.Deliveries.Ordered;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Lane;
@@ -16,7 +17,6 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.desktop.screens.learn.lesson.Wiretap.Datagram;
 import org.gavel.node.verification.simulation.LoggedBid;
 import org.gavel.node.verification.simulation.SimulatedNode;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.multicast.OrderedReceiver;
 import org.gavel.protocol.wire.DatagramHeader;
@@ -135,7 +135,7 @@ final class DeliveryDiagram implements DiagramSource {
         }
         for (LoggedBid bid : LoggedBid.in(cluster.world(), auctioneer)) {
             if (bid.index() > arrived && cluster.deliveries().clients().contains(bid.bidder())) {
-                arrows.add(bid.bidder(), sequencer, bid.bidder() + " bids " + Money.format(bid.cents()), false);
+                arrows.add(bid.bidder(), sequencer, bid.bidder() + " bids " + SampleItems.MONEY.format(bid.cents()), false);
                 caption = bid.phrase() + " reaches the auctioneer and gets the number #" + bid.index()
                         + ". Not even its sender delivers it yet.";
             }

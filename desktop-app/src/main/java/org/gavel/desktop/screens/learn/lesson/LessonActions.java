@@ -10,13 +10,13 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.gavel.desktop.model.SampleItems;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.auction.AuctionPhase;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.text.Amounts;
+import org.gavel.protocol.text.Money;
 
 /** Parses the text after 'Do:' in a lesson file, and implements each action. */
 final class LessonActions {
@@ -418,9 +418,9 @@ final class LessonActions {
     }
 
     private static LessonAction bid(String amount, String name) {
-        long cents = Amounts.parse(amount, Money.AMOUNT_CENTS_MAX);
+        long cents = Money.parse(amount);
         String bidder = Optional.ofNullable(name).orElse(BIDDER);
         return once(
-                bidder + " bid " + Money.format(cents) + ".", cluster -> cluster.bid(cluster.bidder(bidder), cents));
+                bidder + " bid " + SampleItems.MONEY.format(cents) + ".", cluster -> cluster.bid(cluster.bidder(bidder), cents));
     }
 }

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.desktop.model.SampleItems;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.AuctionState;
-import org.gavel.protocol.auction.Money;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.explain.ElectionAccount;
@@ -50,7 +50,7 @@ final class LessonCluster implements ElectionAccount.Names {
 
         /** Describes the outcome, as in "Ada's bid of 120.00 was accepted". */
         String sentence() {
-            String bid = bidder.name() + "'s bid of " + Money.format(cents);
+            String bid = bidder.name() + "'s bid of " + SampleItems.MONEY.format(cents);
             if (!answer.isDone() || answer.isCompletedExceptionally()) {
                 return bid + " has not been answered";
             }

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gavel.protocol.auction.Money;
+import org.gavel.desktop.model.SampleItems;
 
 /** Fills in the placeholders in braces from the running lesson. */
 final class Placeholder {
@@ -18,7 +18,7 @@ final class Placeholder {
             "the auction", LessonCluster::auctionId,
             "the price",
                     cluster -> cluster.auction()
-                            .map(state -> Money.format(state.standing().priceCents()))
+                            .map(state -> SampleItems.MONEY.format(state.standing().priceCents()))
                             .orElse("unknown"),
             "the highest bidder",
                     cluster -> cluster.auction()

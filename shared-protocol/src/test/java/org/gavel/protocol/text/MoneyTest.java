@@ -1,4 +1,4 @@
-package org.gavel.protocol.auction;
+package org.gavel.protocol.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -16,11 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class AmountsTest {
+class AmountGrammarTest {
     private static final long MAX = 9_000_000_000_000_000L;
 
     private static long parse(String text) {
-        return Amounts.parse(text, MAX);
+        return Money.parse(text);
     }
 
     @ParameterizedTest
@@ -98,7 +98,6 @@ class AmountsTest {
             delimiter = '|',
             value = {
                 "1.250|can mean 1250 or 1.250; type 1250 or 1.25",
-                "1,250|can mean 1250 or 1.250; type 1250 or 1.25",
                 "\u20ac1.250|type 1250 or 1.25",
                 "12,500 $|type 12500 or 12.50",
                 "1.234|can mean 1234 or 1.234; type 1234 or 1.23"
@@ -178,9 +177,9 @@ class AmountsTest {
     @Test
     void shouldReadBackWhatItPrints() {
         for (long cents = 1; cents <= MAX && cents > 0; cents = cents * 7 + 3) {
-            assertThat(parse(Amounts.format(cents))).isEqualTo(cents);
+            assertThat(parse(Money.format(cents))).isEqualTo(cents);
         }
-        assertThat(parse(Amounts.format(MAX))).isEqualTo(MAX);
+        assertThat(parse(Money.format(MAX))).isEqualTo(MAX);
     }
 
     /** Turkish has a different lower-case i, and Arabic and Thai may use other digits. */
@@ -190,7 +189,7 @@ class AmountsTest {
         try {
             for (Locale locale : Locale.getAvailableLocales()) {
                 Locale.setDefault(locale);
-                assertThat(Amounts.format(parse("CHF 1'250.50")))
+                assertThat(Money.format(parse("CHF 1'250.50")))
                         .as("%s", locale)
                         .isEqualTo("1250.50");
                 assertThat(TimeSpans.parse("1 MIN 30", 1, MAX)).as("%s", locale).isEqualTo(90_000);

@@ -1,5 +1,6 @@
 package org.gavel.protocol.text;
 
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,11 +16,12 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * <p>One or two digits after a single {@code .} or {@code ,} are decimals, because no group is that short. So
- * {@code 1.25} and {@code 125,5} are unambiguous. Three digits ({@code 1.250}, {@code 1,250}) mean thousands in some
- * countries and decimals in others, so they are rejected with or without a currency. A trailing separator is rejected
+ * {@code 1.25} and {@code 125,5} are unambiguous. Three digits mean thousands in some countries and decimals in others.
+ * A typed {@code 1,250} is read as thousands, because every screen shows amounts that way, and {@code 1.250} is
+ * rejected. A trailing separator is rejected
  * too, because the amount may have been cut off.
  */
-public final class Amounts {
+final class AmountGrammar {
     private static final String EXAMPLES = "write it like 125 or 125.50";
     private static final int CHARS_MAX = 100;
     private static final Pattern NUMBER = Pattern.compile(
@@ -28,15 +30,17 @@ public final class Amounts {
     private static final Pattern AMBIGUOUS = Pattern.compile("([1-9]\\d{0,2})[.,](\\d{3})");
     private static final Pattern TOO_MANY_DECIMALS = Pattern.compile("(?:[^.]*\\.|[^,]*,|[^\u066b]*\u066b)(\\d{3,})");
 
-    private Amounts() {}
+    private AmountGrammar() {}
 
     /**
      * Parses an amount.
      *
-     * @return the amount in cents, from 0 to {@code centsMax}
+     * @param ambiguousMarks the marks that are rejected before a single group of three digits
+     * @param limit writes the largest amount
+     * @return the amount in cents
      * @throws IllegalArgumentException with a message that names the mistake and what to type
      */
-    public static long parse(String text, long centsMax) {
+    static long parse(String text, String ambiguousMarks, Supplier<String> limit) {
         String typed = UnicodeCharacters.plainDigits(text == null ? "" : text).strip();
         if (typed.isEmpty()) {
             throw new IllegalArgumentException("the amount is empty; " + EXAMPLES);
@@ -51,12 +55,12 @@ public final class Amounts {
         if (!parts.matches() || isMarkedTwice(parts)) {
             throw new IllegalArgumentException(UnicodeCharacters.quoted(text) + mistake(number));
         }
-        if (parts.group("decimals") == null && AMBIGUOUS.matcher(number).matches()) {
+        if (parts.group("decimals") == null && AMBIGUOUS.matcher(number).matches() && ambiguousMarks.contains(parts.group("mark"))) {
             throw new IllegalArgumentException(UnicodeCharacters.quoted(text) + ambiguity(number));
         }
         String whole = parts.group("whole") == null ? "" : parts.group("whole").replaceAll("\\D", "");
         String decimals = parts.group("decimals") == null ? "" : parts.group("decimals");
-        return cents(text, whole + (decimals + "00").substring(0, 2), centsMax);
+        return cents(text, whole + (decimals + "00").substring(0, 2), limit);
     }
 
     private static boolean isMarkedTwice(Matcher parts) {
@@ -76,13 +80,13 @@ public final class Amounts {
         }
     }
 
-    private static long cents(String text, String digits, long centsMax) {
+    private static long cents(String text, String digits, Supplier<String> limit) {
         long cents = 0;
         for (int i = 0; i < digits.length(); i++) {
             cents = cents * 10 + digits.charAt(i) - '0';
-            if (cents > centsMax) {
+            if (cents > Money.AMOUNT_CENTS_MAX) {
                 throw new IllegalArgumentException(
-                        UnicodeCharacters.quoted(text) + " is too large; an amount is at most " + format(centsMax));
+                        UnicodeCharacters.quoted(text) + " is too large; an amount is at most " + limit.get());
             }
         }
         return cents;
@@ -110,12 +114,5 @@ public final class Amounts {
         return decimals.matches()
                 ? " has " + decimals.group(1).length() + " decimals, but at most 2 are allowed; " + EXAMPLES
                 : " is not an amount: its separators are in the wrong places; " + EXAMPLES;
-    }
-
-    /** Formats {@code 12500} as {@code 125.00}, with the same digits and decimal point in every locale. */
-    public static String format(long cents) {
-        long units = cents / 100;
-        long rest = Math.abs(cents % 100);
-        return (cents < 0 && units == 0 ? "-" : "") + units + (rest < 10 ? ".0" : ".") + rest;
     }
 }

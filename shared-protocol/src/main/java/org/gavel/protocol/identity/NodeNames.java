@@ -1,6 +1,4 @@
-package org.gavel.node.server.context;
-
-import org.gavel.protocol.identity.Uid;
+package org.gavel.protocol.identity;
 
 /** A pleasant short name for a node that was given none: the same for the same uid. Two nodes may share one; their uids tell them apart. */
 public final class NodeNames {

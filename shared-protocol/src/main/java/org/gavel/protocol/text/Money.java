@@ -1,0 +1,91 @@
+package org.gavel.protocol.text;
+
+import java.util.Locale;
+
+/**
+ * Reads and writes every amount of money. Amounts are whole cents in a {@code long}, in every currency, so 1000 yen are
+ * 100000 cents. No result depends on the computer's region.
+ *
+ * <p>The bidding page has the same rules in {@code money.js}. Both pass the examples in {@code amounts.json}.
+ */
+public final class Money {
+    /** Sums and differences of two amounts stay far from overflow, and a JavaScript reader loses no digit. */
+    public static final long AMOUNT_CENTS_MAX = 9_000_000_000_000_000L;
+
+    private static final int HUNDRED = 100;
+
+    private Money() {}
+
+    /**
+     * Reads an amount as people type it, including everything that this class writes. {@link AmountGrammar} has the
+     * rules.
+     *
+     * @return cents, from 0 to {@link #AMOUNT_CENTS_MAX}
+     * @throws IllegalArgumentException with a message that names the mistake and what to type
+     */
+    public static long parse(String text) {
+        return AmountGrammar.parse(text, ".", () -> format(AMOUNT_CENTS_MAX));
+    }
+
+    /** Reads an amount that may begin with this currency, which can be any word, such as "Tokens". */
+    public static long parse(String text, String currency) {
+        String typed = text.strip();
+        boolean prefixed = typed.length() > currency.length() && typed.startsWith(currency);
+        return AmountGrammar.parse(
+                prefixed ? typed.substring(currency.length()) : typed, ".", () -> display(AMOUNT_CENTS_MAX, currency));
+    }
+
+    /** Reads an amount from a file, where {@code 1,250} is as ambiguous as {@code 1.250}. */
+    public static long parseFromFile(String text) {
+        return AmountGrammar.parse(text, ".,", () -> format(AMOUNT_CENTS_MAX));
+    }
+
+    /** Writes {@code 125000} as {@code 1250.00}, for the terminal and for programs. */
+    public static String format(long cents) {
+        return (cents < 0 ? "-" : "") + Math.abs(cents / HUNDRED) + decimalsOf(cents);
+    }
+
+    /**
+     * Writes an amount for a screen: {@code €1,250} or {@code CHF 12.50}. Without a currency, the decimals always
+     * appear, because they mark the number as money.
+     */
+    public static String display(long cents, String currency) {
+        boolean whole = cents % HUNDRED == 0 && !currency.isEmpty();
+        return (cents < 0 ? "−" : "")
+                + currency
+                + (currency.isEmpty() || Currencies.endsWithSymbol(currency) ? "" : " ")
+                + String.format(Locale.ROOT, "%,d", Math.abs(cents / HUNDRED))
+                + (whole ? "" : decimalsOf(cents));
+    }
+
+    /** Writes an amount for a bill or the ledger: {@code €12.50}, {@code ¥1000} or {@code 12.50 CHF}. */
+    public static String billed(long cents, String currency) {
+        String symbol = currency.strip();
+        if (symbol.isEmpty()) {
+            return billedNumber(cents, currency);
+        }
+        return Currencies.endsWithSymbol(symbol)
+                ? (cents < 0 ? "-" : "") + symbol + billedNumber(Math.abs(cents), currency)
+                : billedNumber(cents, currency) + " " + symbol;
+    }
+
+    /** Writes a bill's amount without its currency. A fraction is never hidden, even if the currency has no decimals. */
+    public static String billedNumber(long cents, String currency) {
+        return decimals(currency) == 0 && cents % HUNDRED == 0 ? Long.toString(cents / HUNDRED) : format(cents);
+    }
+
+    /** Returns the number of decimals that the currency shows: 0 or 2. */
+    public static int decimals(String currency) {
+        return Currencies.hasDecimals(currency) ? 2 : 0;
+    }
+
+    /** Returns a key that is equal for all spellings of one currency, such as {@code €} and {@code eur}. */
+    public static String currencyKey(String currency) {
+        return Currencies.key(currency);
+    }
+
+    private static String decimalsOf(long cents) {
+        long rest = Math.abs(cents % HUNDRED);
+        return (rest < 10 ? ".0" : ".") + rest;
+    }
+}

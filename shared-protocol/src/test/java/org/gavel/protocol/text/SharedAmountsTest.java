@@ -1,0 +1,61 @@
+package org.gavel.protocol.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+/** Runs the examples in amounts.json, which the bidding page's tests run as well. */
+class SharedAmountsTest {
+    private static JsonArray examples(String name) throws IOException {
+        try (Reader file = new InputStreamReader(SharedAmountsTest.class.getResourceAsStream("amounts.json"), StandardCharsets.UTF_8)) {
+            JsonArray examples = JsonParser.parseReader(file).getAsJsonObject().getAsJsonArray(name);
+            assertThat(examples).isNotEmpty();
+            return examples;
+        }
+    }
+
+    @Test
+    void shouldReadAmountsAsPeopleTypeThem() throws IOException {
+        for (JsonElement example : examples("read")) {
+            JsonArray row = example.getAsJsonArray();
+            assertThat(Money.parse(row.get(0).getAsString())).as("%s", row).isEqualTo(row.get(1).getAsLong());
+        }
+    }
+
+    @Test
+    void shouldNameBothReadingsOfAnAmbiguousAmount() throws IOException {
+        for (JsonElement typed : examples("ambiguous")) {
+            assertThatThrownBy(() -> Money.parse(typed.getAsString()), "%s", typed).hasMessageContaining("can mean");
+        }
+    }
+
+    @Test
+    void shouldRefuseTextThatMayMeanAnotherAmount() throws IOException {
+        for (JsonElement typed : examples("refused")) {
+            assertThatThrownBy(() -> Money.parse(typed.getAsString()), "%s", typed).isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+
+    @Test
+    void shouldReadWhatItDisplays() throws IOException {
+        for (JsonElement example : examples("displayed")) {
+            JsonArray row = example.getAsJsonArray();
+            String currency = row.get(0).getAsString();
+            assertThat(Money.display(row.get(1).getAsLong(), currency)).isEqualTo(row.get(2).getAsString());
+            assertThat(Money.parse(row.get(2).getAsString(), currency)).isEqualTo(row.get(1).getAsLong());
+        }
+    }
+
+    @Test
+    void shouldNotGuessWhatACommaMeansInAFile() {
+        assertThatThrownBy(() -> Money.parseFromFile("1,250")).hasMessageContaining("can mean 1250 or 1.250");
+    }
+}
