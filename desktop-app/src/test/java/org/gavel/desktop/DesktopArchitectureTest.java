@@ -41,7 +41,7 @@ class DesktopArchitectureTest {
     /** The sale and the bid form are parts of the Auctions screen. */
     private static final List<String> SCREENS = List.of("cluster", "auctions", "timeline", "charts", "settings", "learn", "checkout");
 
-    /** What the app may use of the node module, and from which of its own packages. */
+    /** What the app may use of the node module, and from which of its own packages. Lessons look inside simulated nodes. */
     private static final Map<String, List<String>> NODE_SURFACE = Map.ofEntries(
         Map.entry("client..", List.of(".")),
         Map.entry("text", List.of(".")),
@@ -54,6 +54,8 @@ class DesktopArchitectureTest {
         Map.entry("tools.processes", List.of("feed", "launch", "shell", "screens.cluster")),
         Map.entry("tools.recording", List.of("model", "model.replay")),
         Map.entry("verification.simulation", List.of("feed", "screens.learn..")),
+        Map.entry("server", List.of("screens.learn.lesson")),
+        Map.entry("server.replication", List.of("screens.learn.lesson")),
         Map.entry("verification.mutation", List.of("screens.learn")));
 
     private final JavaClasses window = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.gavel.desktop");

@@ -99,7 +99,7 @@ class AmountGrammarTest {
             value = {
                 "1.250|can mean 1250 or 1.250; type 1250 or 1.25",
                 "\u20ac1.250|type 1250 or 1.25",
-                "12,500 $|type 12500 or 12.50",
+                "12.500 $|type 12500 or 12.50",
                 "1.234|can mean 1234 or 1.234; type 1234 or 1.23"
             })
     void shouldRefuseWhatHasTwoMeaningsAndOfferBoth(String text, String sentence) {

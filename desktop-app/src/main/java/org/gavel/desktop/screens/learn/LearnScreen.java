@@ -33,7 +33,7 @@ import org.gavel.node.verification.mutation.BrokenRule;
 public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Actions {
     private final LearnModel model = new LearnModel(System::nanoTime);
     private final HBox lists = new HBox();
-    private final RingCard ring = new RingCard();
+    private final LessonRing ring = new LessonRing();
     private final PageCard page = new PageCard(model, this);
     private final BorderPane playing = new BorderPane();
     private final RulePage rule = new RulePage(this);

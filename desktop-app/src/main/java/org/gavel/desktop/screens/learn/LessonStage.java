@@ -32,12 +32,12 @@ final class LessonStage extends BorderPane {
     private static final double HEIGHT_MIN_EM = 43;
 
     private final Desk desk;
-    private final RingCard ring;
+    private final LessonRing ring;
     private final ElectionPanel election;
     private final DiagramCard diagram = new DiagramCard();
     private int em;
 
-    LessonStage(Desk desk, RingCard ring) {
+    LessonStage(Desk desk, LessonRing ring) {
         this.desk = desk;
         this.ring = ring;
         election = ElectionPanel.forLesson(desk);

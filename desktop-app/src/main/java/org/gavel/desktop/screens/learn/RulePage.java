@@ -28,7 +28,7 @@ import org.gavel.node.verification.mutation.BrokenRule;
  * description of each step.
  */
 final class RulePage extends BorderPane {
-    private final RingCard ring = new RingCard();
+    private final LessonRing ring = new LessonRing();
     private final Label title = Labels.of("", "headline");
     private final VBox card = new VBox();
     private final VBox lines = new VBox();

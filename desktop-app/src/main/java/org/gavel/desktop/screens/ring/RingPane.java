@@ -62,7 +62,7 @@ public final class RingPane extends Pane {
 
     private final Consumer<Uid> select;
     private final BandLayer bands = new BandLayer();
-    private final LinkLayer links = new LinkLayer();
+    private final ArrowLayer links = new ArrowLayer();
     private final Group figureLayer = new Group();
     private final PulseLayer pulses = new PulseLayer();
     private final Group backdrop = new Group(bands, pulses.lines(), links, figureLayer);

@@ -29,6 +29,7 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.cli.SharedOptions;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.ClusterListing;

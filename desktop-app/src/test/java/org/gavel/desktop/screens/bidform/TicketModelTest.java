@@ -210,7 +210,7 @@ class TicketModelTest {
     void shouldAskBeforeFarMoreThanTheAskedPrice() {
         ticket.type("99999999");
         assertThat(ticket.submit()).isEmpty();
-        assertThat(ticket.question().question()).contains("99999999.00");
+        assertThat(ticket.question().question()).contains("99,999,999.00");
         ticket.type("125");
         assertThat(ticket.question()).as("it was a slip").isNull();
         assertThat(ticket.submit()).contains(new Offer(BidKind.BID, 12_500));

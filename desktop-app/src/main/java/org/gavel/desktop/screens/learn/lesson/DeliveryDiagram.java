@@ -30,7 +30,7 @@ import org.gavel.protocol.wire.Message;
  */
 final class DeliveryDiagram implements DiagramSource {
     private final LessonCluster cluster;
-    private final Arrows arrows = new Arrows();
+    private final DiagramArrows arrows = new DiagramArrows();
     private final Map<String, Receiver> receivers = new HashMap<>();
     /** The auctioneers so far, of which the last is the present one. */
     private final List<String> sequencers = new ArrayList<>();

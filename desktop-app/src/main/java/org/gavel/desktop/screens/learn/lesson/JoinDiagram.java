@@ -16,7 +16,7 @@ import org.gavel.protocol.wire.Message;
 final class JoinDiagram implements DiagramSource {
     private final World world;
     private final List<String> members;
-    private final Arrows arrows = new Arrows();
+    private final DiagramArrows arrows = new DiagramArrows();
     private final Set<String> drawn = new HashSet<>();
     private SimulatedNode newcomer;
     private SimulatedNode manager;

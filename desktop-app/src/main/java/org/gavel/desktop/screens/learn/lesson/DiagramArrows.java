@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Arrow;
 
 /** Collects the arrows of a message diagram. Consecutive equal messages from or to one party share an arrow. */
-final class Arrows {
+final class DiagramArrows {
     private final List<Arrow> arrows = new ArrayList<>();
 
     void add(String from, String to, String label, boolean lost) {

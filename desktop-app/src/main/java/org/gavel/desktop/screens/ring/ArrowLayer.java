@@ -11,7 +11,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.ring.Arrows.Arrow;
 
 /** Draws an arrow from each node to the successor that it reports. */
-final class LinkLayer extends Group {
+final class ArrowLayer extends Group {
     /** A caption needs a link of this length, in font sizes. */
     private static final double CAPTION_FROM_EM = 12;
 

@@ -21,7 +21,7 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
 /** Shows the ring of a simulated cluster, its legend, and one line about the selected node. */
-final class RingCard extends VBox {
+final class LessonRing extends VBox {
     private final RingPane ring = new RingPane(this::select);
     private final RingLegend legend = new RingLegend(ring);
     private final Label chosen = Labels.wrapping("", "caption", "card-footer");
@@ -32,7 +32,7 @@ final class RingCard extends VBox {
     private ClusterView view = ClusterView.EMPTY;
     private List<BoardLine> board = List.of();
 
-    RingCard() {
+    LessonRing() {
         getStyleClass().addAll("card", "flush", "lesson-ring");
         setMinSize(0, 0);
         Label simulated = Labels.untruncated("Simulated", "chip");
@@ -64,7 +64,7 @@ final class RingCard extends VBox {
         board = auctions;
         ring.setVisible(!now.nodes().isEmpty());
         ring.show(now, "", board);
-        chosen.setText(now.node(selected).map(RingCard::sentence).orElse(""));
+        chosen.setText(now.node(selected).map(LessonRing::sentence).orElse(""));
         Visibility.show(!chosen.getText().isEmpty(), chosen);
     }
 
