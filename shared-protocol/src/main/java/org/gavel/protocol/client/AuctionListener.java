@@ -8,6 +8,11 @@ public interface AuctionListener {
     /** A sale of many lots has changed: all of it, once for all events that came together. */
     default void onSale(SaleInfo sale) { }
 
+    /** Returns true if {@link #onSale} should also receive a single auction, as a timed sale of one lot. */
+    default boolean seesAuctionAsSale() {
+        return false;
+    }
+
     /** Something about the connection or the group that is no event: reconnecting, resumed, paused; silent, if no node was heard for longer than the auction could last. */
     default void onNotice(String code, String sentence) { }
 

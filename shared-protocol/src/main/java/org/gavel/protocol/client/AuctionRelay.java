@@ -9,7 +9,8 @@ import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.relay.RelayBids;
-import org.gavel.protocol.client.relay.RelayReplica;
+import org.gavel.protocol.client.relay.RelayedLots;
+import org.gavel.protocol.client.session.LogReplica;
 import org.gavel.protocol.client.session.SessionObserver;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
@@ -26,7 +27,7 @@ public final class AuctionRelay {
 
     private final Host host;
     private final RelayListener listener;
-    private final RelayReplica replica;
+    private final RelayedLots lots;
     private final RelayBids bids;
     private final SessionObserver observer = new Observer();
     private boolean connected;
@@ -39,12 +40,13 @@ public final class AuctionRelay {
     public AuctionRelay(
             Host host,
             String auctionId,
+            LogReplica log,
             RelayListener listener,
             Function<byte[], CompletableFuture<BidResult>> session) {
         this.host = host;
         this.listener = listener;
-        replica = new RelayReplica(listener);
-        bids = new RelayBids(host, auctionId, replica, session);
+        lots = new RelayedLots(log, listener);
+        bids = new RelayBids(host, auctionId, lots, session);
     }
 
     public SessionObserver observer() {
@@ -66,31 +68,31 @@ public final class AuctionRelay {
 
     /** Returns the latest place in the auction's order that has been applied. */
     public long seq() {
-        return replica.seq();
+        return lots.seq();
     }
 
     /** Returns the terms of a sale, or nothing for a single auction. */
     public Optional<SaleTerms> saleTerms() {
-        return replica.saleTerms();
+        return lots.saleTerms();
     }
 
     /** Returns prepared, running, paused or finished. */
     public String state() {
-        return replica.state();
+        return lots.state();
     }
 
     /** Returns the present time by the auction's clock. */
     public long timeMs() {
-        return replica.pausedAtMs() >= 0 ? replica.pausedAtMs() : auctionTimeMs();
+        return lots.pausedAtMs() >= 0 ? lots.pausedAtMs() : auctionTimeMs();
     }
 
     private long auctionTimeMs() {
-        return heardTimeMs + (connected && !replica.isOver() ? host.nowMs() - heardAtMs : 0);
+        return heardTimeMs + (connected && !lots.isOver() ? host.nowMs() - heardAtMs : 0);
     }
 
     /** Returns true unless the sale is paused or over, or nobody can bid. */
     public boolean isClockRunning() {
-        return connected && !replica.isOver() && replica.pausedAtMs() < 0;
+        return connected && !lots.isOver() && lots.pausedAtMs() < 0;
     }
 
     /** Returns true while the relay follows an auctioneer that can commit. */
@@ -100,7 +102,7 @@ public final class AuctionRelay {
 
     /** Returns true if the auction is known to have ended. */
     public boolean isOver() {
-        return replica.isOver();
+        return lots.isOver();
     }
 
     /** Returns true if the relay hears nothing more. Unless the auction is over, a new relay may succeed. */
@@ -109,17 +111,17 @@ public final class AuctionRelay {
     }
 
     public Optional<Participant> participant(Uid bidder) {
-        return replica.participant(bidder);
+        return lots.participant(bidder);
     }
 
     /** Returns a bidder's standing maximum for a lot, or 0. It must be shown to nobody else. */
     public long maximumOf(Uid bidder, String lot) {
-        return replica.maximumOf(bidder, lot);
+        return lots.maximumOf(bidder, lot);
     }
 
     /** Returns the lots on which each guest has had a relayed bid accepted. */
     public Map<Uid, List<String>> lotsOfGuests() {
-        return replica.lotsOfGuests();
+        return lots.lotsOfGuests();
     }
 
     private void hear(long timeMs) {
@@ -135,30 +137,30 @@ public final class AuctionRelay {
     private final class Observer implements SessionObserver {
         @Override
         public boolean needsSnapshot() {
-            return replica.needsSnapshot();
+            return lots.needsSnapshot();
         }
 
         @Override
-        public void onSnapshot(long index, String json) {
-            replica.restore(index, json);
-            hear(Math.max(auctionTimeMs(), replica.timeMs())); // A snapshot has only the time of its last entry.
+        public void onSnapshot() {
+            lots.onSnapshot();
+            hear(Math.max(auctionTimeMs(), lots.timeMs())); // A snapshot has only the time of its last entry.
             progress();
         }
 
         @Override
-        public void onEntry(LogEntry entry, byte[] outcome) {
+        public void onEntry(LogEntry entry, org.gavel.protocol.auction.Outcome outcome) {
             if (entry.kind() == LogEntry.Kind.COMMAND) {
                 hear(entry.timeMs());
             }
-            replica.apply(entry, outcome);
+            lots.onApplied(outcome);
             progress();
         }
 
         @Override
         public void onResult(Outcome result) {
             hear(auctionTimeMs());
-            replica.finish(result);
-            hear(Math.max(heardTimeMs, replica.timeMs()));
+            lots.finish(result);
+            hear(Math.max(heardTimeMs, lots.timeMs()));
             progress();
         }
 

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Address;
@@ -41,6 +43,8 @@ final class FakeHouse {
     String auctionState = "running";
     /** The first index that is still kept as an entry. */
     long firstKept = 1;
+    /** The snapshot that a client gets if it cannot go on from its last entry. */
+    Supplier<String> snapshot = () -> "{\"state\":\"running\",\"priceCents\":1000,\"bids\":0}";
 
     FakeHouse(SimulatedNetwork network) {
         this(network, GROUP);
@@ -59,6 +63,12 @@ final class FakeHouse {
     /** An entry of the house's own. */
     void append(String outcome) {
         append(Uid.NOBODY, new Message.Submit(Uid.NOBODY, 0, 0, 0, "{}".getBytes(StandardCharsets.UTF_8)), LogEntry.Kind.COMMAND, outcome);
+    }
+
+    /** Appends a command with the outcome that the real rules give it. */
+    void append(AuctionState state, Uid client, byte[] command) {
+        append(client, new Message.Submit(client, 1, log.size() + 1L, 0, command), LogEntry.Kind.COMMAND, "");
+        outcomes.set(log.size() - 1, new String(state.apply(log.get(log.size() - 1)).toJson(), StandardCharsets.UTF_8));
     }
 
     /** An entry that takes a number and says nothing. */
@@ -188,7 +198,7 @@ final class FakeHouse {
             boolean goesOn = attach.fromIndex() >= firstKept && attach.fromIndex() <= known + 1;
             long next = goesOn ? attach.fromIndex() : known + 1L;
             participants.put(client.peer(), client);
-            links.send(client, group, new Message.Attached(AUCTION, ref, next, goesOn ? "" : "{\"state\":\"running\",\"priceCents\":1000,\"bids\":0}"));
+            links.send(client, group, new Message.Attached(AUCTION, ref, next, goesOn ? "" : snapshot.get()));
             if (next <= known) {
                 links.send(client, group, delivered(next, known));
             }

@@ -30,7 +30,7 @@ public final class RelayBids {
 
     private final Host host;
     private final String auctionId;
-    private final RelayReplica replica;
+    private final RelayedLots replica;
     private final Function<byte[], CompletableFuture<BidResult>> session;
     /** A phone repeats its request while the auction has no auctioneer; those repeats share one command. */
     private final Map<RelayedBid, CompletableFuture<RelayAnswer>> inFlight = new HashMap<>();
@@ -39,7 +39,7 @@ public final class RelayBids {
     private boolean ended;
 
     public RelayBids(
-            Host host, String auctionId, RelayReplica replica, Function<byte[], CompletableFuture<BidResult>> session) {
+            Host host, String auctionId, RelayedLots replica, Function<byte[], CompletableFuture<BidResult>> session) {
         this.host = host;
         this.auctionId = auctionId;
         this.replica = replica;

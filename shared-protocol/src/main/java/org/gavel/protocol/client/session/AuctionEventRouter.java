@@ -7,32 +7,29 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 
 /**
- * Passes the events of one auction to everything in the client that needs them: the listeners, the quote cache, the
- * sale's replica and the client's participation state.
+ * Passes the events of one auction to everything in the client that needs them: the listeners, the replica
+ * and the client's participation state.
  */
 record AuctionEventRouter(
-        String auctionId, Uid bidder, Audience audience, QuoteCache quotes, SaleReplica sale, Participation part) {
+        String auctionId, Uid bidder, Audience audience, LogReplica replica, ReplicaViews views, Participation part) {
     /**
      * Handles a snapshot, which replaces all events up to its index. If the auction is over, it also produces the
      * closing event.
      *
-     * @param news false if the listeners have already received everything that the snapshot covers
+     * @param isNew false if the listeners have already received everything that the snapshot covers
      */
     void onSnapshot(long index, String json, boolean isNew) {
-        sale.restore(index, json);
+        restore(index, json);
         if (!isNew) {
             return;
         }
-        Outcome complete = Outcome.of(json);
-        Outcome state = SecretAmounts.inSnapshot(complete, bidder);
+        Outcome state = SecretAmounts.inSnapshot(Outcome.of(json), bidder);
         long timeMs = Math.max(0, state.number("timeMs"));
         audience.tell(new AuctionEvent(auctionId, index, timeMs, state, false, "snapshot"));
         String phase = state.text("state", "");
         if (phase.equals("closed") || phase.equals("cancelled")) {
             part.auctionIsOver();
             audience.tell(new AuctionEvent(auctionId, index, timeMs, Outcome.closedBy(state), false, "closed"));
-        } else {
-            quotes.onSnapshot(complete);
         }
     }
 
@@ -40,9 +37,9 @@ record AuctionEventRouter(
      * Handles one committed entry.
      *
      * @param own true if this session submitted the entry's command
-     * @return false if the sale's replica has diverged from the nodes
+     * @return the replica's outcome, or null if it did not apply the entry
      */
-    boolean onEntry(LogEntry entry, byte[] answer, Outcome outcome, boolean own) {
+    org.gavel.protocol.auction.Outcome onEntry(LogEntry entry, byte[] answer, Outcome outcome, boolean own) {
         if (!audience.isEmpty() || !outcome.isBid()) {
             AuctionEvent event = AuctionEvent.of(auctionId, entry.index(), entry.timeMs(), outcome, own);
             if (!event.hidden()) {
@@ -50,21 +47,28 @@ record AuctionEventRouter(
                 audience.tell(event);
             }
         }
-        if (!part.isOver()) {
-            quotes.onEntry(entry, outcome);
+        org.gavel.protocol.auction.Outcome applied = replica.apply(entry, answer);
+        if (applied != null) {
+            views.onApplied();
         }
-        return sale.apply(entry, answer, !outcome.isBid() && outcome.type().equals("open"));
+        return applied;
     }
 
     /** Handles the stored result of an auction whose group no longer exists. */
     void onResult(Outcome result) {
         String record = SaleRecord.of(result.json());
-        if (!record.isEmpty()) {
-            sale.restore(Math.max(0, result.number("seq")), record);
+        boolean hasSeenEnd = replica.isCurrent() && replica.state().phase().isOver();
+        if (!record.isEmpty() && !hasSeenEnd) {
+            restore(Math.max(0, result.number("seq")), record);
         }
         if (audience.closing() == null) {
             Outcome shown = SecretAmounts.inResult(result, bidder);
             audience.tell(new AuctionEvent(auctionId, Math.max(0, result.number("seq")), 0, shown, false, "closed"));
         }
+    }
+
+    private void restore(long index, String json) {
+        replica.restore(index, json);
+        views.onRestored();
     }
 }

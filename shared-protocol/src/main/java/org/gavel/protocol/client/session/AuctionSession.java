@@ -41,9 +41,9 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     private final SessionCommands commands;
     private final OrderedEventStream stream = new OrderedEventStream(this);
     private final Audience audience;
-    private final QuoteCache quotes;
+    private final LogReplica replica = new LogReplica();
     private final SilenceDetector silence;
-    private final SaleReplica sale;
+    private final ReplicaViews views;
     private final Participation part;
     private final AuctionEventRouter news;
     private final JoinCommands joins;
@@ -59,13 +59,12 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         this.calls = calls;
         this.auctionId = auctionId;
         audience = new Audience(auctionId);
-        quotes = new QuoteCache(context.settings().bidder());
-        sale = new SaleReplica(auctionId, context.settings().bidder(), context.host(), audience);
+        views = new ReplicaViews(auctionId, context.settings().bidder(), context.host(), audience, replica);
         silence = new SilenceDetector(context.host(), calls, audience);
         attachment = new Attachment(context, calls, auctionId, this, group -> onGroup.accept(this, group));
         commands = new SessionCommands(context, calls, auctionId, attachment);
         part = new Participation(commands.window());
-        news = new AuctionEventRouter(auctionId, context.settings().bidder(), audience, quotes, sale, part);
+        news = new AuctionEventRouter(auctionId, context.settings().bidder(), audience, replica, views, part);
         joins = new JoinCommands(context, calls, auctionId, this::pump);
         attachment.start();
     }
@@ -91,7 +90,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
 
     @Override
     public long attachFrom() {
-        return audience.isUntold() || sale.isLost() || observer.needsSnapshot() ? 0 : stream.nextIndex();
+        return audience.isUntold() || needsSnapshot() ? 0 : stream.nextIndex();
     }
 
     // ---------------------------------------------------------------- calls
@@ -121,7 +120,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
 
     private void listen(AuctionListener listener) {
         audience.add(listener, stream.nextIndex() > 0);
-        sale.changed();
+        views.changed();
         if (audience.isUntold()) {
             rejoin();
         }
@@ -140,14 +139,14 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
 
     public CompletableFuture<Quote> quote() {
         comeBack();
-        return isEnded() || part.isOver() ? CompletableFuture.completedFuture(Quote.UNKNOWN) : quotes.ask();
+        return isEnded() || part.isOver() ? CompletableFuture.completedFuture(Quote.UNKNOWN) : views.quote();
     }
 
     /** Of a sale of many lots, as this client's own copy has it, also once it is over. */
     public CompletableFuture<SaleInfo> sale() {
-        CompletableFuture<SaleInfo> answer = sale.ask();
+        CompletableFuture<SaleInfo> answer = views.sale();
         if (isEnded()) {
-            sale.end(null);
+            views.end(null);
         }
         return answer;
     }
@@ -177,7 +176,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     /** Creates the session's relay, which takes the place of any earlier one. */
     public AuctionRelay relay(RelayListener listener) {
         observer.onEnd();
-        AuctionRelay relay = new AuctionRelay(context.host(), auctionId, listener, body -> submit(Command.bid(body, 0), false));
+        AuctionRelay relay = new AuctionRelay(context.host(), auctionId, replica, listener, body -> submit(Command.bid(body, 0), false));
         observer = relay.observer();
         rejoin();
         return relay;
@@ -233,9 +232,13 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     @Override
     public void onBeat() {
         pump();
-        if (observer.needsSnapshot()) {
+        if (needsSnapshot()) {
             rejoin();
         }
+    }
+
+    private boolean needsSnapshot() {
+        return replica.hasDiverged() || observer.needsSnapshot();
     }
 
     public void onAttached(PeerId from, long group, Message.Attached attached) {
@@ -283,7 +286,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         }
         if (snapshot != null) {
             news.onSnapshot(nextIndex - 1, snapshot, anew);
-            observer.onSnapshot(nextIndex - 1, snapshot);
+            observer.onSnapshot();
         }
         joins.onAttached(snapshot);
     }
@@ -352,11 +355,13 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         Outcome outcome = Outcome.of(answer);
         boolean own = commands.isOwn(entry.client(), entry.session());
         Command<?> answered = own ? commands.answered(entry.sequence()) : null;
-        if (!news.onEntry(entry, answer, outcome, own)) {
+        boolean wasCurrent = replica.isCurrent();
+        org.gavel.protocol.auction.Outcome applied = news.onEntry(entry, answer, outcome, own);
+        if (wasCurrent && replica.hasDiverged()) {
             attachment.trace("malformed", "this client's replica of " + auctionId + " differs from the nodes'; reloading it from a snapshot");
             attachment.attachAgain();
         }
-        observer.onEntry(entry, answer);
+        observer.onEntry(entry, applied);
         if (answered != null) {
             endIfDone(); // first: whoever hears that it has left may join again at once
             answer(answered, entry.index(), outcome);
@@ -395,7 +400,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
 
     private void onHeartbeat(Message.Heartbeat heartbeat) {
         if (attachment.isAttached()) {
-            sale.onAuctionTime(heartbeat.timeMs());
+            views.onAuctionTime(heartbeat.timeMs());
             observer.onAuctionTime(heartbeat.timeMs());
             if (stream.hasLostTail(heartbeat.commitIndex())) {
                 attachment.attachAgain();
@@ -420,9 +425,8 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         attachment.becomeEnded(failure == null ? "is over" : failure.getMessage());
         endedAtMs = context.host().nowMs();
         silence.end();
-        commands.end(failure, mayBeTaken, audience.closing(), afterTheEnd(), sale::inferOutcome);
-        quotes.end(failure);
-        sale.end(failure);
+        commands.end(failure, mayBeTaken, audience.closing(), afterTheEnd(), views::inferOutcome);
+        views.end(failure);
         audience.end(failure);
         observer.onEnd();
     }

@@ -88,9 +88,21 @@ final class Audience {
         }
     }
 
-    void tell(SaleInfo sale) {
+    /** @param manyLots false for a single auction, which only some listeners want as a sale */
+    boolean wantsSale(boolean manyLots) {
         for (int i = 0; i < listeners.size(); i++) {
-            listeners.get(i).onSale(sale);
+            if (manyLots || listeners.get(i).seesAuctionAsSale()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void tell(SaleInfo sale, boolean manyLots) {
+        for (int i = 0; i < listeners.size(); i++) {
+            if (manyLots || listeners.get(i).seesAuctionAsSale()) {
+                listeners.get(i).onSale(sale);
+            }
         }
     }
 

@@ -14,7 +14,7 @@ import org.gavel.protocol.identity.Uid;
 
 /**
  * Removes secret amounts from the events that a client shows: every maximum, and for anybody but a clerk the reserves
- * of a sale's lots. The amounts still reach the client, because {@link SaleReplica} replays the sale's log with the
+ * of a sale's lots. The amounts still reach the client, because {@link ReplicaViews} replays the sale's log with the
  * nodes' rules. They appear in two kinds of event: a snapshot, and the stored result of a finished sale.
  */
 public final class SecretAmounts {

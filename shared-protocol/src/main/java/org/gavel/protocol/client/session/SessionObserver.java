@@ -3,7 +3,7 @@ package org.gavel.protocol.client.session;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.wire.LogEntry;
 
-/** Receives everything that an {@link AuctionSession} hears, secrets included, in order to keep a replica. */
+/** Hears each change of the {@link LogReplica} of an {@link AuctionSession}. */
 public interface SessionObserver {
     /** The observer of a session that has none. */
     SessionObserver NONE = new SessionObserver() {};
@@ -13,11 +13,11 @@ public interface SessionObserver {
         return false;
     }
 
-    /** Receives the JSON of a snapshot, which replaces all entries up to its index. */
-    default void onSnapshot(long index, String json) {}
+    /** Reports that a snapshot has arrived. */
+    default void onSnapshot() {}
 
-    /** Receives a committed entry and the nodes' outcome of it. */
-    default void onEntry(LogEntry entry, byte[] outcome) {}
+    /** Receives a committed entry and its outcome, which is null if the replica did not apply it. */
+    default void onEntry(LogEntry entry, org.gavel.protocol.auction.Outcome outcome) {}
 
     /** Receives the stored result of an auction whose group does not exist any more. */
     default void onResult(Outcome result) {}

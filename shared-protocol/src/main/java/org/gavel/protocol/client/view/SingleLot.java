@@ -1,32 +1,62 @@
 package org.gavel.protocol.client.view;
 
+import java.util.List;
 import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 
-/** Shows the item of a single auction as a lot, with neither its reserve nor a maximum. */
+/** Shows the item of a single auction as a lot, without its reserve or anybody else's maximum. */
 public final class SingleLot {
     private SingleLot() {}
 
     /** Returns the item of an auction that has been opened. */
     public static LotInfo of(AuctionState auction) {
+        return of(auction, 0);
+    }
+
+    /** Returns an auction that has been opened as a timed sale of one lot, with the reader's own maximum. */
+    public static SaleInfo asSale(AuctionState auction, long seq, long timeMs, Uid reader) {
+        AuctionTerms terms = auction.terms();
+        return new SaleInfo(
+                terms.auctionId(),
+                terms.item().title(),
+                SaleWay.TIMED.word(),
+                auction.phase().isOver() ? "finished" : "running",
+                seq,
+                timeMs,
+                AuctionRelay.ONLY_LOT,
+                0,
+                "",
+                List.of(terms.seller().toString()),
+                reader.toString(),
+                List.of(of(auction, auction.maximumOf(reader, ""))),
+                auction.participants().stream()
+                        .map(one -> new BidderInfo(one.paddle(), one.uid().toString(), one.name(), one.bids()))
+                        .toList());
+    }
+
+    private static LotInfo of(AuctionState auction, long maximumCents) {
         LotPhase ended = auction.sold() ? LotPhase.SOLD : LotPhase.PASSED;
-        return lot(auction, auction.phase().isOver() ? ended : LotPhase.OPEN, auction.standing(), null);
+        return lot(auction, auction.phase().isOver() ? ended : LotPhase.OPEN, auction.standing(), null, maximumCents);
     }
 
     /** Returns the item as the stored result shows it. Its title is empty if the state has never had the terms. */
     public static LotInfo of(AuctionState auction, Outcome result) {
         if (!result.type().equals("closed")) {
             Standing before = new Standing(auction.standing().priceCents(), Uid.NOBODY, "", 0, 0, 0);
-            return lot(auction, LotPhase.WITHDRAWN, before, null);
+            return lot(auction, LotPhase.WITHDRAWN, before, null, 0);
         }
         Standing end = new Standing(
                 result.priceCents(),
@@ -36,11 +66,11 @@ public final class SingleLot {
                 result.bids(),
                 result.endsAtMs());
         boolean belowReserve = ReasonCode.RESERVE_NOT_REACHED.code().equals(result.reasonCode());
-        return lot(auction, result.sold() ? LotPhase.SOLD : LotPhase.PASSED, end, belowReserve ? false : null);
+        return lot(auction, result.sold() ? LotPhase.SOLD : LotPhase.PASSED, end, belowReserve ? false : null, 0);
     }
 
     /** Builds the lot; {@code reserveMet} counts only if the terms are unknown. */
-    private static LotInfo lot(AuctionState auction, LotPhase phase, Standing standing, Boolean reserveMet) {
+    private static LotInfo lot(AuctionState auction, LotPhase phase, Standing standing, Boolean reserveMet, long maximumCents) {
         Item item = auction.terms() == null ? null : auction.terms().item();
         boolean led = standing.bids() > 0;
         boolean open = phase == LotPhase.OPEN;
@@ -64,7 +94,7 @@ public final class SingleLot {
                 null,
                 phase == LotPhase.SOLD ? standing.endsAtMs() : 0,
                 buyNowCents == 0 ? null : buyNowCents,
-                null);
+                open && maximumCents > 0 ? maximumCents : null);
     }
 
     private static Boolean reserveMet(Item item, Standing standing) {

@@ -1,12 +1,9 @@
 package org.gavel.protocol.client.relay;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.FirstAnswer;
 import org.gavel.protocol.auction.GuestMemory;
@@ -21,72 +18,62 @@ import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RelayListener;
+import org.gavel.protocol.client.session.LogReplica;
 import org.gavel.protocol.client.view.SingleLot;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.LogEntry;
-import org.gavel.protocol.wire.MalformedException;
 
 /**
- * A relay's replica of a sale or a single auction. It applies each entry with the nodes' rules and reports the lots
- * that have changed. A bid touches only its own lot; any other command makes it compare all lots, by reference.
+ * Reports the lots of a relay's replica as they change. A bid touches only its own lot; any other command makes it
+ * compare all lots, by reference.
  */
-public final class RelayReplica {
+public final class RelayedLots {
     private final RelayListener listener;
-    private final AuctionState state = new AuctionState();
+    private final LogReplica replica;
+    private final AuctionState state;
     /** The lots of a sale as they were last reported, in order. */
     private final Map<String, LotState> reported = new LinkedHashMap<>();
     /** The sale after the last entry that was no bid, or null. */
     private SaleSnapshot sale;
 
-    private long seq;
-    private boolean needsSnapshot = true;
+    private boolean hasSnapshot;
+    /** Whether the opening and the end of the auction have been reported. */
+    private boolean opened;
+
+    private boolean over;
     /** Whether the stored result has shown an end that is not in the state. */
     private boolean endedByResult;
+    /** The index of that result, or 0. */
+    private long resultSeq;
 
-    public RelayReplica(RelayListener listener) {
+    public RelayedLots(LogReplica replica, RelayListener listener) {
+        this.replica = replica;
+        state = replica.state();
         this.listener = listener;
     }
 
     /** Returns true before the first snapshot, and if the replica has diverged from the nodes'. */
     public boolean needsSnapshot() {
-        return needsSnapshot;
+        return !hasSnapshot || !replica.isCurrent();
     }
 
-    public void restore(long index, String json) {
-        try {
-            state.restore(AuctionSnapshot.fromBytes(json.getBytes(StandardCharsets.UTF_8)));
-        } catch (MalformedException e) {
-            needsSnapshot = true; // The node runs another version; its successor may not.
-            return;
+    public void onSnapshot() {
+        if (replica.isCurrent()) {
+            hasSnapshot = true;
+            reportAll(true);
         }
-        needsSnapshot = false;
-        seq = index;
-        reportAll(true);
     }
 
-    public void apply(LogEntry entry, byte[] expected) {
-        if (needsSnapshot) {
+    /** @param outcome the outcome of the last entry, or null if the replica did not apply it */
+    public void onApplied(org.gavel.protocol.auction.Outcome outcome) {
+        if (needsSnapshot() || outcome == null || !outcome.accepted()) {
             return;
         }
-        if (entry.kind() != LogEntry.Kind.COMMAND) {
-            seq = entry.index();
-            return;
-        }
-        boolean wasPending = state.terms() == null;
-        org.gavel.protocol.auction.Outcome outcome = state.apply(entry);
-        needsSnapshot = !Arrays.equals(outcome.toJson(), expected);
-        if (needsSnapshot) {
-            return;
-        }
-        seq = entry.index();
-        if (!outcome.accepted()) {
-            return;
-        }
+        over = state.phase().isOver();
         boolean isBid = outcome.type().equals("bid") || outcome.type().equals("maximum");
         if (isBid) {
             listener.onBid(lotNumber(outcome.lot()), outcome.by(), outcome.placedBids());
         }
-        if (wasPending) {
+        if (!opened) {
             reportAll(false);
         } else if (!state.isSale()) {
             listener.onLot(SingleLot.of(state));
@@ -102,19 +89,17 @@ public final class RelayReplica {
         if (isOver()) {
             return;
         }
-        long index = Math.max(seq + 1, result.number("seq"));
-        String record = SaleRecord.of(result.json());
-        if (!record.isEmpty()) {
-            restore(index, record);
+        resultSeq = Math.max(seq() + 1, result.number("seq"));
+        if (!SaleRecord.of(result.json()).isEmpty()) {
+            onSnapshot(); // The session has restored the replica from the sale's record.
             return;
         }
-        seq = index;
         endedByResult = true;
         if (state.isSale()) { // The sale was cancelled, so it has no record and nothing was sold.
             listener.onLots(
                     reported.values().stream()
                             .map(this::info)
-                            .map(RelayReplica::withdrawn)
+                            .map(RelayedLots::withdrawn)
                             .toList(),
                     true);
         } else {
@@ -142,6 +127,8 @@ public final class RelayReplica {
     }
 
     private void reportAll(boolean restored) {
+        opened = state.terms() != null;
+        over = state.phase().isOver();
         if (state.isSale()) {
             sale = state.snapshot().sale();
             reported.clear();
@@ -180,7 +167,7 @@ public final class RelayReplica {
     }
 
     public long seq() {
-        return seq;
+        return Math.max(hasSnapshot ? replica.index() : 0, resultSeq);
     }
 
     /** Returns the auction time of the last entry. */
@@ -194,7 +181,7 @@ public final class RelayReplica {
     }
 
     public boolean isOver() {
-        return endedByResult || state.phase().isOver() && !needsSnapshot;
+        return endedByResult || over;
     }
 
     public String state() {
@@ -218,7 +205,7 @@ public final class RelayReplica {
 
     /** A replica that has diverged knows no answers, because they may be wrong. */
     Optional<FirstAnswer> answerTo(RelayedBid bid) {
-        return needsSnapshot ? Optional.empty() : state.answerTo(bid);
+        return needsSnapshot() ? Optional.empty() : state.answerTo(bid);
     }
 
     public Map<Uid, List<String>> lotsOfGuests() {
