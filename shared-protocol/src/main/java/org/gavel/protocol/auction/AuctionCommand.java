@@ -124,9 +124,14 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
         return new AuctionCommand(command.type, command.name, command.amountCents, null, command.word, 0, holder);
     }
 
+    /** Returns the {@link #type} as a constant. */
+    public EntryKind kind() {
+        return EntryKind.of(type);
+    }
+
     /** Returns true if a clerk bids for a paddle or names one. */
     public boolean isForPaddle() {
-        return word != null && word.paddle() > 0 && (word.bidKind() != null || type.equals("paddle"));
+        return word != null && word.paddle() > 0 && (word.bidKind() != null || word.action() == SaleAction.PADDLE);
     }
 
     /** Returns the body of a command {@link #isForPaddle for a paddle}, with the guest who holds that paddle. */
@@ -167,20 +172,21 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
 
     private static AuctionCommand parseGeneral(JsonFields in) throws MalformedException {
         String type = in.text("type", TYPE_CHARS_MAX);
-        switch (type) {
-            case "open", "go-on" -> {
-                return new AuctionCommand(type, "", 0, type.equals("open") ? AuctionTerms.fromJson(in) : null, null, 0, null, RuleSet.fromJson(in));
+        EntryKind kind = EntryKind.of(type);
+        switch (kind) {
+            case OPEN, GO_ON -> {
+                return new AuctionCommand(type, "", 0, kind == EntryKind.OPEN ? AuctionTerms.fromJson(in) : null, null, 0, null, RuleSet.fromJson(in));
             }
-            case "bid", "maximum", "buy-now" -> {
+            case BID, MAXIMUM, BUY_NOW -> {
                 in.textOr("note", NOTE_CHARS_MAX, "");
                 return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), in.number("amountCents"), null,
                         in.has("lot") || in.has("paddle") ? SaleWord.parse(type, in) : null);
             }
-            case "join" -> {
+            case JOIN -> {
                 int paddle = (int) Math.max(-1, Math.min(in.numberOr("paddle", 0L), SaleWord.PADDLE_MAX + 1));
                 return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null, null, paddle);
             }
-            case "leave", "close", EndMaximums.TYPE -> {
+            case LEAVE, CLOSE, END_MAXIMUMS -> {
                 return new AuctionCommand(type, "", 0, null);
             }
             default -> {

@@ -67,26 +67,26 @@ public final class AuctionState {
         if (command.holder() != null && !client.isNobody() && isNewHolder(command.holder())) {
             return bidders.admitIfAccepted(command.holder(), () -> say(id, command.word()));
         }
-        switch (command.type()) {
-            case "bid", "maximum", "buy-now" -> {
+        switch (command.kind()) {
+            case BID, MAXIMUM, BUY_NOW -> {
                 return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : bid(id, command);
             }
-            case "join" -> {
+            case JOIN -> {
                 return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : join(client, command.name(), command.paddle());
             }
-            case "leave" -> {
+            case LEAVE -> {
                 return client.isNobody() ? foreign(command, client, ReasonCode.CLIENTS_ONLY) : leave(client);
             }
-            case "open" -> {
+            case OPEN -> {
                 return client.isNobody() ? open(command.terms(), command.rules()) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
-            case "close" -> {
+            case CLOSE -> {
                 return client.isNobody() ? close() : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
-            case "go-on" -> {
+            case GO_ON -> {
                 return client.isNobody() ? goOn(command.rules()) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
-            case EndMaximums.TYPE -> {
+            case END_MAXIMUMS -> {
                 return client.isNobody() ? endMaximums(bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
             default -> {
@@ -179,19 +179,23 @@ public final class AuctionState {
     private Outcome say(CommandId id, SaleWord word) {
         Optional<Reason> closed = AuctionRules.checkOpen(this, timeMs);
         CommandResult ruling = closed.isPresent() ? CommandResult.rejected(word, null, null, closed.get()) : sale.apply(id, word, timeMs);
-        if (ruling.accepted() && word.type().equals("end")) {
+        if (ruling.announced() == SaleAction.END) {
             return finish();
         }
-        return told(ruling, id.client());
+        return told(ruling, id.client(), ruling.announced() == null ? word.type() : ruling.announced().word());
+    }
+
+    private Outcome told(CommandResult ruling, Uid by) {
+        return told(ruling, by, ruling.announced().word());
     }
 
     /** Of a lot the standing is that lot's; of the whole sale that of all lots together. */
-    private Outcome told(CommandResult ruling, Uid by) {
+    private Outcome told(CommandResult ruling, Uid by, String type) {
         standing = sale == null ? standing : sale.standing(standing.endsAtMs());
         Participant bidder = ruling.bidder() != null ? ruling.bidder() : bidders.of(by);
         Uid whose = ruling.bidder() != null ? ruling.bidder().uid() : by;
         Participant leader = ruling.lot() == null ? null : bidders.of(ruling.lot().standing().leader());
-        return new Outcome(ruling.type(), ruling.accepted() ? Result.ACCEPTED : Result.REJECTED, whose,
+        return new Outcome(type, ruling.accepted() ? Result.ACCEPTED : Result.REJECTED, whose,
                 bidder != null ? bidder.shownName() : whose.isNobody() ? "" : whose.shortForm(), ruling.amountCents(), ruling.lot() == null ? standing : ruling.lot().standing(), false,
                 ruling.reason(), CommandId.NONE, ruling.lot() == null ? "" : ruling.lot().lot().number(), leader == null ? 0 : leader.paddle(), ruling.details());
     }

@@ -80,6 +80,11 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
         return why.sentence();
     }
 
+    /** Returns the {@link #type} as a constant. */
+    public EntryKind kind() {
+        return EntryKind.of(type);
+    }
+
     public boolean accepted() {
         return result == Result.ACCEPTED;
     }

@@ -75,46 +75,43 @@ final class Sale {
 
     /** Applies a command at the given auction time. */
     CommandResult apply(CommandId id, SaleWord word, long timeMs) {
-        if (word.bidKind() != null) {
-            return bid(id, word, timeMs);
+        SaleAction action = word.action();
+        if (word.bidKind() == null && action != SaleAction.CLERK && !isClerk(id.client())) {
+            return CommandResult.rejected(ReasonCode.CLERKS_ONLY, word.type());
         }
-        if (word.type().equals("clerk")) {
-            return desk.volunteer(id.client());
-        }
-        if (!isClerk(id.client())) {
-            return CommandResult.rejected(word.type(), ReasonCode.CLERKS_ONLY, word.type());
-        }
-        return switch (word.type()) {
-            case "lots" -> list(word.lots(), timeMs);
-            case "begin" -> begin(timeMs);
-            case "next" -> next(word.lot(), timeMs);
-            case "call" -> call();
-            case "sold", "passed" -> hammer(word, timeMs);
-            case "undo" -> undo(word.lot()).withRemark(Reason.ofText(word.text()));
-            case "withdraw" -> withdraw(word.lot()).withRemark(Reason.ofText(word.text()));
-            case "close-lots" -> closeLots(word.lot(), timeMs);
-            case "accept" -> accept(word.lot(), word.amountCents(), timeMs);
-            case "reoffer" -> reoffer(word.lot(), timeMs).withRemark(Reason.ofText(word.text()));
-            case "restore" -> restoreLot(word.lot(), timeMs);
-            case "move-end" -> moveEnd(word.lot(), word.byMs(), timeMs);
-            case "admit" -> desk.admit(word.text());
-            case "close-desk" -> desk.setClosed(word.type(), id.client(), true);
-            case "open-desk" -> desk.setClosed(word.type(), id.client(), false);
-            case "pause" -> pause(timeMs);
-            case "resume" -> resume(timeMs);
-            case "paddle" -> paddle(word);
-            case "end" ->
+        return switch (action) {
+            case BID, MAXIMUM, BUY_NOW -> bid(id, word, timeMs);
+            case CLERK -> desk.volunteer(id.client());
+            case LOTS -> list(word.lots(), timeMs);
+            case BEGIN -> begin(timeMs);
+            case NEXT -> next(word.lot(), timeMs);
+            case CALL -> call();
+            case SOLD, PASSED -> hammer(word.lot(), action == SaleAction.SOLD, timeMs);
+            case UNDO -> undo(word.lot()).withRemark(Reason.ofText(word.text()));
+            case WITHDRAW -> withdraw(word.lot()).withRemark(Reason.ofText(word.text()));
+            case CLOSE_LOTS -> closeLots(word.lot(), timeMs);
+            case ACCEPT -> accept(word.lot(), word.amountCents(), timeMs);
+            case REOFFER -> reoffer(word.lot(), timeMs).withRemark(Reason.ofText(word.text()));
+            case RESTORE -> restoreLot(word.lot(), timeMs);
+            case MOVE_END -> moveEnd(word.lot(), word.byMs(), timeMs);
+            case ADMIT -> desk.admit(word.text());
+            case CLOSE_DESK -> desk.setClosed(id.client(), true);
+            case OPEN_DESK -> desk.setClosed(id.client(), false);
+            case PAUSE -> pause(timeMs);
+            case RESUME -> resume(timeMs);
+            case PADDLE -> paddle(word);
+            case END ->
                 lots.first(LotPhase.OPEN) == null
-                        ? CommandResult.done("end", null)
-                        : stillOpen("end", lots.first(LotPhase.OPEN));
-            default -> CommandResult.rejected(word.type(), ReasonCode.UNKNOWN_SALE_COMMAND);
+                        ? CommandResult.announce(SaleAction.END, null)
+                        : stillOpen(lots.first(LotPhase.OPEN));
+            case UNKNOWN -> CommandResult.rejected(ReasonCode.UNKNOWN_SALE_COMMAND);
         };
     }
 
     /** Rejects a command that needs this lot to have ended, and names the command that ends it in this kind of sale. */
-    private CommandResult stillOpen(String type, LotState lot) {
+    private CommandResult stillOpen(LotState lot) {
         ReasonCode code = terms.way() == SaleWay.LIVE ? ReasonCode.LOT_STILL_OPEN : ReasonCode.LOT_STILL_RUNNING;
-        return CommandResult.rejected(type, code, lot.lot().number());
+        return CommandResult.rejected(code, lot.lot().number());
     }
 
     // ---------------------------------------------------------------- Commands of a clerk
@@ -124,23 +121,22 @@ final class Sale {
         if (rejection.isEmpty() && begun && terms.way() == SaleWay.SILENT) {
             openAll(timeMs);
         }
-        return rejection.isEmpty() ? CommandResult.done("lots", null) : CommandResult.rejected("lots", rejection.get());
+        return rejection.isEmpty() ? CommandResult.done(null) : CommandResult.rejected(rejection.get());
     }
 
     private CommandResult begin(long timeMs) {
         if (begun) {
-            return CommandResult.rejected("begin", ReasonCode.ALREADY_BEGUN);
+            return CommandResult.rejected(ReasonCode.ALREADY_BEGUN);
         }
         if (lots.first(LotPhase.WAITING) == null) {
-            return CommandResult.rejected(
-                    "begin", lots.isEmpty() ? ReasonCode.NO_LOTS : ReasonCode.NO_LOT_TO_BEGIN_WITH);
+            return CommandResult.rejected(lots.isEmpty() ? ReasonCode.NO_LOTS : ReasonCode.NO_LOT_TO_BEGIN_WITH);
         }
         begun = true;
         if (terms.way() == SaleWay.SILENT) {
             openAll(timeMs);
-            return CommandResult.done("begin", null);
+            return CommandResult.done(null);
         }
-        return CommandResult.done("begin", open(lots.first(LotPhase.WAITING), timeMs));
+        return CommandResult.done(open(lots.first(LotPhase.WAITING), timeMs));
     }
 
     /**
@@ -198,23 +194,23 @@ final class Sale {
 
     private CommandResult next(String number, long timeMs) {
         if (!begun) {
-            return CommandResult.rejected("next", ReasonCode.NOT_BEGUN);
+            return CommandResult.rejected(ReasonCode.NOT_BEGUN);
         }
         if (terms.way() == SaleWay.SILENT) {
-            return CommandResult.rejected("next", ReasonCode.ALL_LOTS_OPEN);
+            return CommandResult.rejected(ReasonCode.ALL_LOTS_OPEN);
         }
         LotState current = lots.lot(front);
         if (current != null && current.phase() == LotPhase.OPEN) {
-            return stillOpen("next", current);
+            return stillOpen(current);
         }
         LotState next = number.isEmpty() ? lots.first(LotPhase.WAITING) : lots.lot(number);
         if (next == null) {
-            return CommandResult.rejected("next", number.isEmpty() ? ReasonCode.NO_LOT_LEFT.with() : unknown(number));
+            return CommandResult.rejected(number.isEmpty() ? ReasonCode.NO_LOT_LEFT.with() : unknown(number));
         }
         if (next.phase() == LotPhase.SOLD) {
-            return CommandResult.rejected("next", alreadyOver(next));
+            return CommandResult.rejected(alreadyOver(next));
         }
-        return CommandResult.done("next", open(next, timeMs));
+        return CommandResult.done(open(next, timeMs));
     }
 
     private static Reason unknown(String number) {
@@ -231,36 +227,32 @@ final class Sale {
         return lot == null || lot.phase() != LotPhase.OPEN ? null : lot;
     }
 
-    private static CommandResult noneOpen(String type, String number) {
-        return CommandResult.rejected(
-                type, number.isEmpty() ? ReasonCode.NO_CURRENT_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
+    private static CommandResult noneOpen(String number) {
+        return CommandResult.rejected(number.isEmpty() ? ReasonCode.NO_CURRENT_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
     }
 
     private CommandResult call() {
         LotState lot = openLot("");
         int calls = lot == null ? 0 : Math.min(lot.calls() + 1, LotState.CALLS_MAX);
         return lot == null
-                ? noneOpen("call", "")
-                : CommandResult.done("call", lots.put(lot.withCalls(calls)))
+                ? noneOpen("")
+                : CommandResult.done(lots.put(lot.withCalls(calls)))
                         .withRemark((calls == 1 ? ReasonCode.GOING_ONCE : ReasonCode.GOING_TWICE).with());
     }
 
-    private CommandResult hammer(SaleWord word, long timeMs) {
+    private CommandResult hammer(String number, boolean sold, long timeMs) {
         if (terms.way() != SaleWay.LIVE) {
-            return CommandResult.rejected(
-                    word.type(), ReasonCode.ENDS_BY_CLOCK, terms.way().word());
+            return CommandResult.rejected(ReasonCode.ENDS_BY_CLOCK, terms.way().word());
         }
-        LotState lot = openLot(word.lot());
+        LotState lot = openLot(number);
         if (lot == null) {
-            return noneOpen(word.type(), word.lot());
+            return noneOpen(number);
         }
-        if (word.type().equals("sold") && !lot.canBeSold()) {
-            return CommandResult.rejected(
-                    "sold",
-                    lot.standing().bids() == 0 ? ReasonCode.LOT_HAS_NO_BIDS : ReasonCode.LOT_BELOW_RESERVE,
+        if (sold && !lot.canBeSold()) {
+            return CommandResult.rejected(lot.standing().bids() == 0 ? ReasonCode.LOT_HAS_NO_BIDS : ReasonCode.LOT_BELOW_RESERVE,
                     lot.lot().number());
         }
-        return end(lot.withEnd(timeMs), word.type().equals("sold"));
+        return end(lot.withEnd(timeMs), sold);
     }
 
     private CommandResult end(LotState lot, boolean sold) {
@@ -271,20 +263,17 @@ final class Sale {
         if (!sold && rules.includes(RuleSet.FORMAT_8)) {
             ended = ended.withMaximum(lot.maximumCents()); // A clerk may still accept it.
         }
-        return CommandResult.done(
-                sold ? "sold" : "passed", lots.put(terms.way() == SaleWay.SILENT ? ended.settled() : ended));
+        return CommandResult.announce(sold ? SaleAction.SOLD : SaleAction.PASSED, lots.put(terms.way() == SaleWay.SILENT ? ended.settled() : ended));
     }
 
     private CommandResult undo(String number) {
         LotState lot = lots.lot(number.isEmpty() ? front : number);
         if (lot == null) {
-            return CommandResult.rejected(
-                    "undo", number.isEmpty() ? ReasonCode.NOTHING_TO_UNDO.with() : unknown(number));
+            return CommandResult.rejected(number.isEmpty() ? ReasonCode.NOTHING_TO_UNDO.with() : unknown(number));
         }
         boolean isCurrent = lot.lot().key().equals(front);
         if (isClosing(lot)) {
-            return CommandResult.rejected(
-                    "undo", ReasonCode.LOT_TIME_OVER, lot.lot().number());
+            return CommandResult.rejected(ReasonCode.LOT_TIME_OVER, lot.lot().number());
         }
         if (lot.phase() == LotPhase.OPEN && !lot.earlier().isEmpty()) {
             return undone(lot.lastEntered(bidders), putCountingBids(lot, lot.withoutLastBid()));
@@ -301,53 +290,48 @@ final class Sale {
                     : Undone.of(Undone.Kind.PASSED, null, 0);
             return undone(hammer, lots.put(lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX)));
         }
-        return CommandResult.rejected(
-                "undo",
-                lot.phase() == LotPhase.OPEN
+        return CommandResult.rejected(lot.phase() == LotPhase.OPEN
                         ? ReasonCode.NO_BID_TO_UNDO.with(lot.lot().number())
                         : ReasonCode.TOO_LATE_TO_UNDO.with(
                                 lot.lot().number(), lot.phase().word()));
     }
 
     private CommandResult undone(Undone what, LotState lot) {
-        CommandResult result = CommandResult.done("undo", lot);
+        CommandResult result = CommandResult.done(lot);
         return rules.includes(RuleSet.FORMAT_8) ? result.withUndone(what) : result;
     }
 
     private CommandResult withdraw(String number) {
         LotState lot = lots.lot(number.isEmpty() ? front : number);
         if (lot == null || lot.phase() == LotPhase.SOLD) {
-            return CommandResult.rejected("withdraw", lot == null ? unknown(number) : alreadyOver(lot));
+            return CommandResult.rejected(lot == null ? unknown(number) : alreadyOver(lot));
         }
         if (isClosing(lot) && lot.canBeSold()) {
-            return CommandResult.rejected("withdraw", alreadyOver(lot.withPhase(LotPhase.SOLD)));
+            return CommandResult.rejected(alreadyOver(lot.withPhase(LotPhase.SOLD)));
         }
         nextEndMs = -1;
         closing.remove(lot.lot().key());
         LotState kept = lot.phase() == LotPhase.PASSED ? lot.withoutMaximums() : lot;
-        return CommandResult.done(
-                "withdraw", lots.put(kept.withPhase(LotPhase.WITHDRAWN).settled()));
+        return CommandResult.done(lots.put(kept.withPhase(LotPhase.WITHDRAWN).settled()));
     }
 
     /** Sells a lot to its high bidder, whatever its reserve. An expected price of 0 allows any price. */
     private CommandResult accept(String number, long expectedCents, long timeMs) {
         LotState lot = lots.lot(number.isEmpty() ? front : number);
         if (lot == null) {
-            return number.isEmpty() ? noneOpen("accept", "") : CommandResult.rejected("accept", unknown(number));
+            return number.isEmpty() ? noneOpen("") : CommandResult.rejected(unknown(number));
         }
         if (lot.phase() == LotPhase.SOLD || lot.phase() == LotPhase.WITHDRAWN) {
-            return CommandResult.rejected("accept", alreadyOver(lot));
+            return CommandResult.rejected(alreadyOver(lot));
         }
         if (lot.standing().bids() == 0) {
-            return CommandResult.rejected(
-                    "accept", ReasonCode.NO_BID_TO_ACCEPT, lot.lot().number());
+            return CommandResult.rejected(ReasonCode.NO_BID_TO_ACCEPT, lot.lot().number());
         }
         if (!rules.includes(RuleSet.FORMAT_8)) {
             return end(lot.withEnd(timeMs), true);
         }
         if (expectedCents != 0 && expectedCents != lot.acceptCents()) {
-            return CommandResult.rejected(
-                    "accept", ReasonCode.ACCEPT_PRICE_CHANGED, lot.lot().number());
+            return CommandResult.rejected(ReasonCode.ACCEPT_PRICE_CHANGED, lot.lot().number());
         }
         Standing lifted = PriceRules.of(lot.lot(), terms).liftedTo(lot.standing(), lot.acceptCents());
         return end(putCountingBids(lot, lot.withStanding(lifted.withEnd(timeMs))), true);
@@ -356,40 +340,36 @@ final class Sale {
     private CommandResult reoffer(String number, long timeMs) {
         LotState lot = lots.lot(number);
         if (lot == null) {
-            return CommandResult.rejected("reoffer", unknown(number));
+            return CommandResult.rejected(unknown(number));
         }
         if (lot.phase() != LotPhase.SOLD && lot.phase() != LotPhase.PASSED) {
-            return CommandResult.rejected(
-                    "reoffer",
-                    ReasonCode.CANNOT_REOFFER,
+            return CommandResult.rejected(ReasonCode.CANNOT_REOFFER,
                     lot.lot().number(),
                     lot.phase().word());
         }
         soldCents -= lot.phase() == LotPhase.SOLD ? lot.standing().priceCents() : 0;
-        return CommandResult.done("reoffer", offerAfresh(lot, timeMs));
+        return CommandResult.done(offerAfresh(lot, timeMs));
     }
 
     private CommandResult restoreLot(String number, long timeMs) {
         LotState lot = lots.lot(number);
         if (lot == null) {
-            return CommandResult.rejected("restore", unknown(number));
+            return CommandResult.rejected(unknown(number));
         }
         if (lot.phase() != LotPhase.WITHDRAWN) {
-            return CommandResult.rejected(
-                    "restore",
-                    ReasonCode.NOT_WITHDRAWN,
+            return CommandResult.rejected(ReasonCode.NOT_WITHDRAWN,
                     lot.lot().number(),
                     lot.phase().word());
         }
         boolean mayOpen = terms.way() == SaleWay.SILENT || lot.lot().isKey(front);
         if (!mayOpen || lot.standing().bids() == 0) {
-            return CommandResult.done("restore", offerAfresh(lot, timeMs));
+            return CommandResult.done(offerAfresh(lot, timeMs));
         }
         nextEndMs = -1;
         // A new list may have changed the reserve while the lot was withdrawn.
         Standing standing = PriceRules.of(lot.lot(), terms).liftedToReserve(lot.standing(), lot.maximumCents());
         LotState reopened = lot.withPhase(LotPhase.OPEN).withStanding(standing.withEnd(endOfSingleLot(timeMs)));
-        return CommandResult.done("restore", putCountingBids(lot, reopened));
+        return CommandResult.done(putCountingBids(lot, reopened));
     }
 
     /** Discards a lot's bids. It opens at once in a silent sale that has begun, and otherwise waits for its turn. */
@@ -401,23 +381,21 @@ final class Sale {
 
     private CommandResult moveEnd(String number, long byMs, long timeMs) {
         if (terms.way() == SaleWay.LIVE) {
-            return CommandResult.rejected("move-end", ReasonCode.ENDS_BY_HAMMER);
+            return CommandResult.rejected(ReasonCode.ENDS_BY_HAMMER);
         }
         if (byMs == 0 || byMs < -AuctionTerms.DURATION_MS_MAX || byMs > AuctionTerms.DURATION_MS_MAX) {
-            return CommandResult.rejected("move-end", ReasonCode.INVALID_MOVE);
+            return CommandResult.rejected(ReasonCode.INVALID_MOVE);
         }
         List<LotState> running = lots.in(LotPhase.OPEN)
                 .filter(lot -> number.isEmpty() || lot.lot().isKey(SaleLot.key(number)))
                 .filter(lot -> lot.standing().endsAtMs() > lotTime(timeMs))
                 .toList();
         if (running.isEmpty()) {
-            return CommandResult.rejected(
-                    "move-end",
-                    number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
+            return CommandResult.rejected(number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
         }
         nextEndMs = -1;
         running.forEach(lot -> lots.put(moved(lot, byMs, timeMs)));
-        return CommandResult.done("move-end", number.isEmpty() ? null : lots.lot(number));
+        return CommandResult.done(number.isEmpty() ? null : lots.lot(number));
     }
 
     /** Moves a lot's end, but never so far forward that a slip of the clerk would end the bidding at once. */
@@ -429,16 +407,14 @@ final class Sale {
     /** Moves the end of the lots to the present. The clock then sells or passes each of them in an entry of its own. */
     private CommandResult closeLots(String number, long timeMs) {
         if (terms.way() == SaleWay.LIVE) {
-            return CommandResult.rejected("close-lots", ReasonCode.ENDS_BY_HAMMER);
+            return CommandResult.rejected(ReasonCode.ENDS_BY_HAMMER);
         }
         if (pausedAtMs >= 0) {
-            return CommandResult.rejected("close-lots", ReasonCode.RESUME_FIRST);
+            return CommandResult.rejected(ReasonCode.RESUME_FIRST);
         }
         LotState first = number.isEmpty() ? lots.first(LotPhase.OPEN) : openLot(number);
         if (first == null) {
-            return CommandResult.rejected(
-                    "close-lots",
-                    number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
+            return CommandResult.rejected(number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
         }
         nextEndMs = -1;
         for (LotState lot : number.isEmpty() ? lots.in(LotPhase.OPEN).toList() : List.of(first)) {
@@ -447,25 +423,25 @@ final class Sale {
                 closing.add(lot.lot().key());
             }
         }
-        return CommandResult.done("close-lots", number.isEmpty() ? null : lots.lot(number));
+        return CommandResult.done(number.isEmpty() ? null : lots.lot(number));
     }
 
     private CommandResult pause(long timeMs) {
         if (pausedAtMs >= 0) {
-            return CommandResult.rejected("pause", ReasonCode.ALREADY_PAUSED);
+            return CommandResult.rejected(ReasonCode.ALREADY_PAUSED);
         }
         pausedAtMs = timeMs;
-        return CommandResult.done("pause", null);
+        return CommandResult.done(null);
     }
 
     private CommandResult resume(long timeMs) {
         if (pausedAtMs < 0) {
-            return CommandResult.rejected("resume", ReasonCode.NOT_PAUSED);
+            return CommandResult.rejected(ReasonCode.NOT_PAUSED);
         }
         long pausedMs = timeMs - pausedAtMs;
         pausedAtMs = -1;
         moveEnds(pausedMs, timeMs);
-        return CommandResult.done("resume", null);
+        return CommandResult.done(null);
     }
 
     /** Gives the open lots their minimum remaining time after a period in which nobody could bid. */
@@ -489,15 +465,15 @@ final class Sale {
         Participant known = bidders.ofPaddle(word.paddle());
         Participant named = known == null ? bidders.inTheRoom(word.paddle(), word.text()) : known.withName(word.text());
         if (word.paddle() < 1 || word.paddle() > SaleWord.PADDLE_MAX) {
-            return CommandResult.rejected("paddle", ReasonCode.INVALID_PADDLE, SaleWord.PADDLE_MAX);
+            return CommandResult.rejected(ReasonCode.INVALID_PADDLE, SaleWord.PADDLE_MAX);
         }
         Optional<Reason> rejection = bidders.checkAdmission(named.uid(), named.name());
         if (rejection.isPresent()) {
-            return CommandResult.rejected("paddle", rejection.get());
+            return CommandResult.rejected(rejection.get());
         }
         bidders.put(named);
         rename(named);
-        return new CommandResult("paddle", true, null, named, Reason.NONE);
+        return CommandResult.doneFor(named);
     }
 
     void rename(Participant bidder) {
@@ -616,7 +592,7 @@ final class Sale {
             return end(ended, ended.canBeSold());
         }
         LotState next = lots.first(LotPhase.WAITING);
-        return next == null ? null : CommandResult.done("next", open(next, timeMs));
+        return next == null ? null : CommandResult.announce(SaleAction.NEXT, open(next, timeMs));
     }
 
     /** Returns true if a timed or silent sale has no open or waiting lots left. */

@@ -24,36 +24,36 @@ final class SaleDesk {
     /** Makes a client a clerk at its own request. */
     CommandResult volunteer(Uid client) {
         return closed && !isClerk(client)
-                ? CommandResult.rejected("clerk", ReasonCode.DESK_CLOSED)
-                : add("clerk", client, null);
+                ? CommandResult.rejected(ReasonCode.DESK_CLOSED)
+                : add(client, null);
     }
 
     /** Makes a participant a clerk at the request of another clerk. */
     CommandResult admit(String bidderId) {
         Participant admitted = bidderId.matches("[0-9a-f]{16}") ? bidders.of(Uid.parseHex(bidderId)) : null;
         return admitted == null || Participant.isInTheRoom(admitted.uid())
-                ? CommandResult.rejected("admit", ReasonCode.CANNOT_ADMIT)
-                : add("admit", admitted.uid(), admitted);
+                ? CommandResult.rejected(ReasonCode.CANNOT_ADMIT)
+                : add(admitted.uid(), admitted);
     }
 
-    private CommandResult add(String type, Uid client, Participant named) {
+    private CommandResult add(Uid client, Participant named) {
         if (clerks.size() >= SaleSnapshot.CLERKS_MAX && !isClerk(client)) {
-            return CommandResult.rejected(type, ReasonCode.TOO_MANY_CLERKS, SaleSnapshot.CLERKS_MAX);
+            return CommandResult.rejected(ReasonCode.TOO_MANY_CLERKS, SaleSnapshot.CLERKS_MAX);
         }
         clerks.add(client);
-        return new CommandResult(type, true, null, named, Reason.NONE);
+        return CommandResult.doneFor(named);
     }
 
     /** Closes the desk to everybody but the organiser, or opens it again. */
-    CommandResult setClosed(String type, Uid client, boolean close) {
+    CommandResult setClosed(Uid client, boolean close) {
         if (!client.equals(organiser)) {
-            return CommandResult.rejected(type, ReasonCode.ORGANISER_ONLY);
+            return CommandResult.rejected(ReasonCode.ORGANISER_ONLY);
         }
         closed = close;
         if (close) {
             clerks.clear();
         }
-        return CommandResult.done(type, null);
+        return CommandResult.done(null);
     }
 
     boolean isClosed() {

@@ -9,8 +9,7 @@ import org.gavel.protocol.wire.MalformedException;
  * A command to a sale of many lots, other than join and leave. All commands except bids of any {@link BidKind} and
  * {@link #clerk} require a clerk.
  *
- * @param type {@code lots, begin, next, call, sold, passed, undo, withdraw, close-lots, pause, resume, paddle, clerk,
- *     end, bid, maximum, buy-now, accept, reoffer, restore, move-end, admit, close-desk, open-desk}
+ * @param type the word of a {@link SaleAction}
  * @param lot the lot's number, or empty for the current lot
  * @param paddle the paddle that bids or is given a name; 0 for the sender's own
  * @param amountCents the amount of a bid of any kind, or the price that an {@code accept} expects; otherwise 0
@@ -48,32 +47,37 @@ public record SaleWord(
         this(type, lot, paddle, amountCents, text, lots, 0);
     }
 
-    private static SaleWord plain(String type, String lot, String text) {
-        return new SaleWord(type, lot, 0, 0, text, List.of());
+    private SaleWord(SaleAction action, String lot, int paddle, long amountCents, String text, List<SaleLot> lots) {
+        this(action.word(), lot, paddle, amountCents, text, lots, 0);
+    }
+
+    /** Creates a command that needs no more than a lot and a text, either of which may be empty. */
+    public static SaleWord of(SaleAction action, String lot, String text) {
+        return new SaleWord(action, lot, 0, 0, text, List.of());
     }
 
     /** Adds these lots to the sale. A lot whose number already exists is corrected instead. */
     public static SaleWord lots(List<SaleLot> lots) {
-        return new SaleWord("lots", "", 0, 0, "", lots);
+        return new SaleWord(SaleAction.LOTS, "", 0, 0, "", lots);
     }
 
     /** Opens the first lot, or all lots of a silent sale. */
     public static SaleWord begin() {
-        return plain("begin", "", "");
+        return of(SaleAction.BEGIN, "", "");
     }
 
     /** Opens the given lot, or the next waiting lot if the number is empty. */
     public static SaleWord next(String lot) {
-        return plain("next", lot, "");
+        return of(SaleAction.NEXT, lot, "");
     }
 
     /** Announces "going once", or "going twice" when it is repeated. */
     public static SaleWord call() {
-        return plain("call", "", "");
+        return of(SaleAction.CALL, "", "");
     }
 
     public static SaleWord sold(String lot) {
-        return plain("sold", lot, "");
+        return of(SaleAction.SOLD, lot, "");
     }
 
     /**
@@ -86,17 +90,17 @@ public record SaleWord(
 
     /** Accepts a lot only if it sells at this price, which the clerk was shown; 0 allows any price. */
     public static SaleWord accept(String lot, long priceCents) {
-        return new SaleWord("accept", lot, 0, priceCents, "", List.of());
+        return new SaleWord(SaleAction.ACCEPT, lot, 0, priceCents, "", List.of());
     }
 
     /** Puts a sold or passed lot up again, without its bids. It waits for its turn, or opens in a silent sale. */
     public static SaleWord reoffer(String lot, String reason) {
-        return plain("reoffer", lot, reason);
+        return of(SaleAction.REOFFER, lot, reason);
     }
 
     /** Brings a withdrawn lot back. It keeps its bids if it is the current lot or belongs to a silent sale. */
     public static SaleWord restore(String lot) {
-        return plain("restore", lot, "");
+        return of(SaleAction.RESTORE, lot, "");
     }
 
     /**
@@ -106,7 +110,7 @@ public record SaleWord(
      * @param byMs positive for a later end, negative for an earlier one
      */
     public static SaleWord moveEnd(String lot, long byMs) {
-        return new SaleWord("move-end", lot, 0, 0, "", List.of(), byMs);
+        return new SaleWord(SaleAction.MOVE_END.word(), lot, 0, 0, "", List.of(), byMs);
     }
 
     /**
@@ -115,30 +119,30 @@ public record SaleWord(
      * @param bidderId the ID of a client that has joined the sale (16 hex digits)
      */
     public static SaleWord admit(String bidderId) {
-        return plain("admit", "", bidderId);
+        return of(SaleAction.ADMIT, "", bidderId);
     }
 
     /** Makes the organiser the only clerk. Others need {@link #admit} from then on. Only the organiser may send it. */
     public static SaleWord closeDesk() {
-        return plain("close-desk", "", "");
+        return of(SaleAction.CLOSE_DESK, "", "");
     }
 
     /** Allows {@link #clerk} again. Only the organiser may send it. */
     public static SaleWord openDesk() {
-        return plain("open-desk", "", "");
+        return of(SaleAction.OPEN_DESK, "", "");
     }
 
     public static SaleWord passed(String lot) {
-        return plain("passed", lot, "");
+        return of(SaleAction.PASSED, lot, "");
     }
 
     /** Reopens a lot that was just sold or passed. On an open lot, it undoes the last bid or maximum. */
     public static SaleWord undo(String lot, String reason) {
-        return plain("undo", lot, reason);
+        return of(SaleAction.UNDO, lot, reason);
     }
 
     public static SaleWord withdraw(String lot, String reason) {
-        return plain("withdraw", lot, reason);
+        return of(SaleAction.WITHDRAW, lot, reason);
     }
 
     /**
@@ -148,29 +152,29 @@ public record SaleWord(
      * @param lot the lot's number, or empty for all open lots
      */
     public static SaleWord closeLots(String lot) {
-        return plain("close-lots", lot, "");
+        return of(SaleAction.CLOSE_LOTS, lot, "");
     }
 
     public static SaleWord pause() {
-        return plain("pause", "", "");
+        return of(SaleAction.PAUSE, "", "");
     }
 
     public static SaleWord resume() {
-        return plain("resume", "", "");
+        return of(SaleAction.RESUME, "", "");
     }
 
     /** Assigns a paddle to a bidder in the room, or renames the paddle's holder. */
     public static SaleWord paddle(int paddle, String name) {
-        return new SaleWord("paddle", "", paddle, 0, name, List.of());
+        return new SaleWord(SaleAction.PADDLE, "", paddle, 0, name, List.of());
     }
 
     /** Makes the sender a clerk. All participants see this command. */
     public static SaleWord clerk() {
-        return plain("clerk", "", "");
+        return of(SaleAction.CLERK, "", "");
     }
 
     public static SaleWord end() {
-        return plain("end", "", "");
+        return of(SaleAction.END, "", "");
     }
 
     /**
@@ -206,6 +210,11 @@ public record SaleWord(
      */
     public static SaleWord buyNow(String lot, long priceCents, int paddle) {
         return bid(BidKind.BUY_NOW, lot, priceCents, paddle);
+    }
+
+    /** Returns what this command asks for. */
+    public SaleAction action() {
+        return SaleAction.of(type);
     }
 
     /** Returns the kind of this bid, or null if the command is not a bid. */

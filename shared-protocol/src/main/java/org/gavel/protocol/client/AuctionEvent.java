@@ -1,5 +1,11 @@
 package org.gavel.protocol.client;
 
+import java.util.EnumSet;
+import java.util.Set;
+import org.gavel.protocol.auction.EntryKind;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.wire.Worded;
+
 /**
  * One event of an auction's total order, as participants see it.
  *
@@ -10,6 +16,9 @@ package org.gavel.protocol.client;
  * @param type    opened, joined, left, bid, extended, closed; or snapshot, which stands for all numbers up to its own. Null: as the outcome says
  */
 public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outcome, boolean own, String type) {
+    private static final Set<EntryKind> HIDDEN = EnumSet.of(EntryKind.CONFIG, EntryKind.EMPTY, EntryKind.MAXIMUM, EntryKind.END_MAXIMUMS, EntryKind.RELAY,
+        EntryKind.UNREADABLE);
+
     /** An event whose type is its outcome's. */
     public static AuctionEvent of(String auctionId, long seq, long timeMs, Outcome outcome, boolean own) {
         return new AuctionEvent(auctionId, seq, timeMs, outcome, own, null);
@@ -20,18 +29,26 @@ public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outc
         if (type != null) {
             return type;
         }
-        if (outcome.isBid()) {
-            return "bid";
-        }
-        return switch (outcome.type()) {
-            case "open" -> outcome.result().equals("accepted") ? "opened" : "";
-            case "join" -> "joined";
-            case "leave" -> "left";
-            case "closed", "cancelled" -> "closed";
+        return switch (outcome.kind()) {
+            case BID -> EventKind.BID.word();
+            case OPEN -> outcome.isAccepted() ? EventKind.OPENED.word() : "";
+            case JOIN -> EventKind.JOINED.word();
+            case LEAVE -> EventKind.LEFT.word();
+            case CLOSED, CANCELLED -> EventKind.CLOSED.word();
             // An attempt to close before the end, or twice, is void.
-            case "close", "cancel", "unknown" -> "";
-            default -> outcome.type();
+            case CLOSE, CANCEL, UNKNOWN -> "";
+            case MAXIMUM, BUY_NOW, GO_ON, END_MAXIMUMS, RELAY, CONFIG, EMPTY, UNREADABLE, OTHER -> outcome.type();
         };
+    }
+
+    /** Returns the {@link #type} as a constant. */
+    public EventKind kind() {
+        return Worded.findOr(EventKind.class, type(), EventKind.OTHER);
+    }
+
+    /** Returns the step of a sale that this event announces or rejects, or {@link SaleAction#UNKNOWN} if it is none. */
+    public SaleAction action() {
+        return SaleAction.of(type());
     }
 
     /**
@@ -39,10 +56,7 @@ public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outc
      * The end of a blocked guest's maxima would tell the others that there were some.
      */
     public boolean hidden() {
-        return !outcome.isBid() && switch (type()) {
-            case "", "config", "empty", "maximum", "end-maximums", "relay", "unreadable" -> true;
-            default -> false;
-        };
+        return !outcome.isBid() && (type().isEmpty() || HIDDEN.contains(EntryKind.of(type())));
     }
 
     @Override

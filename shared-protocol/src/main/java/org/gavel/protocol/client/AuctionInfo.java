@@ -74,6 +74,11 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
             cents == 0 ? null : cents, leaderId);
     }
 
+    /** Returns the {@link #state} as a constant. */
+    public AuctionStatus status() {
+        return AuctionStatus.of(state);
+    }
+
     public boolean isSale() {
         return way != null;
     }

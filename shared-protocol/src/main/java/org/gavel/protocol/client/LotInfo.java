@@ -6,6 +6,7 @@ import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * One lot of a sale, as it is shown to users. Amounts are in cents.
@@ -217,11 +218,16 @@ public record LotInfo(
         return name.isEmpty() ? "paddle " + paddle : name + " (" + paddle + ")";
     }
 
+    /** Returns the {@link #state} as a constant. */
+    public LotPhase phase() {
+        return Worded.of(LotPhase.class, state);
+    }
+
     public boolean isOpen() {
-        return state.equals(LotPhase.OPEN.word());
+        return phase() == LotPhase.OPEN;
     }
 
     public boolean isSold() {
-        return state.equals(LotPhase.SOLD.word());
+        return phase() == LotPhase.SOLD;
     }
 }

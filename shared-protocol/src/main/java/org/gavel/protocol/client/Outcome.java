@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.auction.BidDetails;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.Reason;
@@ -91,9 +92,18 @@ public final class Outcome {
         return text("type", "");
     }
 
+    /** Returns the {@link #type} as a constant. */
+    public EntryKind kind() {
+        return isBid() ? EntryKind.BID : EntryKind.of(type());
+    }
+
     /** accepted, rejected or void; empty if the outcome has none. */
     public String result() {
         return startsWith(ACCEPTED_BID_PREFIX) ? "accepted" : text("result", "");
+    }
+
+    public boolean isAccepted() {
+        return result().equals("accepted");
     }
 
     public boolean isRejected() {
@@ -140,7 +150,7 @@ public final class Outcome {
      * maximum has answered it, and the last one is winning. Anything else adds none.
      */
     public List<PlacedBid> placedBids() {
-        if (!isBid() || !result().equals("accepted")) {
+        if (!isBid() || !isAccepted()) {
             return List.of();
         }
         if (fields().text(BidDetails.OUTBID_FIELD, null) == null) { // The usual case needs no general parser.

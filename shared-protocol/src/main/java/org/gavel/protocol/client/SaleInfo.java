@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * A sale of many lots at one moment.
@@ -136,9 +137,7 @@ public record SaleInfo(
                 .map(lot -> lot.lot().number())
                 .findFirst()
                 .orElse(null);
-        String state = auction.phase() == AuctionPhase.CLOSED
-                ? "finished"
-                : !sale.begun() ? "prepared" : sale.pausedAtMs() >= 0 ? "paused" : "running";
+        SalePhase phase = SalePhase.of(auction.phase().isOver(), sale.begun(), sale.pausedAtMs() >= 0);
         List<String> clerks = Stream.concat(Stream.of(auction.terms().seller()), sale.clerks().stream())
                 .map(Uid::toString)
                 .distinct()
@@ -147,7 +146,7 @@ public record SaleInfo(
                 auction.terms().auctionId(),
                 auction.terms().item().title(),
                 terms.way().word(),
-                state,
+                phase.word(),
                 seq,
                 sale.pausedAtMs() >= 0 ? sale.pausedAtMs() : timeMs,
                 front,
@@ -197,6 +196,16 @@ public record SaleInfo(
                 terms);
     }
 
+    /** Returns the {@link #state} as a constant. */
+    public SalePhase phase() {
+        return Worded.of(SalePhase.class, state);
+    }
+
+    /** Returns the {@link #way} as a constant. */
+    public SaleWay saleWay() {
+        return Worded.of(SaleWay.class, way);
+    }
+
     /** Returns the lot with this number, ignoring case and surrounding spaces, or null. */
     public LotInfo lot(String number) {
         return lots.stream()
@@ -219,7 +228,7 @@ public record SaleInfo(
 
     /** Returns true unless this is a live sale, which has neither maximum bids nor buy now. */
     public boolean takesMaximums() {
-        return !way.equals(SaleWay.LIVE.word());
+        return saleWay() != SaleWay.LIVE;
     }
 
     /** Returns the current lot, or null. A silent sale has no current lot. */

@@ -1,6 +1,5 @@
 package org.gavel.protocol.wire;
 
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -19,8 +18,20 @@ public interface Worded {
 
     /** Finds the constant with this {@link #word}. */
     static <E extends Enum<E> & Worded> Optional<E> find(Class<E> type, String word) {
-        return Arrays.stream(type.getEnumConstants())
-                .filter(one -> one.word().equals(word))
-                .findFirst();
+        return Optional.ofNullable(findOr(type, word, null));
+    }
+
+    /** Returns the constant with this {@link #word}, or {@code otherwise} if there is none. */
+    static <E extends Enum<E> & Worded> E findOr(Class<E> type, String word, E otherwise) {
+        return type.cast(WordTable.ALL.get(type).getOrDefault(word, otherwise));
+    }
+
+    /** Returns the constant with this {@link #word}, which this program has written itself. */
+    static <E extends Enum<E> & Worded> E of(Class<E> type, String word) {
+        E found = findOr(type, word, null);
+        if (found == null) {
+            throw new IllegalArgumentException("'" + word + "' is not a " + type.getSimpleName());
+        }
+        return found;
     }
 }

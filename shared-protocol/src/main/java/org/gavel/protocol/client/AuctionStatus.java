@@ -1,0 +1,37 @@
+package org.gavel.protocol.client;
+
+import org.gavel.protocol.wire.Worded;
+
+/** The state in which an {@link AuctionInfo} lists an auction. */
+public enum AuctionStatus implements Worded {
+    /** Its auctioneer has not opened it yet. */
+    PENDING,
+    /** It has no auctioneer at the moment. */
+    ELECTING,
+    RUNNING,
+    /** Too few of its replicas are in reach. */
+    PAUSED,
+    /** Its auctioneer has closed it, and the manager has yet to store the result. */
+    CLOSED,
+    FINISHED,
+    CANCELLED,
+    /** It never began. */
+    LAPSED,
+    /** Any other word. */
+    UNKNOWN;
+
+    /** Returns the status with this word, or {@link #UNKNOWN}. */
+    public static AuctionStatus of(String word) {
+        return Worded.findOr(AuctionStatus.class, word, UNKNOWN);
+    }
+
+    /** Returns true if the auction has ended without a result. */
+    public boolean isCalledOff() {
+        return this == CANCELLED || this == LAPSED;
+    }
+
+    /** Returns true if the manager has stored the auction's end. */
+    public boolean isOver() {
+        return this == FINISHED || isCalledOff();
+    }
+}
