@@ -20,7 +20,7 @@ import org.gavel.protocol.link.Links;
  *     the reporting node
  * @param atMs when the new leader began to serve
  * @param candidates the nodes that could have been elected, as the leader reports them; empty if there was no election
- * @param messages the number of tokens and announcements sent until then, counting each hop once
+ * @param messages the number of tokens and announcements sent in that period, counting each hop once
  * @param isWhole true if every participant reported its events, so that the counts are exact
  * @param rounds the number of elections needed; only the last one produced a leader
  * @param lost the number of entries that were known to be committed and that the new leader lacks

@@ -252,33 +252,37 @@ public final class ElectionAccounts {
         TraceEvent nominated =
                 last(election, e -> e.kind().equals("nominated") && e.node().equals(serving.node()));
         TraceEvent promised = last(own, e -> e.kind().equals("promised") && isOf(e, serving));
-        long beganMs = Stream.concat(election.stream(), Stream.of(candidate == null ? serving : candidate))
-                .mapToLong(TraceEvent::atMs)
-                .min()
-                .orElseThrow();
+        // Each attempt uses the next epoch, so a missing epoch means that its events are lost.
+        long tries = election.stream().mapToLong(TraceEvent::epoch).distinct().count();
+        TraceEvent latestStart = candidate == null ? serving : candidate;
+        List<TraceEvent> recent = Attempts.sinceLastFollowed(election, group, formerEpoch);
         List<TraceEvent> term = all.stream()
                 .filter(e -> e.atMs() <= serving.atMs() && (before == null || e.atMs() >= before.atMs()))
                 .toList();
         Set<Uid> voters = own.stream().map(TraceEvent::node).collect(Collectors.toSet());
-        List<TraceEvent> verdicts = first ? List.of() : Suspicions.behind(term, former, beganMs, voters);
-        Cause cause = first
-                ? Cause.FIRST
-                : former.equals(serving.node()) ? Cause.ITSELF : cause(verdicts, all, serving.group(), former, before);
+        List<TraceEvent> verdicts =
+                first ? List.of() : Suspicions.behind(term, former, beganMs(recent, latestStart), voters);
+        List<TraceEvent> notices = all.stream()
+                .filter(e -> e.kind().equals("draining")
+                        && e.group() == serving.group()
+                        && e.node().equals(former)
+                        && (before == null || e.atMs() >= before.atMs()))
+                .toList();
+        Cause cause = first ? Cause.FIRST : former.equals(serving.node()) ? Cause.ITSELF : cause(verdicts, notices);
+        long beganMs =
+                beganMs(Attempts.sinceFirstSign(recent, cause == Cause.YIELDED ? notices : verdicts), latestStart);
         // A leader that steps down serves until then, even if it was suspected during an earlier partition.
         long sinceMs = cause == Cause.YIELDED
                 ? beganMs
                 : verdicts.stream().mapToLong(TraceEvent::atMs).reduce(beganMs, Math::min);
-        Set<Hop> messages = new HashSet<>();
-        election.stream()
-                .filter(e -> e.message() != 0)
-                .forEach(e -> messages.add(new Hop(MessageKey.of(e), e.epoch())));
+        Set<Hop> messages = hops(election.stream());
+        messages.removeAll(hops(election.stream().filter(e -> e.atMs() < sinceMs)));
+        election = election.stream().filter(e -> e.atMs() >= sinceMs).toList();
         int rounds = (int) election.stream()
                 .filter(e -> e.kind().equals("nominated"))
                 .mapToLong(TraceEvent::epoch)
                 .distinct()
                 .count();
-        // Each attempt uses the next epoch, so a missing epoch means that its events are lost.
-        long tries = election.stream().mapToLong(TraceEvent::epoch).distinct().count();
         boolean whole = knowsFormer
                 && cause != Cause.UNKNOWN
                 && (first || tries >= epoch - formerEpoch)
@@ -400,16 +404,21 @@ public final class ElectionAccounts {
         return newest;
     }
 
-    private static Cause cause(
-            List<TraceEvent> verdicts, List<TraceEvent> all, long group, Uid former, TraceEvent before) {
+    private static Set<Hop> hops(Stream<TraceEvent> election) {
+        return election.filter(e -> e.message() != 0)
+                .map(e -> new Hop(MessageKey.of(e), e.epoch()))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static long beganMs(List<TraceEvent> election, TraceEvent latestStart) {
+        return election.stream().mapToLong(TraceEvent::atMs).reduce(latestStart.atMs(), Math::min);
+    }
+
+    private static Cause cause(List<TraceEvent> verdicts, List<TraceEvent> notices) {
         if (verdicts.stream().anyMatch(TraceEvent::isProofOfEnd)) {
             return Cause.ENDED;
         }
-        if (all.stream()
-                .anyMatch(e -> e.kind().equals("draining")
-                        && e.group() == group
-                        && e.node().equals(former)
-                        && (before == null || e.atMs() >= before.atMs()))) {
+        if (!notices.isEmpty()) {
             return Cause.YIELDED;
         }
         return verdicts.isEmpty() ? Cause.UNKNOWN : Cause.SILENT;

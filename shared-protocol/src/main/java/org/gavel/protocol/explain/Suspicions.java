@@ -13,6 +13,9 @@ final class Suspicions {
     /** A suspicion without consequences for this long before an election is not its cause. */
     private static final long LONG_BEFORE_MS = 10_000;
 
+    /** The verdict of a node that takes no part in the election acts at once, or not at all. */
+    private static final long OUTSIDER_BEFORE_MS = 3_000;
+
     private static final Set<String> FOLLOWING = Set.of("follows", "led");
 
     /** One node's latest suspicion and failure notice. */
@@ -42,8 +45,7 @@ final class Suspicions {
             }
         }
         List<Episode> current = episodes.values().stream()
-                .filter(episode ->
-                        episode.last().atMs() >= beganMs - LONG_BEFORE_MS || hasWaitedForQuorum(episode, voters))
+                .filter(episode -> isRecent(episode, beganMs, voters) || hasWaitedForQuorum(episode, voters))
                 .toList();
         boolean anyOpen = current.stream().anyMatch(episode -> !episode.cleared);
         return current.stream()
@@ -64,6 +66,11 @@ final class Suspicions {
         } else if (episode != null && (ofDetector || FOLLOWING.contains(event.kind()) && event.atMs() < beganMs)) {
             episode.cleared = true;
         }
+    }
+
+    private static boolean isRecent(Episode episode, long beganMs, Set<Uid> voters) {
+        TraceEvent last = episode.last();
+        return beganMs - last.atMs() <= (voters.contains(last.node()) ? LONG_BEFORE_MS : OUTSIDER_BEFORE_MS);
     }
 
     /** A node that has declared its leader dead starts no election until a quorum answers, however long that takes. */

@@ -92,6 +92,74 @@ class ElectionAccountsTest {
     }
 
     @Test
+    void shouldLeaveOutAnAttemptFromBeforeTheLeaderWasSuspected() {
+        amberLeadsFirst();
+        epoch = 2;
+        hop(CEDAR, CEDAR, CEDAR, "nominated", CEDAR);
+        nowMs += 9_000;
+        epoch = 3;
+        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        nowMs += 1_500;
+        fjordIsElected();
+        leads(FJORD, 12, CEDAR);
+
+        assertThat(sentences())
+                .containsExactly("amber crashed. fjord (b04f) took over lamp-1 in 1.5 s"
+                        + " (highest ID of 2 candidates, 3 messages). No bids lost.");
+    }
+
+    @Test
+    void shouldLeaveOutTheAttemptOfANodeThatFollowedTheLeaderAgain() {
+        amberLeadsFirst();
+        epoch = 2;
+        verdict(CEDAR, AMBER, "amber is dead: silent for 6 s");
+        hop(CEDAR, FJORD, CEDAR, "token-swallowed");
+        nowMs += 2_000;
+        epoch = 1;
+        happens(CEDAR, "replication", "follows", AMBER, Uid.NOBODY, 0, 12);
+        nowMs += 4_000;
+        epoch = 2;
+        verdict(FJORD, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        nowMs += 1_500;
+        fjordIsElected();
+        leads(FJORD, 12, CEDAR);
+
+        assertThat(sentences())
+                .containsExactly("amber crashed. fjord (b04f) took over lamp-1 in 1.5 s"
+                        + " (highest ID of 2 candidates, 3 messages). No bids lost.");
+    }
+
+    @Test
+    void shouldLeaveOutAnOutsidersVerdictThatHadNoEffect() {
+        amberLeadsFirst();
+        epoch = 2;
+        verdict(new Uid(1), AMBER, "amber is dead: silent for 6 s");
+        nowMs += 7_000;
+        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        nowMs += 1_500;
+        fjordIsElected();
+        leads(FJORD, 12, CEDAR);
+
+        assertThat(sentences()).singleElement().asString().contains("took over lamp-1 in 1.5 s");
+    }
+
+    @Test
+    void shouldLeaveOutAnAttemptFromBeforeTheLeaderSteppedDown() {
+        amberLeadsFirst();
+        epoch = 2;
+        hop(CEDAR, FJORD, CEDAR, "token-swallowed");
+        nowMs += 9_000;
+        accounts.add(new TraceEvent(nowMs++, AMBER, "election", "draining", LAMP, Uid.NOBODY, "draining"));
+        fjordIsElected();
+        nowMs += 1_500;
+        leads(FJORD, 12, CEDAR);
+
+        assertThat(sentences())
+                .containsExactly("amber stepped down. fjord (b04f) took over lamp-1 in 1.5 s"
+                        + " (highest ID of 2 candidates, 3 messages). No bids lost.");
+    }
+
+    @Test
     void shouldCountAReelectionFromTheLossOfContactAndSaySo() {
         amberLeadsFirst();
         epoch = 2;

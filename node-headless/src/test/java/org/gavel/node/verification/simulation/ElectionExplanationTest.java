@@ -125,8 +125,8 @@ class ElectionExplanationTest {
                         && l.epoch() < account.epoch()
                         && account.cause() != Cause.UNKNOWN);
         if (account.cause() != Cause.FIRST || account.group() != Links.RING_GROUP) {
-            long messages =
-                    observed.tap.messages(account.log(), account.formerEpoch(), account.epoch(), account.atMs());
+            long messages = observed.tap.messages(
+                    account.log(), account.formerEpoch(), account.epoch(), account.sinceMs(), account.atMs());
             if (account.isWhole()) {
                 assertThat((long) account.messages()).as(as).isEqualTo(messages);
             } else {

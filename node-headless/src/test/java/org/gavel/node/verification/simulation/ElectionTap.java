@@ -2,6 +2,8 @@ package org.gavel.node.verification.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
@@ -51,14 +53,19 @@ final class ElectionTap {
         }
     }
 
-    /** Counts each hop once, however often it was retransmitted. */
-    long messages(long group, long aboveEpoch, long epoch, long untilMs) {
+    /** Counts each hop that was first sent in this period once, however often it was retransmitted. */
+    long messages(long group, long aboveEpoch, long epoch, long fromMs, long untilMs) {
+        Set<Hop> earlier = hops.stream()
+                .filter(timed -> timed.atMs() < fromMs)
+                .map(TimedHop::hop)
+                .collect(Collectors.toSet());
         return hops.stream()
                 .filter(timed -> timed.hop().group() == group
                         && timed.hop().epoch() > aboveEpoch
                         && timed.hop().epoch() <= epoch
                         && timed.atMs() <= untilMs)
                 .map(TimedHop::hop)
+                .filter(hop -> !earlier.contains(hop))
                 .distinct()
                 .count();
     }
