@@ -46,13 +46,16 @@ public final class ClusterWatcher {
         }
     }
 
+    /** When a node was lost, and at which address. */
+    private record Loss(long atMs, Address address) { }
+
     private final Host host;
     private final Links links;
     private final PeerId self;
     private final WatchListener listener;
     private final boolean traces;
     private final Map<PeerId, Watched> nodes = new LinkedHashMap<>();
-    private final Map<PeerId, Long> lostMs = new LinkedHashMap<>();
+    private final Map<PeerId, Loss> losses = new LinkedHashMap<>();
     private final HistoryFetcher memories;
     private Host.Cancellable next;
     /** Numbers lookups one by one: an answer names a few members only, and with the next number the next few. */
@@ -120,7 +123,7 @@ public final class ClusterWatcher {
                 subscribe(watched);
             }
         }
-        lostMs.values().removeIf(at -> now - at > LOST_MS);
+        losses.values().removeIf(loss -> now - loss.atMs() > LOST_MS);
         memories.retryOverdue();
         next = host.schedule(nodes.isEmpty() || fresh ? SEARCH_MS : REFRESH_MS, this::beat);
         fresh = false;
@@ -135,9 +138,15 @@ public final class ClusterWatcher {
     private void found(NodeRef node) {
         PeerId peer = node.peer();
         Watched known = nodes.get(peer);
+        // A node that restarts from its disk keeps its incarnation. Only its new address shows that it has forgotten the subscription.
+        boolean lost = losses.containsKey(peer) && losses.get(peer).address().equals(node.address());
         if (known != null) {
+            boolean moved = !known.node.address().equals(node.address());
             known.node = node;
-        } else if (!closed && !lostMs.containsKey(peer) && nodes.size() < NODES_MAX) {
+            if (moved && !closed) {
+                subscribe(known);
+            }
+        } else if (!closed && !lost && nodes.size() < NODES_MAX) {
             Watched watched = new Watched(node, host.nowMs());
             nodes.put(peer, watched);
             fresh = true;
@@ -155,7 +164,7 @@ public final class ClusterWatcher {
         memories.onLost(peer);
         Watched watched = nodes.remove(peer);
         if (watched != null) {
-            lostMs.put(peer, host.nowMs());
+            losses.put(peer, new Loss(host.nowMs(), links.current(watched.node).address()));
             links.unwatch(watched.node);
             links.close(watched.node);
             listener.onLost(watched.node, why);
