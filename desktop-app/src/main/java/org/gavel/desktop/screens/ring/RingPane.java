@@ -177,6 +177,9 @@ public final class RingPane extends Pane {
     /** Ends everything that moves. The next view starts the animation again. */
     public void rest() {
         figures.values().forEach(NodeFigure::rest);
+        fade.stop();
+        links.setOpacity(1);
+        bands.setOpacity(1);
         pulses.clear();
         bids.clear();
         setAnimating(false);
@@ -356,15 +359,17 @@ public final class RingPane extends Pane {
         String messageFont = "-fx-font-size: " + seating.layout().messageEm() + "px;";
         tokens.setStyle(messageFont);
         bids.setStyle(messageFont);
-        // Figures that stay are not touched, so that they keep the focus.
+        // Figures that stay are not replaced, so that they keep the focus.
         figures.entrySet()
                 .removeIf(each ->
                         !seating.has(each.getKey()) && figureLayer.getChildren().remove(each.getValue()));
         for (Uid uid : room.order()) {
             if (!figures.containsKey(uid)) {
                 figures.put(uid, new NodeFigure(uid, select, node -> restart.accept(node)));
-                figureLayer.getChildren().add(seating.seat(uid), figures.get(uid));
+                figureLayer.getChildren().add(figures.get(uid));
             }
+            // The Tab key follows the order of the children.
+            figures.get(uid).toFront();
             figures.get(uid).seat(seating.layout(), seating.seat(uid), gliding);
         }
         select(selected);
