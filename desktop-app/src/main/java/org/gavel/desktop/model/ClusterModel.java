@@ -2,6 +2,7 @@ package org.gavel.desktop.model;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,8 +100,13 @@ public final class ClusterModel {
         }
         verdicts.forget(reports);
         InstalledView newest = InstalledView.newest(speakers(reports, now), frame.market().status());
-        Map<String, Verdicts.Verdict> givenUp = givenUp(reports, newest, now);
+        List<NodeStatus> witnesses = reports.values().stream().filter(report -> ownHealth(report, now) == Health.ALIVE).map(NodeReport::status)
+            .filter(status -> "member".equals(status.phase())).toList();
+        Set<String> acquitted = acquitted(reports, witnesses, now);
+        Map<String, Verdicts.Verdict> givenUp = givenUp(reports, witnesses, newest, now);
+        givenUp.keySet().removeAll(acquitted);
         Map<String, Health> health = health(reports, givenUp, now);
+        acquitted.forEach(uid -> health.put(uid, Health.ALIVE));
         List<NodeView> nodes = nodes(reports, health, givenUp, now);
         int alive = (int) nodes.stream().filter(node -> node.health().isLiving()).count();
         List<NodeView> living = nodes.stream().filter(node -> node.health().isLiving()).toList();
@@ -145,14 +151,29 @@ public final class ClusterModel {
         return heard.isEmpty() ? reports.values().stream().filter(report -> !report.isLost()).map(NodeReport::status).toList() : heard;
     }
 
-    private Map<String, Verdicts.Verdict> givenUp(Map<String, NodeReport> reports, InstalledView newest, long now) {
-        Set<Uid> witnesses = reports.values().stream().filter(report -> ownHealth(report, now) == Health.ALIVE && "member".equals(report.status().phase()))
-            .map(report -> Uid.parseHex(report.status().uid())).collect(Collectors.toSet());
+    /** Returns the nodes that the app hears on time, and whose silence is reported only by nodes that are cut off themselves. */
+    private Set<String> acquitted(Map<String, NodeReport> reports, List<NodeStatus> witnesses, long now) {
+        Contacts contacts = new Contacts(witnesses, GRACE_MS);
+        Set<String> acquitted = new HashSet<>();
+        for (NodeStatus node : contacts.areKnown() ? witnesses : List.<NodeStatus>of()) {
+            Uid uid = Uid.parseHex(node.uid());
+            Set<String> accusers = new HashSet<>(verdicts.accusers(uid));
+            witnesses.stream().filter(other -> other.suspicions() != null && other.suspicions().contains(node.uid())).forEach(other -> accusers.add(other.uid()));
+            if (!accusers.isEmpty() && !isOverdue(reports.get(node.uid()), now) && !verdicts.showCrashOf(uid) && contacts.areCutOff(accusers)) {
+                acquitted.add(node.uid());
+            }
+        }
+        return acquitted;
+    }
+
+    private static boolean isOverdue(NodeReport report, long now) {
+        return now - report.heardMs() > heartbeatMs(report.status()) + GRACE_MS;
+    }
+
+    private Map<String, Verdicts.Verdict> givenUp(Map<String, NodeReport> reports, List<NodeStatus> members, InstalledView newest, long now) {
+        Set<Uid> witnesses = members.stream().map(status -> Uid.parseHex(status.uid())).collect(Collectors.toSet());
         Map<String, Verdicts.Verdict> givenUp = new LinkedHashMap<>();
-        reports.forEach((uid, report) -> {
-            boolean overdue = now - report.heardMs() > heartbeatMs(report.status()) + GRACE_MS;
-            verdicts.on(report, witnesses, newest, overdue).ifPresent(verdict -> givenUp.put(uid, verdict));
-        });
+        reports.forEach((uid, report) -> verdicts.on(report, witnesses, newest, isOverdue(report, now)).ifPresent(verdict -> givenUp.put(uid, verdict)));
         return givenUp;
     }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /** The rings that the living members form, as their own statuses describe them. Nodes are given by their IDs. */
@@ -34,13 +35,13 @@ public final class Successors {
         }
     }
 
-    /** Reads the statuses of these nodes. */
-    public static Successors of(List<NodeView> nodes) {
+    /** Reads the statuses of these nodes. Those that are absent count as failed, whatever they said last. */
+    public static Successors of(List<NodeView> nodes, Predicate<NodeView> absent) {
         Map<String, NodeStatus> known = new HashMap<>();
         Set<String> living = new HashSet<>();
         for (NodeView node : nodes) {
             known.put(node.status().uid(), node.status());
-            if (node.health().isLiving()) {
+            if (node.health().isLiving() && !absent.test(node)) {
                 living.add(node.status().uid());
             }
         }

@@ -3,6 +3,7 @@ package org.gavel.desktop.model;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.desktop.feed.NodeReport;
@@ -89,10 +90,22 @@ final class Verdicts {
             return Optional.of(new Verdict(Health.DEAD, sinceMs, "its process has exited"));
         }
         String evidence = crashed ? "its port is closed; " : "";
-        if (newest.isWithout(report.status())) {
+        // A node beyond a partition is declared dead too, so silence alone counts only once the app has missed a heartbeat itself.
+        boolean gone = crashed || overdue;
+        if (gone && newest.isWithout(report.status())) {
             return Optional.of(new Verdict(Health.DEAD, sinceMs, evidence + "the other nodes declared it dead, and view " + newest.id() + " excludes it"));
         }
-        return Optional.of(new Verdict(2L * gaveUp > others ? Health.DEAD : Health.SUSPECTED, sinceMs, evidence + gaveUp + " of " + others + " other nodes declared it dead"));
+        return Optional.of(new Verdict(gone && 2L * gaveUp > others ? Health.DEAD : Health.SUSPECTED, sinceMs, evidence + gaveUp + " of " + others + " other nodes declared it dead"));
+    }
+
+    /** Returns the IDs of the members that have declared this node dead. */
+    List<String> accusers(Uid subject) {
+        return doubts.getOrDefault(subject, Map.of()).entrySet().stream().filter(doubt -> doubt.getValue().deadMs >= 0).map(doubt -> doubt.getKey().toString()).toList();
+    }
+
+    /** Returns whether a verdict on this node rests on more than silence. */
+    boolean showCrashOf(Uid subject) {
+        return doubts.getOrDefault(subject, Map.of()).values().stream().anyMatch(Doubt::crashed);
     }
 
     void clear() {

@@ -112,11 +112,13 @@ class ClusterModelTest {
         assertThat(node(2).health()).as("two of five").isEqualTo(Health.SUSPECTED);
         assertThat(node(2).downMs()).isZero();
         judge("dead", 2, 3);
+        assertThat(node(2).health()).as("it may be beyond a partition, until its heartbeat is missed").isEqualTo(Health.SUSPECTED);
+        feed.pass(2_400);
         NodeView dead = node(2);
         assertThat(dead.health()).isEqualTo(Health.DEAD);
         assertThat(dead.why()).isEqualTo("3 of 5 other nodes declared it dead");
         feed.pass(500);
-        assertThat(node(2).downMs()).isEqualTo(500);
+        assertThat(node(2).downMs()).isEqualTo(2_900);
         assertThat(view().alive()).isEqualTo(5);
         feed.say(Statuses.member(2, RING));
         assertThat(node(2).health()).as("it was only slow").isEqualTo(Health.ALIVE);
@@ -126,6 +128,7 @@ class ClusterModelTest {
     void shouldCallANodeDeadWhenOneHasGivenItUpAndTheNewestViewGoesOnWithoutIt() {
         feed.pass(100);
         judge("dead", 5, 4);
+        feed.pass(2_400);
         assertThat(node(5).health()).isEqualTo(Health.SUSPECTED);
         for (int i = 0; i < 5; i++) {
             feed.say(Statuses.inView(Statuses.member(i, 5), "1.2"));

@@ -29,9 +29,9 @@ public final class ElectionTracker {
     private static final long VERDICT_AGE_MAX_MS = 20_000;
 
     /** The events and statuses that one failure causes reach the app within this time of each other. */
-private static final long SAME_FAILURE_MS = 1_000;
+    private static final long SAME_FAILURE_MS = 1_000;
 
-private static final Set<String> OPENING = Set.of("started", "token-sent", "nominated");
+    private static final Set<String> OPENING = Set.of("started", "token-sent", "nominated");
     private static final Set<String> TAKE_OVER = Set.of("candidate", "promised", "take-over-failed");
     private static final Set<String> VERDICTS = Set.of("suspected", "dead");
 
@@ -48,6 +48,8 @@ private static final Set<String> OPENING = Set.of("started", "token-sent", "nomi
             addVerdict(event, nowMs);
         } else if (replication && event.kind().equals("serving")) {
             addServing(event, nowMs);
+        } else if (replication && event.kind().equals("follows")) {
+            forgetVerdicts(event.subject(), event.atMs());
         } else if (replication && TAKE_OVER.contains(event.kind())
                 || event.protocol().equals("election") && event.facts() != null) {
             electionOf(event, OPENING.contains(event.kind()), nowMs).ifPresent(found -> found.add(event, nowMs));
@@ -71,9 +73,11 @@ private static final Set<String> OPENING = Set.of("started", "token-sent", "nomi
                 // The crash is shown before the suspicion that it causes. Mere silence often clears up, so it waits.
                 offices.forEach((group, office) -> {
                     if (office.isHeldBy(event.subject()) && event.subject().equals(leaders.get(group))) {
-// An attempt that began while the leader was still serving has nothing to do with its crash.
-last(group, false).filter(earlier -> nowMs - earlier.openedMs() > SAME_FAILURE_MS).ifPresent(elections::remove);
-running(group, nowMs);
+                        // An attempt that began while the leader was still serving has nothing to do with its crash.
+                        last(group, false)
+                                .filter(earlier -> nowMs - earlier.openedMs() > SAME_FAILURE_MS)
+                                .ifPresent(elections::remove);
+                        running(group, nowMs);
                     }
                 });
             }
@@ -95,8 +99,12 @@ running(group, nowMs);
             }
         });
         leaders.put(event.group(), event.node());
-// It has come back, so what was said about its earlier failure explains no later election.
-verdicts.removeIf(old -> old.subject().equals(event.node()) && old.atMs() < event.atMs());
+        forgetVerdicts(event.node(), event.atMs());
+    }
+
+    /** The node leads at this time, so what was said about an earlier failure of it explains no later election. */
+    private void forgetVerdicts(Uid leader, long atMs) {
+        verdicts.removeIf(old -> old.subject().equals(leader) && old.atMs() < atMs);
     }
 
     private Optional<TrackedElection> electionOf(TraceEvent event, boolean opens, long nowMs) {
@@ -170,7 +178,13 @@ verdicts.removeIf(old -> old.subject().equals(event.node()) && old.atMs() < even
         boolean quiet = last(group, true)
                 .filter(over -> nowMs - over.activeMs() < PATIENCE_MS)
                 .isEmpty();
+        // A leader that was replaced beyond a partition still claims its office.
+        boolean replaced = last(group, true)
+                        .filter(over -> over.former().equals(office.holder()))
+                        .isPresent()
+                && leaders.containsKey(group);
         if (quiet
+                && !replaced
                 && last(group, false).isEmpty()
                 && !office.isHeldBy(known)
                 && !office.holder().isNobody()) {

@@ -15,7 +15,7 @@ final class TrackedElection {
     private final long id;
     private final long group;
     private final Uid former;
-private final long openedMs;
+    private final long openedMs;
     private final List<TraceEvent> events = new ArrayList<>();
     private String auctionId = "";
     private Uid claimant = Uid.NOBODY;
@@ -30,7 +30,7 @@ private final long openedMs;
         this.id = id;
         this.group = group;
         this.former = former;
-openedMs = nowMs;
+        openedMs = nowMs;
         activeMs = nowMs;
     }
 
@@ -46,9 +46,11 @@ openedMs = nowMs;
         return !leader.isNobody();
     }
 
-    long openedMs() { return openedMs; }
+    long openedMs() {
+        return openedMs;
+    }
 
-/** Returns when the last event arrived. */
+    /** Returns when the last event arrived. */
     long activeMs() {
         return activeMs;
     }

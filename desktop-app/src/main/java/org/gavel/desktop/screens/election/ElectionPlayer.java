@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
@@ -32,10 +33,13 @@ final class ElectionPlayer {
     /** A finished election that has waited this long for its turn gets only its result card. */
     static final long WAIT_MAX_MS = 15_000;
 
-    /** A waiting election's result is hidden only if it came this shortly before the instant on show. */
-private static final long SIMULTANEOUS_MS = 3_000;
+    /** Steps hurry once the present has been waiting for this long, measured at normal pace. */
+    static final long HURRY_AFTER_MS = 25_000;
 
-private final LongSupplier clockMs;
+    /** A waiting election's result is hidden only if it came this shortly before the instant on show. */
+    private static final long SIMULTANEOUS_MS = 3_000;
+
+    private final LongSupplier clockMs;
     private final Instants instants = new Instants();
     private final List<Playback> queue = new ArrayList<>();
     /** For each election that has been seen, whether it has been dealt with; otherwise its result is still due. */
@@ -89,7 +93,7 @@ private final LongSupplier clockMs;
             dismissOutcome();
         }
         queue.removeIf(playback -> keepsUp && isWaiting(playback) && playback.waitFor(passedMs) > WAIT_MAX_MS);
-admit(view);
+        admit(view);
         if (view.power().isCut() && view.alive() == 0) {
             // No election matters while no node runs, and the nodes elect again when they start.
             choose();
@@ -97,6 +101,7 @@ admit(view);
             dismissOutcome();
         }
         if (current != null) {
+            current.waitFor(playing && !current.isStalled() ? Math.round(passedMs * pace.factor()) : 0);
             current.advance(passedMs * speed(), playing);
             if (current.isOver()) {
                 skip();
@@ -111,9 +116,11 @@ admit(view);
         instants.observe(view);
     }
 
-    /** Returns the pace, which rises while the steps hide another election or another failure. */
+    /** Returns the pace, which rises while the steps hide another election or another failure, or have taken long. */
     private double speed() {
-        boolean behind = keepsUp && repeated == null && (queue.stream().anyMatch(this::isWaiting) || hidesFailure());
+        boolean late = !inRecording && current.waitedMs() > HURRY_AFTER_MS;
+        boolean behind =
+                keepsUp && repeated == null && (late || queue.stream().anyMatch(this::isWaiting) || hidesFailure());
         return behind ? Math.min(Pace.FAST.factor(), pace.factor() * Pace.FAST.factor()) : pace.factor();
     }
 
@@ -136,13 +143,13 @@ admit(view);
         settled.keySet().retainAll(scripts.keySet());
         queue.removeIf(playback -> !scripts.containsKey(playback.script().id()));
         queue.forEach(playback -> playback.update(scripts.get(playback.script().id())));
-        
+
         for (ElectionScript script : view.elections().scripts()) {
             // A leader that has only begun a new epoch leaves no change to show.
             if (script.cause() == Cause.ITSELF || isInTheWay(script, view)) {
                 settled.put(script.id(), true);
                 queue.removeIf(playback -> playback.script().id() == script.id());
-            } else if (!settled.containsKey(script.id())) {
+            } else if (!settled.containsKey(script.id()) && !isUnfounded(script, view)) {
                 boolean wanted = inRecording || !script.former().isNobody();
                 boolean old = script.isFinished() && view.nowMs() - script.endedMs() > FRESH_MS;
                 settled.put(script.id(), !wanted);
@@ -157,6 +164,19 @@ admit(view);
         while (queue.size() > QUEUE_MAX) {
             queue.remove(queue.get(0) == current ? 1 : 0);
         }
+    }
+
+    /** A node that rejoins may call an election although the leader serves and nobody suspects it. */
+    private static boolean isUnfounded(ElectionScript script, ClusterView view) {
+        return !script.isFinished()
+                && script.cause() == Cause.UNKNOWN
+                && view.nodes().stream()
+                        .noneMatch(
+                                node -> node.role().leads() && script.nominees().contains(node.uid()))
+                && view.node(script.former())
+                        .filter(former ->
+                                former.health() == Health.ALIVE && former.role().leads())
+                        .isPresent();
     }
 
     /** Returns whether the script would be shown in place of the election that the user asked for. */
@@ -220,12 +240,13 @@ admit(view);
         for (int i = queue.size() - 1; i >= 0 && repeated == null; i--) {
             ElectionScript other = queue.get(i).script();
             boolean begun = instants.at(other, 0).orElse(latest).nowMs() <= instant.nowMs();
-            boolean simultaneous = begun && other.isFinished() && instant.nowMs() - other.endedMs() <= SIMULTANEOUS_MS;
-if (queue.get(i) != current && simultaneous) {
-                view = Projection.before(view, other);
+            long agoMs = instant.nowMs() - other.endedMs();
+            boolean simultaneous = begun && other.isFinished() && agoMs >= 0 && agoMs <= SIMULTANEOUS_MS;
+            if (queue.get(i) != current && simultaneous) {
+                view = Projection.before(view, instants.before(other), other);
             }
         }
-        return Projection.at(view, current, still ? 1 : current.motion());
+        return Projection.at(view, instants.before(current.script()), current, still ? 1 : current.motion());
     }
 
     Optional<Playback> current() {

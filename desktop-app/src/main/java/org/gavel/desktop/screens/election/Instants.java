@@ -9,6 +9,7 @@ import java.util.Set;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Step;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
 
 /** Remembers the cluster as it was at each step of the known elections, so that a step is drawn on its own instant. */
 final class Instants {
@@ -17,17 +18,37 @@ final class Instants {
     /** The view in which each step first appeared, by the script's ID and the step's key. */
     private final Map<Long, Map<String, ClusterView>> views = new HashMap<>();
 
+    /** The last view before each election ended, by the script's ID. */
+    private final Map<Long, ClusterView> origins = new HashMap<>();
+
+    private ClusterView previous = ClusterView.EMPTY;
+
     void observe(ClusterView view) {
         Set<Long> known = new HashSet<>();
         for (ElectionScript script : view.elections().scripts()) {
             known.add(script.id());
-            if (scripts.put(script.id(), script) != script) {
+            ElectionScript earlier = scripts.put(script.id(), script);
+            if (earlier == null || !earlier.isFinished()) {
+                origins.put(script.id(), previous);
+            }
+            if (earlier != null && earlier.cause() != Cause.ENDED && script.cause() == Cause.ENDED) {
+                // The steps now begin with a crash, which had not happened at their earlier instants.
+                views.remove(script.id());
+            }
+            if (earlier != script) {
                 Map<String, ClusterView> steps = views.computeIfAbsent(script.id(), id -> new HashMap<>());
                 script.steps().forEach(step -> steps.putIfAbsent(step.key(), view));
             }
         }
         scripts.keySet().retainAll(known);
         views.keySet().retainAll(known);
+        origins.keySet().retainAll(known);
+        previous = view;
+    }
+
+    /** Returns the cluster just before the election ended; it is empty if that was not seen. */
+    ClusterView before(ElectionScript script) {
+        return origins.getOrDefault(script.id(), ClusterView.EMPTY);
     }
 
     /** Returns the cluster at a step. A step whose events came late is no later than the steps that follow it. */
@@ -48,5 +69,7 @@ final class Instants {
     void clear() {
         scripts.clear();
         views.clear();
+        origins.clear();
+        previous = ClusterView.EMPTY;
     }
 }

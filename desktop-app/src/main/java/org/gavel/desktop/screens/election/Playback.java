@@ -14,7 +14,7 @@ final class Playback {
     private ElectionScript script;
     private int index;
     private double elapsedMs;
-private long waitedMs;
+    private long waitedMs;
 
     Playback(ElectionScript script) {
         this.script = script;
@@ -62,10 +62,17 @@ private long waitedMs;
         }
     }
 
-    /** Adds to the time for which this election has waited for its turn, and returns the total. */
-long waitFor(long ms) { waitedMs += ms; return waitedMs; }
+    /** Adds to the time for which this election has been waiting or playing, and returns the total. */
+    long waitFor(long ms) {
+        waitedMs += ms;
+        return waitedMs;
+    }
 
-/** Goes to the beginning of a step. */
+    long waitedMs() {
+        return waitedMs;
+    }
+
+    /** Goes to the beginning of a step. */
     void goTo(int stepIndex) {
         index = stepIndex;
         elapsedMs = 0;

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
@@ -30,14 +31,19 @@ import org.gavel.protocol.identity.Uid;
  */
 final class Projection {
     private final ClusterView view;
+    /** The cluster just before the election ended. */
+    private final ClusterView origin;
+
     private final ElectionScript script;
     private final Stage stage;
     private final Cast cast;
     /** Whether the step is the best knowledge of the present, because the election has stalled. */
     private final boolean caughtUp;
 
-    private Projection(ClusterView view, ElectionScript script, Stage stage, Cast cast, boolean caughtUp) {
+    private Projection(
+            ClusterView view, ClusterView origin, ElectionScript script, Stage stage, Cast cast, boolean caughtUp) {
         this.view = view;
+        this.origin = origin;
         this.script = script;
         this.stage = stage;
         this.cast = cast;
@@ -61,8 +67,8 @@ final class Projection {
     }
 
     /** Returns the view as it is before an election that waits for its turn. */
-    static ClusterView before(ClusterView view, ElectionScript script) {
-        Projection projection = new Projection(view, script, Stage.CRASH, Cast.NONE, false);
+    static ClusterView before(ClusterView view, ClusterView origin, ElectionScript script) {
+        Projection projection = new Projection(view, origin, script, Stage.CRASH, Cast.NONE, false);
         return projection.project(
                 projection.nodes(), view.tokens(), view.elections().scene());
     }
@@ -72,9 +78,10 @@ final class Projection {
      *
      * @param motion how much of the step's motion is done, from 0 to 1
      */
-    static ClusterView at(ClusterView view, Playback playback, double motion) {
+    static ClusterView at(ClusterView view, ClusterView origin, Playback playback, double motion) {
         Projection projection = new Projection(
                 view,
+                origin,
                 playback.script(),
                 playback.step().stage(),
                 playback.step().cast(),
@@ -151,16 +158,38 @@ final class Projection {
             return node.with(leaderRole(), node.auctionId(), node.health(), false);
         } else if (uid.equals(script.former()) && isBeforeTokens() && !caughtUp) {
             return former(node);
-        } else if (script.nominees().contains(uid) && !isDecided() && node.role() == leaderRole()) {
-            return node.with(roleBefore(node), node.auctionId(), node.health(), candidate);
+        } else if (isWinnerTooEarly(node)) {
+            return asBefore(node, candidate)
+                    .orElse(node.with(roleBefore(node), node.auctionId(), node.health(), candidate));
         } else if (uid.equals(script.former())
-                && script.isFinished()
+                && (script.isFinished() || script.cause() == Cause.ENDED && node.health() != Health.ALIVE)
                 && !cast.candidates().contains(uid)) {
             return former(node);
         } else if (isReplacement(node)) {
-            return node.with(Role.IDLE, "", node.health(), false);
+            return asBefore(node, false).orElse(node.with(Role.IDLE, "", node.health(), false));
         }
         return node.with(node.role(), node.auctionId(), node.health(), candidate);
+    }
+
+    /** A leader that is elected again may have led all along. */
+    private boolean isWinnerTooEarly(NodeView node) {
+        return script.nominees().contains(node.uid())
+                && !isDecided()
+                && node.role() == leaderRole()
+                && !(node.uid().equals(script.former()) && hadRole(node, leaderRole()));
+    }
+
+    /**
+     * Returns the node with the duty that it had before the election ended, if that was seen and was not this office.
+     */
+    private Optional<NodeView> asBefore(NodeView node, boolean candidate) {
+        return origin.node(node.uid())
+                .filter(was -> was.health().isLiving() && was.role() != leaderRole())
+                .map(was -> node.with(was.role(), was.auctionId(), node.health(), candidate));
+    }
+
+    private boolean hadRole(NodeView node, Role role) {
+        return origin.node(node.uid()).filter(was -> was.role() == role).isPresent();
     }
 
     /** Returns the previous leader, which may have restarted or rejoined since. */
@@ -172,11 +201,18 @@ final class Projection {
         } else if (script.cause() == Cause.SILENT && isBeforeTokens() && !caughtUp) {
             health = stage == Stage.CRASH ? Health.LATE : Health.SUSPECTED;
         }
-        if (health.isLiving() && !isBeforeTokens()) {
+        if (health.isLiving() && !isBeforeTokens() && isCutOff(node)) {
+            health = Health.SUSPECTED;
+        } else if (health.isLiving() && !isBeforeTokens()) {
             Role deposed = script.isOfRing() ? roleBefore(node) : Role.FORMER;
             return node.with(node.role() == leaderRole() ? deposed : node.role(), node.auctionId(), health, false);
         }
         return node.with(leaderRole(), script.isOfRing() ? node.auctionId() : script.auctionId(), health, false);
+    }
+
+    /** A leader beyond a partition does not know that it is being replaced. */
+    private boolean isCutOff(NodeView node) {
+        return script.cause() == Cause.SILENT && node.role() == leaderRole();
     }
 
     private Role leaderRole() {
@@ -194,6 +230,10 @@ final class Projection {
                 && !script.candidates().isEmpty()
                 && !script.auctionId().isEmpty()
                 && node.auctionId().equals(script.auctionId())
+                && view.nowMs() > origin.nowMs()
+                && origin.node(node.uid())
+                        .filter(was -> was.auctionId().equals(script.auctionId()))
+                        .isEmpty()
                 && node.health().isLiving()
                 && !script.candidates().contains(node.uid())
                 && !script.relays().contains(node.uid())

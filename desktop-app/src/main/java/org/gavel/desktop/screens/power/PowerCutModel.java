@@ -21,8 +21,8 @@ final class PowerCutModel {
     /** The most nodes that have responded at once since the result was shown. */
     private long healthy;
 
-/** The newest election that a failure had caused at the last update. */
-private long lastFailover;
+    /** The newest election that a failure had caused at the last update. */
+    private long lastFailover;
 
     void update(ClusterView view, List<BoardLine> board) {
         boolean newlyCut = view.power().nodes().keySet().stream()
@@ -36,10 +36,14 @@ private long lastFailover;
             }
         }
         long responding = view.alive();
-// After a partition all nodes still respond, so only its election shows that something has failed.
-long failover = view.elections().scripts().stream().filter(script -> script.cause() == Cause.SILENT || script.cause() == Cause.ENDED).mapToLong(ElectionScript::id).max().orElse(0);
-boolean failed = responding < healthy || failover > lastFailover;
-lastFailover = failover;
+        // After a partition all nodes still respond, so only its election shows that something has failed.
+        long failover = view.elections().scripts().stream()
+                .filter(script -> script.cause() == Cause.SILENT || script.cause() == Cause.ENDED)
+                .mapToLong(ElectionScript::id)
+                .max()
+                .orElse(0);
+        boolean failed = responding < healthy || failover > lastFailover;
+        lastFailover = failover;
         if (cut != null) {
             cut.update(view, board);
             report = cut.isMeasured() ? result(view) : power.isCut() ? off(view) : starting(view);

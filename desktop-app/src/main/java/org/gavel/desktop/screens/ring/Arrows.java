@@ -36,14 +36,16 @@ public final class Arrows {
     }
 
     /**
-     * Returns an arrow from each living member to its successor. While a new order spreads, an arrow that would pass a
-     * member of its own ring is left out.
+     * Returns an arrow from each living member on the circle to its successor. While a new order spreads, an arrow that
+     * would pass a member of its own ring is left out.
      */
     public static Set<Arrow> of(ClusterView view) {
         List<NodeView> nodes = view.nodes();
         Map<String, Integer> seats = new HashMap<>();
         nodes.forEach(node -> seats.put(node.status().uid(), seats.size()));
-        Successors successors = Successors.of(nodes);
+        Set<Integer> outside = outside(view);
+        Successors successors = Successors.of(
+                nodes, node -> outside.contains(seats.get(node.status().uid())));
         Set<Arrow> arrows = new LinkedHashSet<>();
         for (int seat = 0; seat < nodes.size(); seat++) {
             int from = seat;

@@ -81,11 +81,11 @@ final class Route {
     }
 
     /** Returns a route that leaves the circle by this depth halfway, for a message that passes a failed node. */
-static Route dipping(RingLayout layout, int from, int to, double depth) {
-return polar(layout, from, layout.clockwise(from, to), t -> depth * Math.sqrt(Math.sin(Math.PI * t)));
-}
+    static Route dipping(RingLayout layout, int from, int to, double depth) {
+        return polar(layout, from, layout.clockwise(from, to), t -> depth * Math.sqrt(Math.sin(Math.PI * t)));
+    }
 
-/** Returns the route of a message that is sent directly: the shorter way, curved around the middle. */
+    /** Returns the route of a message that is sent directly: the shorter way, curved around the middle. */
     static Route direct(RingLayout layout, int from, int to) {
         int clockwise = layout.clockwise(from, to);
         boolean forward = 2 * clockwise < layout.count() || 2 * clockwise == layout.count() && from < to;

@@ -44,8 +44,9 @@ final class TokenFigure {
         double clearance = layout.nodeRadius() * 1.1 + PILL_REACH_EM * layout.messageEm();
         way = whole.trimmed(layout.nodeRadius() * 1.24, layout.nodeRadius() * 1.4);
         if (!direct && layout.clockwise(from, to) > 1 && layout.areNeighbours(from, to)) {
-route = Route.dipping(layout, from, to, PILL_REACH_EM * layout.messageEm()).trimmed(clearance, clearance);
-} else if (whole.length() >= 2 * clearance || layout.clockwise(from, to) != 1) {
+            route = Route.dipping(layout, from, to, PILL_REACH_EM * layout.messageEm())
+                    .trimmed(clearance, clearance);
+        } else if (whole.length() >= 2 * clearance || layout.clockwise(from, to) != 1) {
             route = whole.trimmed(clearance, clearance);
         } else {
             Route beside = Route.beside(layout, from);

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.gavel.desktop.model.Role;
@@ -13,63 +15,136 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
 
-/** Records what the simulated nodes really were at each frame. Times are those of the feed's clock. */
+/** Records what the simulated nodes really were and did. Times are those of the feed's clock. */
 final class SimulationTruth {
     /** A running node: its role, and its successor if it is a member. */
-    record State(Role role, String successor) {}
+    record State(Role role, Uid successor) {}
 
-    /** The running nodes at one instant, and whether the network was split. */
-    record Instant(Map<Uid, State> running, boolean split) {
-        boolean leads(Uid node) {
-            return running.containsKey(node) && running.get(node).role().leads();
+    /**
+     * The cluster at one instant.
+     *
+     * @param cutOff one side of the partition; empty on a whole network
+     */
+    record Instant(Map<Uid, State> running, Set<Uid> cutOff) {
+        boolean runs(Uid node) {
+            return running.containsKey(node);
+        }
+
+        boolean isMember(Uid node) {
+            return runs(node) && running.get(node).successor() != null;
+        }
+
+        boolean has(Uid node, Role role) {
+            return runs(node) && running.get(node).role() == role;
+        }
+
+        boolean separates(Uid one, Uid other) {
+            return cutOff.contains(one) != cutOff.contains(other);
         }
     }
 
-    private final TreeMap<Long, Instant> instants = new TreeMap<>();
-private final List<TraceEvent> servings = new ArrayList<>();
+    /**
+     * A node began to serve as the leader of a group.
+     *
+     * @param former the node that did so before, or NOBODY
+     */
+    record Term(long group, Uid leader, Uid former, long atMs) {}
 
-    /** Notes who began to serve, because a leadership can be shorter than a frame. */
-void record(List<TraceEvent> events) {
-events.stream().filter(event -> event.kind().equals("serving")).forEach(servings::add);
-}
+    private final World world;
+    private final TreeMap<Long, Instant> changes = new TreeMap<>();
+    /** The states of the nodes that have done nothing since they were last asked. */
+    private final Map<SimulatedNode, State> states = new HashMap<>();
 
-/** Returns whether the node led at any time in this period. */
-boolean led(Uid node, long fromMs, long toMs) {
-return ever(fromMs, toMs, then -> then.leads(node)) || servings.stream().anyMatch(event -> event.node().equals(node) && event.atMs() >= fromMs && event.atMs() <= toMs);
-}
+    private final List<Term> terms = new ArrayList<>();
+    private final Map<Long, Uid> leaders = new HashMap<>();
 
-void record(long nowMs, World world, boolean split) {
+    SimulationTruth(World world) {
+        this.world = world;
+        world.afterStepOfNode(states::remove);
+    }
+
+    /** Notes the state of the nodes, at a frame or just after a fault. */
+    void record(long nowMs, Set<Uid> cutOff) {
         Map<Uid, State> running = new HashMap<>();
         for (SimulatedNode node : world.livingNodes()) {
-            NodeStatus status = node.status();
-            running.put(
-                    node.uid(),
-                    new State(Role.of(status.role()), "member".equals(status.phase()) ? status.successor() : null));
+            running.put(node.uid(), states.computeIfAbsent(node, SimulationTruth::stateOf));
         }
-        instants.put(nowMs, new Instant(running, split));
+        Instant now = new Instant(running, cutOff);
+        if (changes.isEmpty() || !now.equals(changes.lastEntry().getValue())) {
+            changes.put(nowMs, now);
+        }
+    }
+
+    private static State stateOf(SimulatedNode node) {
+        NodeStatus status = node.status();
+        return new State(
+                Role.of(status.role()), "member".equals(status.phase()) ? Uid.parseHex(status.successor()) : null);
+    }
+
+    /** Notes the terms that began. They are taken from the nodes' traces, because one can be shorter than a frame. */
+    void record(List<TraceEvent> events) {
+        for (TraceEvent event : events) {
+            if (event.protocol().equals("replication") && event.kind().equals("serving")) {
+                Uid former = leaders.put(event.group(), event.node());
+                terms.add(new Term(event.group(), event.node(), former == null ? Uid.NOBODY : former, event.atMs()));
+            }
+        }
+    }
+
+    List<Term> terms() {
+        return terms;
+    }
+
+    /** Returns the node's last term in the group that began no later than this. */
+    Optional<Term> term(long group, Uid leader, long untilMs) {
+        return terms.stream()
+                .filter(term -> term.group() == group && term.leader().equals(leader) && term.atMs() <= untilMs)
+                .reduce((first, second) -> second);
     }
 
     Instant at(long atMs) {
-        return instants.floorEntry(atMs).getValue();
+        return changes.get(changeBefore(atMs));
     }
 
-    /** Returns whether the condition held at any frame of this period. */
+    private long changeBefore(long atMs) {
+        return changes.floorKey(Math.max(atMs, changes.firstKey()));
+    }
+
+    /** Returns whether the condition held at any time in this period. */
     boolean ever(long fromMs, long toMs, Predicate<Instant> condition) {
-        return instants.subMap(fromMs, true, toMs, true).descendingMap().values().stream()
+        return changes.subMap(changeBefore(fromMs), true, changeBefore(toMs), true).descendingMap().values().stream()
                 .anyMatch(condition);
     }
 
     /** Returns whether nothing changed in this period. */
     boolean isSteady(long fromMs, long toMs) {
-        Instant last = at(toMs);
-        return !ever(fromMs, toMs, instant -> !instant.equals(last));
+        return changeBefore(toMs) <= fromMs;
     }
 
-    /** Returns the end of the last time before this one in which the node led on a whole network for that long. */
-    long lastUndisturbedMs(Uid leader, long beforeMs, long forMs) {
-        return instants.headMap(beforeMs, true).descendingKeySet().stream()
-                .filter(atMs -> !ever(atMs - forMs, atMs, instant -> instant.split() || !instant.leads(leader)))
-                .findFirst()
-                .orElse(instants.firstKey());
+    /** Returns since when the condition has held without a break, or the given time if it does not hold then. */
+    long since(long atMs, Predicate<Instant> condition) {
+        long sinceMs = atMs;
+        for (Map.Entry<Long, Instant> change :
+                changes.headMap(atMs, true).descendingMap().entrySet()) {
+            if (!condition.test(change.getValue())) {
+                break;
+            }
+            sinceMs = change.getKey();
+        }
+        return sinceMs;
+    }
+
+    /** Returns the end of the last time, up to the given one, at which the condition had held for this long. */
+    long lastHeld(long untilMs, long forMs, Predicate<Instant> condition) {
+        long endMs = untilMs;
+        for (Map.Entry<Long, Instant> change :
+                changes.headMap(untilMs, true).descendingMap().entrySet()) {
+            if (!condition.test(change.getValue())) {
+                endMs = change.getKey();
+            } else if (endMs - change.getKey() >= forMs) {
+                break;
+            }
+        }
+        return endMs;
     }
 }

@@ -86,18 +86,19 @@ class PowerCutModelTest {
     }
 
     @Test
-void shouldMakeRoomForAnElectionAlthoughAllNodesRespond() {
-cutAndRestore(lamp(4, 5_500));
-list(lamp(4, 5_500));
-assertThat(tick().stage()).isEqualTo(Stage.ALL_KEPT);
-assertThat(tick()).isNotNull();
-TraceEvent[] election = SampleElection.afterTheFirst(nowMs, NODES.size(), 2);
-TraceEvent suspicion = new TraceEvent(nowMs, Statuses.uid(1), "heartbeat", "suspected", Links.NODE_GROUP, Statuses.uid(0), "birch is silent");
-feed.events(List.of(suspicion, election[2]), 0);
-assertThat(tick()).isNull();
-}
+    void shouldMakeRoomForAnElectionAlthoughAllNodesRespond() {
+        cutAndRestore(lamp(4, 5_500));
+        list(lamp(4, 5_500));
+        assertThat(tick().stage()).isEqualTo(Stage.ALL_KEPT);
+        assertThat(tick()).isNotNull();
+        TraceEvent[] election = SampleElection.afterTheFirst(nowMs, NODES.size(), 2);
+        TraceEvent suspicion = new TraceEvent(
+                nowMs, Statuses.uid(1), "heartbeat", "suspected", Links.NODE_GROUP, Statuses.uid(0), "birch is silent");
+        feed.events(List.of(suspicion, election[2]), 0);
+        assertThat(tick()).isNull();
+    }
 
-@Test
+    @Test
     void shouldReportBidsThatAreMissingAfterTheCut() {
         cutAndRestore(lamp(4, 5_500));
         list(lamp(2, 4_500));
