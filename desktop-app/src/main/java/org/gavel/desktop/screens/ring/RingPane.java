@@ -165,7 +165,7 @@ public final class RingPane extends Pane {
      * @param lines the titles, prices and clocks of the auctions
      */
     public void show(ClusterView newView, String auctionId, List<BoardLine> lines) {
-        // The prices stand still with the rest of the picture while a past election is played.
+        // The prices are frozen with the rest of the picture while a past election is played.
         if (!view.elections().scene().past() || !newView.elections().scene().past()) {
             board = lines;
         }
