@@ -10,6 +10,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
@@ -168,11 +169,12 @@ final class ElectionPlayer {
 
     /** A node that rejoins may call an election although the leader serves and nobody suspects it. */
     private static boolean isUnfounded(ElectionScript script, ClusterView view) {
+        Role office = script.isOfRing() ? Role.INM : Role.ACTIVE;
         return !script.isFinished()
                 && script.cause() == Cause.UNKNOWN
                 && view.nodes().stream()
-                        .noneMatch(
-                                node -> node.role().leads() && script.nominees().contains(node.uid()))
+                        .noneMatch(node ->
+                                node.role() == office && script.nominees().contains(node.uid()))
                 && view.node(script.former())
                         .filter(former ->
                                 former.health() == Health.ALIVE && former.role().leads())

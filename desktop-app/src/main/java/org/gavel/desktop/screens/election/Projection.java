@@ -195,8 +195,9 @@ final class Projection {
     /** Returns the previous leader, which may have restarted or rejoined since. */
     private NodeView former(NodeView node) {
         Health health = node.health();
-        if (script.cause() == Cause.ENDED
-                && (isBeforeTokens() || !script.candidates().contains(node.uid()))) {
+        boolean restarted =
+                script.candidates().contains(node.uid()) || health == Health.ALIVE && node.role() != leaderRole();
+        if (script.cause() == Cause.ENDED && (isBeforeTokens() || !restarted)) {
             health = Health.DEAD;
         } else if (script.cause() == Cause.SILENT && isBeforeTokens() && !caughtUp) {
             health = stage == Stage.CRASH ? Health.LATE : Health.SUSPECTED;
