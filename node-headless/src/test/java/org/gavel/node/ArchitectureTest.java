@@ -21,6 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.DescribedLot;
+import org.gavel.protocol.auction.LotTexts;
 import org.junit.jupiter.api.Test;
 
 /** The tree keeps its own house (docs/internals/architecture.md): imports run one way, and nothing below {@code Host} touches the machine. */
@@ -79,6 +81,15 @@ class ArchitectureTest {
                 .dependOnClassesThat(resideInAnyPackage("org.gavel..").and(DescribedPredicate.not(resideInAnyPackage(PROTOCOL + "identity")))
                         .and(DescribedPredicate.not(describe("itself", c -> c.getName().startsWith(TRACE_EVENT)))))
                 .because("it is the one class of monitor that lower rooms use").check(CLASSES);
+    }
+
+    @Test
+    void shouldPassTheTextsOfALotAsOneValue() {
+        noClasses().should().callConstructorWhere(describe("builds a lot from single texts",
+                call -> call.getTargetOwner().isAssignableTo(DescribedLot.class)
+                        && call.getTarget().getRawParameterTypes().stream().noneMatch(type -> type.isEquivalentTo(LotTexts.class))
+                        && !(call.getOrigin().isConstructor() && call.getOriginOwner().equals(call.getTargetOwner()))))
+                .because("those constructors are kept for other programs, and would drop a newer text").check(CLASSES);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
@@ -22,7 +23,8 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
     /** The clause to show if the lookup fails. */
     public static final String UNKNOWN = "placed bids stand, but the guest's lots could not be looked up";
 
-    private static final Set<String> UNDER_WAY = Set.of("electing", "running", "paused");
+    private static final Set<AuctionStatus> UNDER_WAY =
+            Set.of(AuctionStatus.ELECTING, AuctionStatus.RUNNING, AuctionStatus.PAUSED);
     private static final StandingBids NONE = new StandingBids(List.of(), List.of());
 
     /** Says what the guest's bid has done to a lot. */
@@ -83,7 +85,7 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
 
     private static CompletableFuture<StandingBids> underWay(AuctionHouse house, Uid guest) {
         return house.list().thenCompose(list -> list.auctions().stream()
-                .filter(auction -> UNDER_WAY.contains(auction.state()))
+                .filter(auction -> UNDER_WAY.contains(auction.status()))
                 .map(auction -> in(house, auction, guest.toString()))
                 .reduce(
                         CompletableFuture.completedFuture(NONE),
@@ -93,7 +95,7 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
     private static CompletableFuture<StandingBids> in(AuctionHouse house, AuctionInfo auction, String guest) {
         String id = auction.auctionId();
         StandingBids unknown = new StandingBids(List.of(), List.of(id));
-        if (!auction.state().equals("running") || !auction.isReported()) {
+        if (auction.status() != AuctionStatus.RUNNING || !auction.isReported()) {
             return CompletableFuture.completedFuture(unknown);
         }
         if (!auction.isSale()) {

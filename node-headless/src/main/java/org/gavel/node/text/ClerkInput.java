@@ -8,7 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidderInfo;
@@ -19,46 +21,17 @@ import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.Names;
 
 /**
- * Parses a clerk's commands for the terminal and the app. They are short, because a live sale leaves little time for
- * typing. A line that may have been meant in another way comes with a doubt, about which a person is asked. It is not
- * refused, because a script would run on without it.
+ * Parses the commands in {@link ClerkSyntax} for the terminal and the app. They are short, because a live sale leaves
+ * little time for typing. A line that may have been meant in another way comes with a doubt, about which a person is
+ * asked. It is not refused, because a script would run on without it.
  */
 public final class ClerkInput {
-    /** Lists one command per line. {@code %n} ends a line. */
-    public static final String HELP = "  47                   paddle 47 bids the asking price%n"
-            + "  47 130               paddle 47 bids 130%n"
-            + "  bid 12 47 130        the same for lot 12, where all lots are open at once%n"
-            + "  47 max 200           enters a maximum for paddle 47 (timed and silent sales)%n"
-            + "  47 buy               paddle 47 buys at the buy-now price%n"
-            + "  max 12 47 200        the same two for lot 12; the second is 'buy 12 47'%n"
-            + "  #12 47 130, #12 undo any bid or command for lot 12; '#12' alone opens it%n"
-            + "  once                 calls 'going once', and the second time 'going twice'%n"
-            + "  sold, passed         closes the current lot as sold, or as not sold%n"
-            + "  accept, accept 12    sells an open or passed lot below its reserve, at the maximum%n"
-            + "  next, next 12        opens the next lot, or lot 12%n"
-            + "  undo, undo 12        reverses 'sold' or 'passed', or the last bid or maximum%n"
-            + "  undo because ...     the same with a reason, which all participants see%n"
-            + "  close 12, close all  ends that lot, or all open lots, now (timed and silent sales)%n"
-            + "  extend 12 10m        lets lot 12, or 'all' open lots, end 10 minutes later%n"
-            + "  shorten all 10m      the reverse; bidders keep their last 30 seconds%n"
-            + "  pause, resume        stops or restarts all timers%n"
-            + "  name 47 Anna Berger  records who holds paddle 47; the word 'name' is optional%n"
-            + "  withdraw 12          takes a lot out of the sale; 'restore 12' brings it back%n"
-            + "  reoffer 12           puts a sold or passed lot up again, without its bids%n"
-            + "  begin, end           begins or ends the whole sale%n"
-            + "  desk                 makes you a clerk of a sale that somebody else started%n"
-            + "  admit Ben            makes Ben, who has joined the sale, a clerk%n"
-            + "  desk close           leaves the organiser as the only clerk; 'desk open' reverses it";
-
     private static final String BECAUSE = "because";
     private static final Pattern MAXIMUM = Pattern.compile("(?i)max(?:imum)?\\s*(.*)");
     private static final Pattern BUY_NOW = Pattern.compile("(?i)buy(?:[\\s-]*now)?\\s*(.*)");
     private static final Pattern SEVERAL_NUMBERS = Pattern.compile(".*\\d\\s+\\d.*");
-    private static final List<String> KNOWN = List.of(("begin next once twice sold passed accept undo pause resume end "
-                    + "desk admit name withdraw restore reoffer close extend shorten bid max buy")
-            .split(" "));
-    private static final List<String> LOT_COMMANDS =
-            List.of("accept", "close", "extend", "reoffer", "restore", "shorten", "undo", "withdraw");
+    private static final List<String> KNOWN = ClerkSyntax.allWords();
+    private static final List<String> LOT_COMMANDS = ClerkSyntax.wordsAfterLot();
 
     private final SaleInfo sale;
     private final long askingCents;
@@ -203,70 +176,63 @@ public final class ClerkInput {
         if (first.matches("\\d+")) {
             return ofPaddle(typed);
         }
-        return switch (first) {
-            case "begin" -> alone(SaleWord.begin(), rest, "'next 12' opens one lot");
-            case "next" -> SaleWord.next(rest);
-            case "once", "twice", "call", "going" -> call(first, rest);
-            case "sold" -> SaleWord.sold(rest);
-            case "passed", "pass" -> SaleWord.passed(rest);
-            case "accept" -> SaleWord.accept(isSilent(sale) ? oneLot(first, rest) : rest);
-            case "bid" -> slip(rest, "", "the lot, the paddle and the amount, as in: bid 12 47 130");
-            case "max", "maximum" -> slip(rest, "max ", "the lot, the paddle and the maximum, as in: max 12 47 200");
-            case "buy" ->
-                slip(rest.replaceFirst("(?i)^now\\s+", ""), "buy ", "the lot and the paddle, as in: buy 12 47");
-            case "undo" -> undo(rest);
-            case "close" -> {
-                if (rest.isEmpty()) {
-                    throw new IllegalArgumentException(
-                            "name the lot to close: 'close 12', or 'close all' for all open lots");
-                }
-                yield SaleWord.closeLots(rest.equalsIgnoreCase("all") ? "" : oneLot(first, rest));
-            }
-            case "extend", "shorten" -> moveEnd(first, rest);
-            case "pause" -> alone(SaleWord.pause(), rest, "'extend 12 10m' gives one lot more time");
-            case "resume" -> alone(SaleWord.resume(), rest, "'restore 12' brings a withdrawn lot back");
-            case "end" -> alone(SaleWord.end(), rest, "'sold', 'passed' or 'close 12' ends one lot");
-            case "desk" -> desk(rest);
-            case "admit" -> admit(rest, sale);
-            case "name" -> named(rest);
-            case "withdraw" -> SaleWord.withdraw(firstLot(first, rest), reason(afterFirstWord(rest)));
-            case "reoffer" -> SaleWord.reoffer(firstLot(first, rest), reason(afterFirstWord(rest)));
-            case "restore" -> SaleWord.restore(oneLot(first, rest));
-            default ->
-                throw new IllegalArgumentException("'" + words[0] + "' is not a clerk command"
-                        + Spelling.nearest(first, KNOWN)
-                                .map(word -> "; did you mean '" + word + "'?")
-                                .orElse("; 'help' lists them"));
-        };
+        ClerkSyntax syntax = ClerkSyntax.find(first).orElseThrow(() -> unknown(words[0], first));
+        return syntax.parser().parse(this, first, rest);
+    }
+
+    private static IllegalArgumentException unknown(String typed, String word) {
+        String remedy = Spelling.nearest(word, KNOWN)
+                .map(nearest -> "did you mean '" + nearest + "'?")
+                .orElse("'help' lists them");
+        return new IllegalArgumentException("'" + typed + "' is not a clerk command; " + remedy);
+    }
+
+    SaleWord accept(String word, String rest) {
+        return SaleWord.accept(isSilent(sale) ? oneLot(word, rest) : rest);
+    }
+
+    SaleWord buyNow(String rest) {
+        return slip(rest.replaceFirst("(?i)^now\\s+", ""), "buy ", "the lot and the paddle, as in: buy 12 47");
+    }
+
+    static SaleWord closeLots(String word, String rest) {
+        if (rest.isEmpty()) {
+            throw new IllegalArgumentException("name the lot to close: 'close 12', or 'close all' for all open lots");
+        }
+        return SaleWord.closeLots(rest.equalsIgnoreCase("all") ? "" : oneLot(word, rest));
+    }
+
+    SaleWord withLotAndReason(SaleAction action, String word, String rest) {
+        return SaleWord.of(action, firstLot(word, rest), reason(afterFirstWord(rest)));
     }
 
     /** Returns the command in lower case. A letter stands for the same command as that key in the app. */
     private static String spelledOut(String typed, SaleInfo sale) {
         String word = typed.toLowerCase(Locale.ROOT);
         return switch (word) {
-            case "n" -> sale.state().equals("prepared") ? "begin" : "next";
+            case "n" -> sale.phase() == SalePhase.PREPARED ? "begin" : "next";
             case "g" -> "going";
             case "s" -> "sold";
             case "p" -> "passed";
             case "u" -> "undo";
-            case "b" -> sale.state().equals("paused") ? "resume" : "pause";
+            case "b" -> sale.phase() == SalePhase.PAUSED ? "resume" : "pause";
             default -> word;
         };
     }
 
     private static boolean isSilent(SaleInfo sale) {
-        return sale.way().equals(SaleWay.SILENT.word());
+        return sale.saleWay() == SaleWay.SILENT;
     }
 
     /** Returns a command for the whole sale, which has no use for what was typed after it. */
-    private SaleWord alone(SaleWord command, String rest, String remedy) {
+    SaleWord alone(SaleWord command, String rest, String remedy) {
         if (!rest.isEmpty()) {
             doubt = "'" + command.type() + "' concerns the whole sale, and '" + rest + "' is ignored; " + remedy + ".";
         }
         return command;
     }
 
-    private SaleWord call(String word, String rest) {
+    SaleWord call(String word, String rest) {
         boolean current = sale.inFront() != null && sale.inFront().equals(sale.lot(rest));
         if (!current && !rest.matches("(?i)|once|twice")) {
             doubt = "'" + word + "' calls the current lot, and '" + rest + "' is ignored.";
@@ -275,7 +241,7 @@ public final class ClerkInput {
     }
 
     /** The word after {@code undo} means a lot if the sale has that lot. Otherwise the reason starts there. */
-    private SaleWord undo(String rest) {
+    SaleWord undo(String rest) {
         if (!isSilent(sale) && (startsWithBecause(rest) || sale.lot(firstWord(rest)) == null)) {
             return SaleWord.undo("", reason(rest));
         }
@@ -318,7 +284,7 @@ public final class ClerkInput {
         return oneLot(word, startsWithBecause(rest) ? "" : firstWord(rest));
     }
 
-    private static String oneLot(String word, String rest) {
+    static String oneLot(String word, String rest) {
         if (rest.isEmpty()) {
             throw new IllegalArgumentException("name the lot, as in: " + word + " 12");
         }
@@ -329,7 +295,7 @@ public final class ClerkInput {
     }
 
     /** The time needs a unit, so that it cannot be mistaken for a lot, nor minutes for seconds. */
-    private static SaleWord moveEnd(String word, String rest) {
+    static SaleWord moveEnd(String word, String rest) {
         String time = afterFirstWord(rest);
         if (!time.matches("\\d[\\d.]*\\s*\\p{Alpha}.*")) {
             throw new IllegalArgumentException(
@@ -340,7 +306,7 @@ public final class ClerkInput {
         return SaleWord.moveEnd(lot.equalsIgnoreCase("all") ? "" : lot, word.equals("extend") ? byMs : -byMs);
     }
 
-    private SaleWord desk(String rest) {
+    SaleWord desk(String rest) {
         return switch (rest.toLowerCase(Locale.ROOT)) {
             case "" -> SaleWord.clerk();
             case "close" -> SaleWord.closeDesk();
@@ -352,7 +318,7 @@ public final class ClerkInput {
         };
     }
 
-    private static SaleWord admit(String who, SaleInfo sale) {
+    SaleWord admit(String who) {
         if (who.isEmpty()) {
             throw new IllegalArgumentException("give the new clerk's name or paddle, as in: admit Ben");
         }
@@ -360,7 +326,7 @@ public final class ClerkInput {
                 .filter(one -> !Participant.isInTheRoom(Uid.parseHex(one.uid())))
                 .filter(one -> who.equals(Integer.toString(one.paddle())) || Names.isSame(who, one.name()))
                 .toList();
-        if (found.isEmpty() && sale.state().equals("finished")) {
+        if (found.isEmpty() && sale.phase() == SalePhase.FINISHED) {
             throw new IllegalArgumentException("'" + who + "' took no part in this sale, which is finished; use "
                     + "'checkout --admit ID' with the ID that the new desk shows when it is refused");
         }
@@ -381,7 +347,7 @@ public final class ClerkInput {
      * @param kind the word that is put before the offer, or an empty string for a plain bid
      * @param usage says what to type
      */
-    private SaleWord slip(String rest, String kind, String usage) {
+    SaleWord slip(String rest, String kind, String usage) {
         String[] slip = rest.split("\\s+", 3);
         String offer = (kind + (slip.length > 2 ? slip[2] : "")).strip();
         if (slip.length < 2 || !slip[1].matches("\\d+") || offer.isEmpty() || offer.equals("max")) {
@@ -417,7 +383,7 @@ public final class ClerkInput {
         return lot.buyNowCents();
     }
 
-    private SaleWord named(String rest) {
+    SaleWord named(String rest) {
         String[] who = rest.split("\\s+", 2);
         if (who.length < 2 || !who[0].matches("\\d+")) {
             throw new IllegalArgumentException("write it like: name 47 Anna Berger");

@@ -14,6 +14,9 @@ public enum LotPhase implements Worded {
     WITHDRAWN;
 
     public boolean isOver() {
-        return this != WAITING && this != OPEN;
+        return switch (this) {
+            case WAITING, OPEN -> false;
+            case SOLD, PASSED, WITHDRAWN -> true;
+        };
     }
 }

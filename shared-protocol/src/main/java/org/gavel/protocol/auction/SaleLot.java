@@ -1,7 +1,10 @@
 package org.gavel.protocol.auction;
 
 import com.google.gson.JsonObject;
+import com.google.gson.annotations.JsonAdapter;
+import java.util.EnumMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.protocol.text.Money;
@@ -13,29 +16,42 @@ import org.gavel.protocol.wire.MalformedException;
  * One lot of a sale, as the organiser describes it.
  *
  * @param number the lot number, such as 12 or 12a
- * @param title one line of text
- * @param description one or more lines of text, or empty
  * @param startPriceCents the minimum first bid
  * @param incrementCents the amount by which a bid must exceed the previous one; 0 uses the sale's increments
  * @param reserveCents the lowest price at which the lot is sold; 0 if it has no reserve
- * @param seller the donor or seller, or empty
- * @param photo the name of a picture, or empty
  * @param buyNowCents the price at which a bidder can buy the lot at once, except in a live sale; 0 if it has none
  */
+@JsonAdapter(FlatLotJson.class)
 public record SaleLot(
-        String number,
-        String title,
-        String description,
-        long startPriceCents,
-        long incrementCents,
-        long reserveCents,
-        String seller,
-        String photo,
-        long buyNowCents) {
+        String number, LotTexts texts, long startPriceCents, long incrementCents, long reserveCents, long buyNowCents)
+        implements DescribedLot {
     public static final int NUMBER_CHARS_MAX = 12;
-    public static final int TITLE_CHARS_MAX = 250;
-    public static final int DESCRIPTION_CHARS_MAX = 4_000;
-    private static final int SELLER_CHARS_MAX = 250;
+    public static final int TITLE_CHARS_MAX = LotField.TITLE.charsMax();
+    public static final int DESCRIPTION_CHARS_MAX = LotField.DESCRIPTION.charsMax();
+
+    public SaleLot {
+        texts = texts.withoutEmpty();
+    }
+
+    /** Creates a lot from single texts, of which all but the title may be empty. */
+    public SaleLot(
+            String number,
+            String title,
+            String description,
+            long startPriceCents,
+            long incrementCents,
+            long reserveCents,
+            String seller,
+            String photo,
+            long buyNowCents) {
+        this(
+                number,
+                LotTexts.of(title, description).with(LotField.SELLER, seller).with(LotField.PHOTO, photo),
+                startPriceCents,
+                incrementCents,
+                reserveCents,
+                buyNowCents);
+    }
 
     /** Creates a lot without a buy-now price. */
     public SaleLot(
@@ -48,6 +64,12 @@ public record SaleLot(
             String seller,
             String photo) {
         this(number, title, description, startPriceCents, incrementCents, reserveCents, seller, photo, 0);
+    }
+
+    /** Returns one of the texts, or an empty string if the lot does not have it. */
+    @Override
+    public String text(LotField field) {
+        return texts.get(field);
     }
 
     /** Returns the lookup key of a lot number, which is the same for 12A and 12a. */
@@ -70,14 +92,13 @@ public record SaleLot(
             return Optional.of("'" + number + "' is not a valid lot number; use up to " + NUMBER_CHARS_MAX
                     + " characters without a slash, such as 12 or 12a");
         }
-        if (title.isBlank()
-                || title.length() > TITLE_CHARS_MAX
-                || description.length() > DESCRIPTION_CHARS_MAX
-                || seller.length() > SELLER_CHARS_MAX
-                || photo.length() > SELLER_CHARS_MAX) {
+        if (title().isBlank()
+                || Stream.of(LotField.values()).anyMatch(field -> text(field).length() > field.charsMax())) {
             return Optional.of("lot " + number + " has no title, or one of its fields is too long");
         }
-        if (Stream.of(number, title, seller, photo, description.replace('\n', ' '))
+        Stream<String> lines = Stream.of(LotField.values())
+                .map(field -> field.isMultiLine() ? text(field).replace('\n', ' ') : text(field));
+        if (Stream.concat(Stream.of(number), lines)
                 .anyMatch(text -> text.chars().anyMatch(Character::isISOControl))) {
             return Optional.of("lot " + number + " contains a control character; use plain text");
         }
@@ -95,47 +116,31 @@ public record SaleLot(
     /** Returns this lot with the prices of another one. */
     SaleLot pricedAs(SaleLot other) {
         return new SaleLot(
-                number,
-                title,
-                description,
-                other.startPriceCents,
-                other.incrementCents,
-                other.reserveCents,
-                seller,
-                photo,
-                other.buyNowCents);
+                number, texts, other.startPriceCents, other.incrementCents, other.reserveCents, other.buyNowCents);
     }
 
-    /** Returns this lot without its description and photo. */
+    /** Returns this lot under another number. */
+    public SaleLot withNumber(String other) {
+        return new SaleLot(other, texts, startPriceCents, incrementCents, reserveCents, buyNowCents);
+    }
+
+    /** Returns this lot with no texts but its title and seller, which are all that results need. */
     SaleLot withoutDetails() {
-        return new SaleLot(number, title, "", startPriceCents, incrementCents, reserveCents, seller, "", buyNowCents);
+        LotTexts kept = LotTexts.of(title(), null).with(LotField.SELLER, seller());
+        return new SaleLot(number, kept, startPriceCents, incrementCents, reserveCents, buyNowCents);
     }
 
-    /** Returns the lot as JSON without its empty fields. */
+    /** Returns the lot as JSON without its empty fields. The order of the members is part of the stored format. */
     JsonObject toJson() {
-        return Json.object(
-                "lot",
-                number,
-                "title",
-                title,
-                "description",
-                given(description),
-                "startPriceCents",
-                given(startPriceCents),
-                "incrementCents",
-                given(incrementCents),
-                "reserveCents",
-                given(reserveCents),
-                "seller",
-                given(seller),
-                "photo",
-                given(photo),
-                "buyNowCents",
-                given(buyNowCents));
-    }
-
-    private static String given(String text) {
-        return text.isEmpty() ? null : text;
+        JsonObject json = Json.object(
+                "lot", number, "title", title(), "description", texts.byField().get(LotField.DESCRIPTION));
+        Json.add(json, "startPriceCents", given(startPriceCents));
+        Json.add(json, "incrementCents", given(incrementCents));
+        Json.add(json, "reserveCents", given(reserveCents));
+        for (LotField field : LotField.values()) { // The title and the description keep their places.
+            Json.add(json, field.word(), texts.byField().get(field));
+        }
+        return Json.add(json, "buyNowCents", given(buyNowCents));
     }
 
     private static Long given(long cents) {
@@ -144,15 +149,21 @@ public record SaleLot(
 
     /** Reads and validates a lot. */
     static SaleLot fromJson(JsonFields json) throws MalformedException {
+        String number = json.text("lot", Integer.MAX_VALUE);
+        Map<LotField, String> texts = new EnumMap<>(LotField.class);
+        for (LotField field : LotField.values()) {
+            texts.put(
+                    field,
+                    field == LotField.TITLE
+                            ? json.text(field.word(), Integer.MAX_VALUE)
+                            : json.textOr(field.word(), Integer.MAX_VALUE, ""));
+        }
         SaleLot lot = new SaleLot(
-                json.text("lot", Integer.MAX_VALUE),
-                json.text("title", Integer.MAX_VALUE),
-                json.textOr("description", Integer.MAX_VALUE, ""),
+                number,
+                new LotTexts(texts),
                 json.numberOr("startPriceCents", 0L),
                 json.numberOr("incrementCents", 0L),
                 json.numberOr("reserveCents", 0L),
-                json.textOr("seller", Integer.MAX_VALUE, ""),
-                json.textOr("photo", Integer.MAX_VALUE, ""),
                 json.numberOr("buyNowCents", 0L));
         Optional<String> complaint = lot.complaint();
         if (complaint.isPresent()) {

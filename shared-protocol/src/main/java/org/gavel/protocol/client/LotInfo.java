@@ -1,8 +1,13 @@
 package org.gavel.protocol.client;
 
+import com.google.gson.annotations.JsonAdapter;
 import java.util.Map;
+import org.gavel.protocol.auction.DescribedLot;
+import org.gavel.protocol.auction.FlatLotJson;
+import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.identity.Uid;
@@ -21,17 +26,15 @@ import org.gavel.protocol.wire.Worded;
  * @param paddle the paddle of the high bidder, or 0
  * @param calls 0, 1 (going once) or 2 (going twice)
  * @param endsAtMs the end time by the sale's clock ({@link SaleInfo#timeMs}); 0 if no clock ends the lot
- * @param seller the donor or seller, or null
- * @param photo the name of a picture, or null
  * @param runnerUp the best bid of anybody other than the high bidder, or null; it is kept when the lot has ended
  * @param soldAtMs the time of the hammer by the sale's clock, which tells two sales of one lot apart; 0 unless sold
  * @param buyNowCents the buy-now price while it is offered, which includes the time before the lot opens; or null
  * @param maximumCents the maximum of the client that asked, while that client is winning the open lot; or null
  */
+@JsonAdapter(FlatLotJson.class)
 public record LotInfo(
         String lot,
-        String title,
-        String description,
+        LotTexts texts,
         String state,
         Boolean reserveMet,
         long priceCents,
@@ -42,12 +45,11 @@ public record LotInfo(
         int paddle,
         int calls,
         long endsAtMs,
-        String seller,
-        String photo,
         Bid runnerUp,
         long soldAtMs,
         Long buyNowCents,
-        Long maximumCents) {
+        Long maximumCents)
+        implements DescribedLot {
     /**
      * A bid and who made it.
      *
@@ -59,6 +61,46 @@ public record LotInfo(
         public String who() {
             return LotInfo.who(name, paddle);
         }
+    }
+
+    /** Creates a lot from single texts, of which all but the title may be null. */
+    public LotInfo(
+            String lot,
+            String title,
+            String description,
+            String state,
+            Boolean reserveMet,
+            long priceCents,
+            long minimumCents,
+            long bids,
+            String leader,
+            String leaderName,
+            int paddle,
+            int calls,
+            long endsAtMs,
+            String seller,
+            String photo,
+            Bid runnerUp,
+            long soldAtMs,
+            Long buyNowCents,
+            Long maximumCents) {
+        this(
+                lot,
+                LotTexts.of(title, description).with(LotField.SELLER, seller).with(LotField.PHOTO, photo),
+                state,
+                reserveMet,
+                priceCents,
+                minimumCents,
+                bids,
+                leader,
+                leaderName,
+                paddle,
+                calls,
+                endsAtMs,
+                runnerUp,
+                soldAtMs,
+                buyNowCents,
+                maximumCents);
     }
 
     /** Creates a lot without a buy-now price or a maximum. */
@@ -145,8 +187,7 @@ public record LotInfo(
         boolean open = state.phase() == LotPhase.OPEN;
         return new LotInfo(
                 state.lot().number(),
-                state.lot().title(),
-                orNull(state.lot().description()),
+                state.lot().texts(),
                 state.phase().word(),
                 state.lot().reserveCents() == 0
                         ? null
@@ -161,8 +202,6 @@ public record LotInfo(
                 paddle,
                 state.calls(),
                 open && clocked ? state.standing().endsAtMs() : 0,
-                orNull(state.lot().seller()),
-                orNull(state.lot().photo()),
                 runnerUp,
                 state.phase() == LotPhase.SOLD ? state.standing().endsAtMs() : 0,
                 orNull(state.buyNowOffer(terms)),
@@ -181,8 +220,7 @@ public record LotInfo(
                         runnerUp.amountCents);
         return new LotInfo(
                 lot,
-                title,
-                description,
+                texts,
                 state,
                 reserveMet,
                 priceCents,
@@ -193,8 +231,6 @@ public record LotInfo(
                 paddle,
                 calls,
                 endsAtMs,
-                seller,
-                photo,
                 second,
                 soldAtMs,
                 buyNowCents,
@@ -203,10 +239,6 @@ public record LotInfo(
 
     private static Long orNull(long cents) {
         return cents == 0 ? null : cents;
-    }
-
-    private static String orNull(String text) {
-        return text.isEmpty() ? null : text;
     }
 
     /** Returns the high bidder's name and paddle, or an empty string if the lot has no bid. */

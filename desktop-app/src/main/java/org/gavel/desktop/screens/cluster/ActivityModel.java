@@ -15,6 +15,7 @@ import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -46,7 +47,7 @@ final class ActivityModel {
         }
         Set<Long> stillRunning = new HashSet<>();
         for (AuctionInfo auction : auctions(tick.view())) {
-            if (!auction.state().equals("finished")) {
+            if (auction.status() != AuctionStatus.FINISHED) {
                 stillRunning.add(auction.group());
             } else if (running.contains(auction.group())) {
                 remember(endedMs, auction.group(), tick.view().nowMs());

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.power;
 import java.util.Optional;
 import org.gavel.desktop.feed.Market;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 
 /**
  * The accepted bids of one auction before a power cut.
@@ -20,7 +21,7 @@ record BidCount(AuctionInfo listed, long bids) {
 
     /** Returns how many of these bids the auction still has. */
     long keptIn(AuctionInfo after) {
-        if (after.state().equals("cancelled")) {
+        if (after.status() == AuctionStatus.CANCELLED) {
             return 0;
         }
         long kept = Math.min(bids, after.bids());

@@ -100,14 +100,14 @@ final class PowerCut {
             boolean gone = view.nowMs() - managedMs >= MISSING_MS;
             return gone ? Optional.of(new Outcome(0, title + " did not come back.")) : Optional.empty();
         }
-        return switch (info.state()) {
-            case "finished" -> Optional.of(new Outcome(count.keptIn(info), title + " has ended."));
-            case "cancelled" -> Optional.of(new Outcome(count.keptIn(info), title + " was cancelled."));
-            case "running" ->
+        return switch (info.status()) {
+            case FINISHED -> Optional.of(new Outcome(count.keptIn(info), title + " has ended."));
+            case CANCELLED -> Optional.of(new Outcome(count.keptIn(info), title + " was cancelled."));
+            case RUNNING ->
                 info.isReported()
                         ? Optional.of(new Outcome(count.keptIn(info), title + " resumed" + terms(info, view)))
                         : Optional.empty();
-            default -> Optional.empty();
+            case PENDING, ELECTING, PAUSED, CLOSED, LAPSED, UNKNOWN -> Optional.empty();
         };
     }
 

@@ -1,14 +1,21 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.PlacedBid;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.text.PlainText;
 
 /** Tells a clerk what a command did, or why it was rejected. */
 final class ClerkAnswers {
+    private static final Set<SaleAction> SHOWN_BY_THE_SCREEN = EnumSet.of(
+            SaleAction.LOTS, SaleAction.BEGIN, SaleAction.NEXT, SaleAction.CALL, SaleAction.RESUME, SaleAction.CLERK);
+    private static final Set<SaleAction> HAMMERS = EnumSet.of(SaleAction.SOLD, SaleAction.ACCEPT, SaleAction.PASSED);
+
     private ClerkAnswers() {}
 
     /** Returns the answer, or an empty string if the screen shows the effect by itself. */
@@ -18,7 +25,7 @@ final class ClerkAnswers {
 
     private static String rejection(SaleModel sale, SaleWord command, BidResult result) {
         LotRow row = sale.row(command.lot());
-        if (command.type().equals("undo") && row != null && row.lot().isSold()) {
+        if (command.action() == SaleAction.UNDO && row != null && row.lot().isSold()) {
             return "It is too late to undo lot " + row.number() + ". Correct or void it under Results, or type #"
                     + row.number() + " reoffer to put it up again.";
         }
@@ -26,35 +33,40 @@ final class ClerkAnswers {
     }
 
     private static String effect(SaleModel sale, SaleWord command, BidResult result) {
-        String lot = "Lot " + result.outcome().lot();
-        boolean all = command.lot().isEmpty();
-        return switch (command.type()) {
-            case "bid" ->
-                paddleLabel(sale, command.paddle()) + ": " + sale.money().format(command.amountCents())
-                        + outbid(sale, result);
+        if (command.bidKind() != null) {
+            return bid(sale, command, result);
+        }
+        if (SHOWN_BY_THE_SCREEN.contains(command.action())) {
+            return "";
+        }
+        String sentence = LotText.capitalised(LotText.sentences(sale).answer(command, result.outcome()));
+        return command.action() == SaleAction.PADDLE ? sentence : sentence + "." + hint(sale, command, result);
+    }
+
+    private static String bid(SaleModel sale, SaleWord bid, BidResult result) {
+        String who = paddleLabel(sale, bid.paddle());
+        String amount = sale.money().format(bid.amountCents());
+        return switch (bid.bidKind()) {
+            case BID -> who + ": " + amount + outbid(sale, result);
             // The amount is left out, because others may be able to see the clerk's screen.
-            case "maximum" -> paddleLabel(sale, command.paddle()) + ": maximum recorded" + outbid(sale, result);
-            case "buy-now" ->
-                lot + " sold to " + paddleLabel(sale, command.paddle()) + " for "
-                        + sale.money().format(command.amountCents()) + ".";
-            case "paddle" -> "Paddle " + command.paddle() + " is " + command.text();
-            case "sold", "accept" -> lot + " sold for " + sale.money().format(result.priceCents()) + "." + next(sale);
-            case "passed" -> lot + " passed." + next(sale);
-            case "undo" ->
-                lot + ": " + LotText.undone(result.outcome(), sale) + ". Min bid is "
-                        + sale.money().format(Math.max(0, result.minimumCents()));
-            case "withdraw" -> lot + " withdrawn. #" + result.outcome().lot() + " restore brings it back.";
-            case "restore" -> lot + " is back in the sale.";
-            case "reoffer" -> lot + " is offered again, without its bids.";
-            case "close-lots" -> "Bidding is closed on " + (all ? "all open lots." : "lot " + command.lot() + ".");
-            case "move-end" -> (all ? "The open lots end " : "Lot " + command.lot() + " ends ") + shift(command.byMs());
-            case "admit" -> PlainText.line(result.outcome().name()) + " is a clerk.";
-            case "close-desk" -> "The desk is closed. Only you and those whom you admit are clerks.";
-            case "open-desk" -> "The desk is open.";
-            case "pause" -> "Paused. Bidding and the clocks are stopped.";
-            case "end" -> "The sale has ended.";
-            default -> "";
+            case MAXIMUM -> who + ": maximum recorded" + outbid(sale, result);
+            case BUY_NOW -> "Lot " + result.outcome().lot() + " sold to " + who + " for " + amount + ".";
         };
+    }
+
+    /** Returns what only the clerk needs to know after a command, with a space before it, or an empty string. */
+    private static String hint(SaleModel sale, SaleWord command, BidResult result) {
+        SaleAction action = command.action();
+        if (action == SaleAction.UNDO) {
+            return " Min bid is " + sale.money().format(Math.max(0, result.minimumCents())) + ".";
+        }
+        if (action == SaleAction.WITHDRAW) {
+            return " #" + result.outcome().lot() + " restore brings it back.";
+        }
+        if (action == SaleAction.MOVE_END) {
+            return " It is " + shift(command.byMs());
+        }
+        return HAMMERS.contains(action) ? next(sale) : "";
     }
 
     private static String outbid(SaleModel sale, BidResult result) {
@@ -72,7 +84,8 @@ final class ClerkAnswers {
     }
 
     private static String next(SaleModel sale) {
-        boolean more = sale.info().way().equals("live") && !sale.upcomingLots().isEmpty();
+        boolean more =
+                sale.info().saleWay() == SaleWay.LIVE && !sale.upcomingLots().isEmpty();
         return more ? " Press N for the next lot." : "";
     }
 

@@ -14,6 +14,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidderInfo;
@@ -71,7 +72,7 @@ final class ClerkDialogs {
 
     List<LotRow> withdrawnLots() {
         return sale.get().rows().stream()
-                .filter(row -> row.lot().state().equals("withdrawn"))
+                .filter(row -> row.lot().phase() == LotPhase.WITHDRAWN)
                 .toList();
     }
 
@@ -129,7 +130,8 @@ final class ClerkDialogs {
     }
 
     void end() {
-        String text = ClerkQuestion.before(SaleWord.end(), sale.get().info(), Map.of(), sale.get().money()::format)
+        String text = ClerkQuestion.before(
+                        SaleWord.end(), sale.get().info(), Map.of(), sale.get().money()::format)
                 .map(ClerkQuestion::text)
                 .orElse("No more bids will be accepted. The results are kept.");
         Dialogs.confirm(

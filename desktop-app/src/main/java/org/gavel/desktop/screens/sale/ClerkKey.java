@@ -1,5 +1,7 @@
 package org.gavel.desktop.screens.sale;
 
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 
@@ -36,14 +38,14 @@ enum ClerkKey {
 
     /** Returns whether the key applies to this sale. For example, Sold does not apply if lots close by the clock. */
     boolean appliesTo(SaleModel sale) {
-        return !sale.isOver() && appliesTo(sale.info().way(), sale.info().state());
+        return !sale.isOver() && appliesTo(sale.info().saleWay(), sale.info().phase());
     }
 
-    private boolean appliesTo(String way, String state) {
-        return way.equals("live")
+    private boolean appliesTo(SaleWay way, SalePhase phase) {
+        return way == SaleWay.LIVE
                 || this == BREAK
-                || this == NEXT && state.equals("prepared")
-                || this == UNDO && way.equals("timed");
+                || this == NEXT && phase == SalePhase.PREPARED
+                || this == UNDO && way == SaleWay.TIMED;
     }
 
     /** Returns the button's current label. */
@@ -51,12 +53,9 @@ enum ClerkKey {
         LotRow front = sale.currentLot();
         return switch (this) {
             case GOING -> front != null && front.lot().isOpen() && front.lot().calls() > 0 ? "Going twice" : title;
-            case NEXT -> sale.info().state().equals("prepared") ? "Start" : title;
-            case BREAK -> sale.info().state().equals("paused") ? "Resume" : title;
-            case UNDO ->
-                front != null && !front.lot().isOpen() && !front.lot().state().equals("waiting")
-                        ? "Reopen lot"
-                        : "Undo bid";
+            case NEXT -> sale.info().phase() == SalePhase.PREPARED ? "Start" : title;
+            case BREAK -> sale.info().phase() == SalePhase.PAUSED ? "Resume" : title;
+            case UNDO -> front != null && front.lot().phase().isOver() ? "Reopen lot" : "Undo bid";
             default -> title;
         };
     }
@@ -71,9 +70,9 @@ enum ClerkKey {
             case GOING -> SaleWord.call();
             case SOLD -> SaleWord.sold(number);
             case PASSED -> SaleWord.passed(number);
-            case NEXT -> sale.info().state().equals("prepared") ? SaleWord.begin() : SaleWord.next("");
+            case NEXT -> sale.info().phase() == SalePhase.PREPARED ? SaleWord.begin() : SaleWord.next("");
             case UNDO -> SaleWord.undo(number, "");
-            case BREAK -> sale.info().state().equals("paused") ? SaleWord.resume() : SaleWord.pause();
+            case BREAK -> sale.info().phase() == SalePhase.PAUSED ? SaleWord.resume() : SaleWord.pause();
         };
     }
 }

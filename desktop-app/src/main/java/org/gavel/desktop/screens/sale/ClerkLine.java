@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.sale;
 
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.node.text.ClerkInput;
+import org.gavel.protocol.auction.SaleWay;
 
 /**
  * The line that a clerk types, which {@link ClerkInput} reads. It starts with a digit, # or /, because a first letter
@@ -27,7 +28,7 @@ final class ClerkLine {
     }
 
     private static boolean isSilent(SaleModel sale) {
-        return sale.info().way().equals("silent");
+        return sale.info().saleWay() == SaleWay.SILENT;
     }
 
     /**

@@ -24,8 +24,10 @@ import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.ClerkNaming;
-import org.gavel.node.text.ClerkInput;
+import org.gavel.node.text.ClerkSyntax;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 
@@ -155,7 +157,7 @@ final class ClerkPane extends HBox implements SaleTab {
     }
 
     private void showCommands() {
-        Label commands = Labels.wrapping(ClerkInput.HELP.formatted(), "mono", "small");
+        Label commands = Labels.wrapping(ClerkSyntax.help().formatted(), "mono", "small");
         Overlay overlay = new Overlay("clerk-commands", "Commands that can follow /", commands, COMMANDS_WIDTH_EM);
         overlay.setDefault(overlay.addButton("Close", () -> {}));
         desk.overlays().show(overlay);
@@ -274,10 +276,10 @@ final class ClerkPane extends HBox implements SaleTab {
     }
 
     private String headline() {
-        return switch (sale.info().state()) {
-            case "prepared" -> "Press N to start the sale";
-            case "finished" -> "The sale has ended: " + sale.soldSummary();
-            default -> sale.info().title();
+        return switch (sale.info().phase()) {
+            case PREPARED -> "Press N to start the sale";
+            case FINISHED -> "The sale has ended: " + sale.soldSummary();
+            case RUNNING, PAUSED -> sale.info().title();
         };
     }
 
@@ -295,8 +297,8 @@ final class ClerkPane extends HBox implements SaleTab {
 
     /** Returns the key that the clerk is most likely to need next. */
     private ClerkKey expected(LotRow front) {
-        boolean running = sale.info().state().equals("running");
-        return sale.info().state().equals("paused")
+        boolean running = sale.info().phase() == SalePhase.RUNNING;
+        return sale.info().phase() == SalePhase.PAUSED
                 ? ClerkKey.BREAK
                 : front == null || !front.lot().isOpen()
                         ? ClerkKey.NEXT
@@ -344,7 +346,7 @@ final class ClerkPane extends HBox implements SaleTab {
     /** Sends a command. A new name also goes to the ledger, for which the sale does not wait. */
     private CompletableFuture<BidResult> say(String saleId, SaleWord command) {
         return desk.house().say(saleId, command).thenApply(result -> {
-            if (result.accepted() && command.type().equals("paddle")) {
+            if (result.accepted() && command.action() == SaleAction.PADDLE) {
                 desk.notifyFailure(
                         ClerkNaming.settle(desk.house(), saleId, command)
                                 .thenAcceptAsync(notes -> notes.forEach(this::warnOfName), desk.ui()),

@@ -2,18 +2,26 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.node.text.Durations;
+import org.gavel.node.text.SaleSentences;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.PlacedBid;
+import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.text.PlainText;
 
 /** Formats lots and their events for the sale's views. */
 final class LotText {
+    private static final Set<SaleAction> NOT_LOGGED = EnumSet.of(SaleAction.LOTS, SaleAction.CALL, SaleAction.PADDLE);
+
     private LotText() {}
 
     /**
@@ -24,7 +32,7 @@ final class LotText {
     static String state(LotRow row, long leftMs) {
         return leftMs >= 0
                 ? Durations.clock(leftMs)
-                : row.lot().state().equals("waiting") ? "" : row.lot().state();
+                : row.lot().phase() == LotPhase.WAITING ? "" : row.lot().state();
     }
 
     /** Returns "going once" or "going twice", or an empty string before the clerk's first call. */
@@ -42,50 +50,29 @@ final class LotText {
     }
 
     /**
-     * Describes an event for the clerk's log, for example "12 sold for 45.00". Returns an empty string for events that
-     * the log omits.
+     * Describes an event for the clerk's log, for example "Lot 12 is withdrawn". Returns an empty string for events
+     * that the log omits.
      */
     static String describe(AuctionEvent event, SaleModel sale) {
-        Outcome outcome = event.outcome();
-        String lot = outcome.lot();
-        return switch (event.type()) {
-            case "bid" -> bids(outcome, sale);
-            case "sold" ->
-                lot + " sold for " + sale.money().format(outcome.priceCents()) + " to " + buyer(outcome, sale);
-            case "passed" -> lot + " passed";
-            case "withdraw" -> lot + " withdrawn" + reasonSuffix(outcome);
-            case "undo" -> lot + ": " + undone(outcome, sale) + reasonSuffix(outcome);
-            case "next", "begin" -> lot.isEmpty() ? "Sale started" : lot + " is open";
-            case "close-lots" -> lot.isEmpty() ? "Bidding closed on all open lots" : lot + ": bidding closed";
-            case "pause" -> "Sale paused";
-            case "resume" -> "Sale resumed";
-            case "restore" -> lot + " restored";
-            case "reoffer" -> lot + " offered again" + reasonSuffix(outcome);
-            case "move-end" -> lot.isEmpty() ? "End moved for all open lots" : lot + ": end moved";
-            case "close-desk" -> "Desk closed";
-            case "open-desk" -> "Desk opened";
-            case "clerk", "admit" -> PlainText.line(outcome.name()) + " is a clerk";
-            default -> "";
-        };
+        if (event.kind() == EventKind.BID) {
+            return bids(event.outcome(), sale);
+        }
+        return NOT_LOGGED.contains(event.action())
+                ? ""
+                : capitalised(sentences(sale).describe(event.outcome()));
     }
 
-    /** Says what an undo took back. */
-    static String undone(Outcome undo, SaleModel sale) {
-        return undo.undone()
-                .map(what -> "took back "
-                        + PlainText.line(what.withGuestName(sale.guestNames()).describe(sale.money()::format)))
-                .orElse("undone");
+    /** Returns the wording of events, with this sale's currency and guests. */
+    static SaleSentences sentences(SaleModel sale) {
+        return new SaleSentences(sale.money()::format, sale.guestNames());
     }
 
-    /** A guest who was imported, or whose paddle has no name, is not named in the outcome. */
-    private static String buyer(Outcome sold, SaleModel sale) {
-        int paddle = (int) Math.max(0, sold.number("paddle"));
-        String name = sold.leaderName().isEmpty() ? sale.nameOf(paddle) : PlainText.line(sold.leaderName());
-        return name.isEmpty() ? "paddle " + paddle : name;
-    }
-
-    private static String reasonSuffix(Outcome outcome) {
-        return outcome.reason() == null ? "" : ": " + PlainText.line(outcome.reason());
+    /** Returns one of the {@link #sentences} as a line of plain text that starts with a capital. */
+    static String capitalised(String sentence) {
+        return sentence.isEmpty()
+                ? ""
+                : Character.toUpperCase(sentence.charAt(0))
+                        + PlainText.line(sentence).substring(1);
     }
 
     /** Formats the bids of an event, newest first and one to a line, for example "12: 45.00 17 Anna". */

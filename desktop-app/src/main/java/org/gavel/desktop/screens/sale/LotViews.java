@@ -12,7 +12,9 @@ import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.desktop.screens.bidform.Photo;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
 
 /** Turns a sale's lots into what the cards and the detail panel show. */
@@ -43,7 +45,7 @@ final class LotViews {
     }
 
     private static boolean isWaiting(LotInfo lot) {
-        return lot.state().equals("waiting");
+        return lot.phase() == LotPhase.WAITING;
     }
 
     private static String priceCaption(LotInfo lot) {
@@ -119,7 +121,7 @@ final class LotViews {
             }
         }
         for (AuctionEvent event : sale.events()) {
-            if (event.type().equals("bid") && event.outcome().lot().equals(row.number())) {
+            if (event.kind() == EventKind.BID && event.outcome().lot().equals(row.number())) {
                 bySeq.put(event.seq(), rows(sale, row, event));
             }
         }

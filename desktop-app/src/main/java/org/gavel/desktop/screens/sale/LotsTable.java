@@ -16,6 +16,7 @@ import javafx.scene.control.TableView;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.ui.FittingColumns;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.protocol.auction.LotPhase;
 
 /** The table of a sale's lots. A change to one lot updates only its row, and clock ticks update only visible rows. */
 final class LotsTable extends TableView<LotRow> {
@@ -49,10 +50,10 @@ final class LotsTable extends TableView<LotRow> {
                 case ALL -> true;
                 case SOON -> clock.isEndingSoon();
                 case OPEN -> row.lot().isOpen();
-                case TO_COME -> row.lot().state().equals("waiting");
+                case TO_COME -> row.lot().phase() == LotPhase.WAITING;
                 case STARRED -> row.starred();
                 case MINE -> row.mine() != LotRow.Mine.NOTHING;
-                case OVER -> !row.lot().isOpen() && !row.lot().state().equals("waiting");
+                case OVER -> row.lot().phase().isOver();
             };
         }
 
@@ -216,7 +217,8 @@ final class LotsTable extends TableView<LotRow> {
                 setAccessibleText(null);
                 return;
             }
-            getStyleClass().add(row.lot().isOpen() ? "open" : row.lot().state().equals("waiting") ? "to-come" : "over");
+            getStyleClass()
+                    .add(row.lot().isOpen() ? "open" : row.lot().phase() == LotPhase.WAITING ? "to-come" : "over");
             if (row.mine() == LotRow.Mine.LEADING || row.mine() == LotRow.Mine.WON) {
                 getStyleClass().add("leading");
             } else if (row.mine() == LotRow.Mine.OUTBID || row.mine() == LotRow.Mine.TOO_LOW) {

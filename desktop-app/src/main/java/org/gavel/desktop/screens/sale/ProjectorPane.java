@@ -16,6 +16,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.auction.SalePhase;
 
 /** Draws the projector view. The font size scales with the height, and the price's digits take a tenth of it. */
 final class ProjectorPane extends VBox {
@@ -94,7 +95,7 @@ final class ProjectorPane extends VBox {
         String saleId = sale.info().saleId();
         code.show(sale.isOver() ? PhoneStatus.SEARCHING : phones, saleId);
         pseudoClassStateChanged(WITH_CODE, code.isVisible());
-        double share = sale.info().state().equals("prepared") ? CODE_SHARE_BEFORE_START : CODE_SHARE;
+        double share = sale.info().phase() == SalePhase.PREPARED ? CODE_SHARE_BEFORE_START : CODE_SHARE;
         code.setSide(Math.floor(share * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
         frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));
         ProjectorView view = ProjectorView.of(sale, nowMs);

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 
@@ -44,13 +47,13 @@ record ProjectorView(
     static ProjectorView of(SaleModel sale, long nowMs) {
         SaleInfo info = sale.info();
         LotRow front = sale.currentLot();
-        if (info.state().equals("prepared") || sale.isOver()) {
+        if (info.phase() == SalePhase.PREPARED || sale.isOver()) {
             return message(
                     info.title(),
                     sale.isOver() ? "Thank you!" : "Starting soon",
                     sale.isOver() ? sale.soldSummary() : info.lots().size() + " lots");
         }
-        if (info.way().equals("silent")) {
+        if (info.saleWay() == SaleWay.SILENT) {
             return board(sale, nowMs);
         }
         if (front == null) {
@@ -84,12 +87,12 @@ record ProjectorView(
     }
 
     private static String call(SaleInfo info, LotInfo lot) {
-        return info.state().equals("paused")
+        return info.phase() == SalePhase.PAUSED
                 ? "Break"
                 : lot.isSold()
                         ? "Sold"
                         : !lot.isOpen()
-                                ? lot.state().equals("passed") ? "Not sold" : "Withdrawn"
+                                ? lot.phase() == LotPhase.PASSED ? "Not sold" : "Withdrawn"
                                 : lot.calls() == 1 ? "Going once" : lot.calls() == 2 ? "Going twice" : "";
     }
 
@@ -121,7 +124,7 @@ record ProjectorView(
                 "",
                 "",
                 "",
-                sale.info().state().equals("paused") ? "Break" : "",
+                sale.info().phase() == SalePhase.PAUSED ? "Break" : "",
                 open.size() + " lots open" + (pages == 1 ? "" : " · page " + (page + 1) + " of " + pages),
                 lines);
     }

@@ -24,6 +24,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.ItemInfo;
 
@@ -178,13 +179,10 @@ public final class SaleForm extends VBox {
             for (ItemInfo item : desk.view().get().market().list().items()) {
                 items.add(new Lot(
                         Integer.toString(items.size() + 1),
-                        item.title(),
-                        item.description(),
+                        LotTexts.of(item.title(), item.description()),
                         item.startPriceCents(),
                         null,
                         item.reserveCents(),
-                        null,
-                        null,
                         0,
                         item.buyNowCents()));
             }

@@ -27,6 +27,7 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.auction.SalePhase;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -240,7 +241,7 @@ public final class SalePage extends VBox {
         }
         title.setText(ReadingOrder.leftToRight(sale.info().title()));
         state.setText(stateText());
-        Visibility.show(!sale.info().state().equals("running"), state);
+        Visibility.show(sale.info().phase() != SalePhase.RUNNING, state);
         state.getStyleClass().setAll("label", "chip", sale.isOver() ? "stale" : "warning");
         String own = sale.mine().summary(sale.money());
         mine.setText((sale.myPaddle() == 0 ? "" : "You are paddle " + sale.myPaddle() + ". ")
@@ -250,10 +251,10 @@ public final class SalePage extends VBox {
     }
 
     private String stateText() {
-        return switch (sale.info().state()) {
-            case "prepared" -> "not started";
-            case "finished" -> "ended";
-            default -> sale.info().state();
+        return switch (sale.info().phase()) {
+            case PREPARED -> "not started";
+            case FINISHED -> "ended";
+            case RUNNING, PAUSED -> sale.info().state();
         };
     }
 

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.node.catalogue.merge.SaleOpening;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.SaleRequest;
@@ -69,7 +70,7 @@ public final class SaleStart {
             sales.stream()
                     .filter(sale -> sale.info().saleId().matches(name)
                             && sale.isClerk()
-                            && sale.info().state().equals("prepared")
+                            && sale.info().phase() == SalePhase.PREPARED
                             && sale.rows().isEmpty())
                     .findFirst()
                     .ifPresent(sale -> {

@@ -7,11 +7,12 @@ import java.util.Optional;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.protocol.auction.LotTexts;
 import org.junit.jupiter.api.Test;
 
 class ListUpdateTest {
     private static final Optional<LotList> JAM = Optional.of(
-            new LotList(List.of(new Lot("1", "Jar of jam", null, 200L, null, null, null, null, 2)), List.of()));
+            new LotList(List.of(new Lot("1", LotTexts.of("Jar of jam", null), 200L, null, null, 2, null)), List.of()));
 
     private final SampleSale lots = SampleSale.waiting("live", 2, SampleSale.ME).open(1);
     private final SaleModel sale = new SaleModel(SampleSale.ME);

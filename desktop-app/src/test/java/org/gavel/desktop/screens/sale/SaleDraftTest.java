@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +19,7 @@ class SaleDraftTest {
     void list() {
         draft.setList(
                 Path.of("Frühlingsfest 2026.xlsx"),
-                new LotList(List.of(new Lot("1", "Lamp", null, 2_000L, null, null, null, null, 2)), List.of()));
+                new LotList(List.of(new Lot("1", LotTexts.of("Lamp", null), 2_000L, null, null, 2, null)), List.of()));
     }
 
     @Test

@@ -148,7 +148,7 @@ class SaleModelTest {
         AuctionEvent all = AuctionEvent.of("evening-1", 10, 0, Outcome.of(closing + "}"), true);
         sale.update(List.of(one, all), null, 0);
         assertThat(sale.events().stream().map(event -> LotText.describe(event, sale)))
-                .containsExactly("Bidding closed on all open lots", "2: bidding closed");
+                .containsExactly("Bidding on all open lots is closed", "Bidding on lot 2 is closed");
     }
 
     @Test
@@ -207,8 +207,8 @@ class SaleModelTest {
                 "{\"type\":\"sold\",\"result\":\"accepted\",\"lot\":\"1\",\"paddle\":7,\"priceCents\":4000,\"leaderName\":\"\"}";
         AuctionEvent sold = new AuctionEvent("sale-1", 9, 0, Outcome.of(json), false, "sold");
 
-        assertThat(LotText.describe(sold, sale)).endsWith(" to paddle 7");
+        assertThat(LotText.describe(sold, sale)).endsWith(" to paddle 7 for 40.00");
         sale.guests(Map.of(7, "Mika"));
-        assertThat(LotText.describe(sold, sale)).endsWith(" to Mika");
+        assertThat(LotText.describe(sold, sale)).endsWith(" to Mika for 40.00");
     }
 }

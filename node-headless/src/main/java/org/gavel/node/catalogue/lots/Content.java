@@ -53,9 +53,7 @@ final class Content {
     /** Returns by how much the cells lower the score that the header gives to a meaning. */
     int penalty(Meaning meaning) {
         if (cells.isEmpty()) {
-            return meaning.isAmount() || meaning == Meaning.SELLER || meaning == Meaning.DESCRIPTION
-                    ? UNUSED
-                    : IMPOSSIBLE;
+            return meaning.isAmount() || meaning.isFreeText() ? UNUSED : IMPOSSIBLE;
         }
         return switch (meaning) {
             case LOT, PADDLE -> (mostly(Content::isCode) && !isFlags() ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
@@ -66,8 +64,7 @@ final class Content {
             case START_PRICE, STEP, RESERVE ->
                 mostly(cell -> isNumber(cell) || Prices.isEmpty(cell)) ? 0 : DOUBTFUL / 2;
             case BUY_NOW -> cells.stream().anyMatch(Content::isNumber) || isBlank() ? 0 : IMPOSSIBLE;
-            case SELLER, DESCRIPTION -> isText() ? 0 : DOUBTFUL;
-            default -> 0;
+            default -> meaning.isFreeText() && !isText() ? DOUBTFUL : 0;
         };
     }
 

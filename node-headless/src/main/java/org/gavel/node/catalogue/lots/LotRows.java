@@ -11,6 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
@@ -20,8 +22,6 @@ import org.gavel.protocol.text.PlainText;
  * reported in a note. An invalid lot is an error.
  */
 final class LotRows {
-    static final int TITLE_CHARS_MAX = 250;
-    static final int DESCRIPTION_CHARS_MAX = 4_000;
     static final int LOT_CHARS_MAX = 12;
     private static final Pattern CURRENCY = Pattern.compile("\\p{Sc}");
 
@@ -83,23 +83,7 @@ final class LotRows {
     }
 
     private Lot lot(Row row) {
-        String title = findings.line(row, Meaning.TITLE);
-        if (title.isEmpty()) {
-            findings.mistake(row, Meaning.TITLE, "is empty; give the lot a title");
-        } else if (title.length() > TITLE_CHARS_MAX) {
-            findings.mistake(
-                    row,
-                    Meaning.TITLE,
-                    "has " + title.length() + " characters, but the limit is " + TITLE_CHARS_MAX + "; shorten it");
-        }
-        String description = PlainText.lines(findings.text(row, Meaning.DESCRIPTION));
-        if (description.length() > DESCRIPTION_CHARS_MAX) {
-            findings.mistake(
-                    row,
-                    Meaning.DESCRIPTION,
-                    "has " + description.length() + " characters, but the limit is " + DESCRIPTION_CHARS_MAX
-                            + "; shorten it");
-        }
+        LotTexts texts = LotTexts.from(field -> text(row, field)).withoutEmpty();
         Long increment = cents(row, Meaning.STEP);
         String number = number(row);
         String quantity = TableHeader.oneLine(columns.in(row, Meaning.QUANTITY).text());
@@ -110,15 +94,41 @@ final class LotRows {
         Long reserve = cents(row, Meaning.RESERVE);
         return new Lot(
                 number,
-                title,
-                orNull(description),
+                texts,
                 start,
                 increment != null && increment == 0 ? null : increment,
                 reserve,
-                orNull(findings.line(row, Meaning.SELLER)),
-                hasPictureInCell(row) ? null : orNull(findings.line(row, Meaning.PHOTO)),
                 row.number(),
                 buyNow(row, start, reserve));
+    }
+
+    private String text(Row row, LotField field) {
+        return switch (field) {
+            case TITLE -> limited(row, Meaning.TITLE, field, title(row));
+            case DESCRIPTION ->
+                limited(row, Meaning.DESCRIPTION, field, PlainText.lines(findings.text(row, Meaning.DESCRIPTION)));
+            case SELLER -> findings.line(row, Meaning.SELLER);
+            case PHOTO -> hasPictureInCell(row) ? "" : findings.line(row, Meaning.PHOTO);
+        };
+    }
+
+    private String title(Row row) {
+        String title = findings.line(row, Meaning.TITLE);
+        if (title.isEmpty()) {
+            findings.mistake(row, Meaning.TITLE, "is empty; give the lot a title");
+        }
+        return title;
+    }
+
+    /** Returns the text of a column, and reports it if it is too long for its field. */
+    private String limited(Row row, Meaning column, LotField field, String text) {
+        if (text.length() > field.charsMax()) {
+            findings.mistake(
+                    row,
+                    column,
+                    "has " + text.length() + " characters, but the limit is " + field.charsMax() + "; shorten it");
+        }
+        return text;
     }
 
     private boolean hasPictureInCell(Row row) {
@@ -193,10 +203,6 @@ final class LotRows {
         return cell.text().matches("\\+.+")
                 ? new Row.Cell(cell.text().substring(1).strip(), cell.number(), cell.kind())
                 : cell;
-    }
-
-    private static String orNull(String text) {
-        return text.isEmpty() ? null : text;
     }
 
     private List<String> notes() {

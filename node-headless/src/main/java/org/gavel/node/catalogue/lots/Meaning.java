@@ -34,6 +34,11 @@ public enum Meaning {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
+    /** Returns true for a text that a lot may lack and that can say anything. */
+    boolean isFreeText() {
+        return this == DESCRIPTION || this == SELLER;
+    }
+
     boolean isAmount() {
         return this == START_PRICE || this == STEP || this == RESERVE || this == BUY_NOW;
     }

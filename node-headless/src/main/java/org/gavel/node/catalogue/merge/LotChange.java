@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.LotInfo;
@@ -66,29 +67,24 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
                 before.seller() != null && !lot.seller().isEmpty() && !Titles.isRespelt(before.seller(), lot.seller());
         return !Titles.isRespelt(before.title(), lot.title())
                 || otherSeller
-                || sharedTitle && !orEmpty(before.description()).equals(lot.description());
+                || sharedTitle && !before.texts().get(LotField.DESCRIPTION).equals(lot.description());
     }
 
     private static List<String> textChanges(LotInfo before, SaleLot lot) {
         List<String> changes = new ArrayList<>();
-        compare("title", before.title(), lot.title(), changes);
-        if (!orEmpty(before.description()).equals(lot.description())) {
-            changes.add(lot.description().isEmpty() ? "the description is removed" : "the description changes");
+        for (LotField field : LotField.values()) {
+            String after = lot.text(field);
+            if (!before.texts().get(field).equals(after)) {
+                String change = field.isMultiLine() ? " changes" : " becomes '" + after + "'";
+                changes.add("the " + field.word() + (after.isEmpty() ? " is removed" : change));
+            }
         }
-        compare("seller", orEmpty(before.seller()), lot.seller(), changes);
-        compare("photo", orEmpty(before.photo()), lot.photo(), changes);
         return changes;
-    }
-
-    private static void compare(String field, String before, String after, List<String> changes) {
-        if (!before.equals(after)) {
-            changes.add("the " + field + (after.isEmpty() ? " is removed" : " becomes '" + after + "'"));
-        }
     }
 
     private static List<String> priceChanges(LotInfo before, SaleLot lot, LongFunction<String> money) {
         List<String> changes = new ArrayList<>();
-        boolean showsStartPrice = before.bids() == 0 && !before.state().equals(LotPhase.WITHDRAWN.word());
+        boolean showsStartPrice = before.bids() == 0 && before.phase() != LotPhase.WITHDRAWN;
         if (showsStartPrice && before.priceCents() != lot.startPriceCents()) {
             changes.add("the start price " + money.apply(before.priceCents()) + " becomes "
                     + money.apply(lot.startPriceCents()));
@@ -102,7 +98,7 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
     /** Clients know a buy-now price only while the lot is waiting or open. */
     private static Optional<String> buyNowChange(LotInfo before, SaleLot lot, LongFunction<String> money) {
         long cents = Objects.requireNonNullElse(before.buyNowCents(), 0L);
-        if (cents == lot.buyNowCents() || !before.isOpen() && !before.state().equals(LotPhase.WAITING.word())) {
+        if (cents == lot.buyNowCents() || before.phase().isOver()) {
             return Optional.empty();
         }
         if (cents == 0) {
@@ -110,10 +106,6 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
         }
         return Optional.of("the buy-now price " + money.apply(cents)
                 + (lot.buyNowCents() == 0 ? " is removed" : " becomes " + money.apply(lot.buyNowCents())));
-    }
-
-    static String orEmpty(String text) {
-        return Objects.requireNonNullElse(text, "");
     }
 
     /** Returns one line for a person, such as "add lot 3 Jar of jam". */

@@ -33,7 +33,7 @@ public record MergePlan(List<LotChange> changes) {
                 .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
         Map<String, Long> rowsByTitle =
                 rows.stream().collect(Collectors.groupingBy(row -> Titles.key(row.title()), Collectors.counting()));
-        boolean live = sale.way().equals(SaleWay.LIVE.word());
+        boolean live = sale.saleWay() == SaleWay.LIVE;
         List<LotChange> changes = new ArrayList<>();
         for (SaleLot row : list.hasLotNumbers() ? rows : TitleMatching.numbered(rows, sale.lots())) {
             LotInfo before = sale.lot(row.number());

@@ -6,8 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
@@ -49,7 +51,7 @@ public record SaleOpening(String saleId, long group, Stage stage) {
             AuctionHouse house, SaleRequest request, List<SaleLot> lots) {
         return house.status().thenCompose(status -> status.auctions().stream()
                 .filter(one -> one.itemId().equals(request.name()))
-                .filter(one -> one.isSale() && !one.state().equals("finished"))
+                .filter(one -> one.isSale() && one.status() != AuctionStatus.FINISHED)
                 .findFirst()
                 .map(auction -> house.sale(auction.auctionId())
                         .thenApply(sale -> Optional.of(of(auction, sale)).filter(any -> isSame(sale, request, lots))))
@@ -58,7 +60,7 @@ public record SaleOpening(String saleId, long group, Stage stage) {
 
     private static SaleOpening of(AuctionInfo auction, SaleInfo sale) {
         Stage stage =
-                !sale.state().equals("prepared") ? Stage.BEGUN : sale.lots().isEmpty() ? Stage.CREATED : Stage.LISTED;
+                sale.phase() != SalePhase.PREPARED ? Stage.BEGUN : sale.lots().isEmpty() ? Stage.CREATED : Stage.LISTED;
         return new SaleOpening(sale.saleId(), auction.group(), stage);
     }
 
@@ -74,7 +76,7 @@ public record SaleOpening(String saleId, long group, Stage stage) {
         LotInfo lot = sale.lot(row.number());
         return lot != null
                 && List.of(LotChange.Kind.SAME, LotChange.Kind.KEEP)
-                        .contains(LotChange.of(lot, row, false, sale.way().equals(SaleWay.LIVE.word()), Money::format)
+                        .contains(LotChange.of(lot, row, false, sale.saleWay() == SaleWay.LIVE, Money::format)
                                 .kind());
     }
 }

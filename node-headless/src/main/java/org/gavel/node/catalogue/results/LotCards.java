@@ -5,6 +5,7 @@ import static org.gavel.node.catalogue.results.PrintedPage.text;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
@@ -46,7 +47,7 @@ public final class LotCards {
     /** Returns the lots that get a card, which are all but the withdrawn ones. */
     public static List<LotInfo> lots(SaleInfo sale) {
         return sale.lots().stream()
-                .filter(lot -> !lot.state().equals("withdrawn"))
+                .filter(lot -> lot.phase() != LotPhase.WITHDRAWN)
                 .toList();
     }
 

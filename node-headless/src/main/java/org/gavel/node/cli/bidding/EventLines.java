@@ -12,8 +12,10 @@ import java.util.regex.Pattern;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.text.Durations;
+import org.gavel.node.text.SaleSentences;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.Json;
@@ -49,54 +51,31 @@ public final class EventLines {
 
     private static String sentence(AuctionEvent event) {
         Outcome outcome = event.outcome();
-        return switch (event.type()) {
-            case "snapshot" -> outcome.text("sale", null) == null ? "so far" + standing(outcome)
+        return switch (event.kind()) {
+            case SNAPSHOT -> outcome.text("sale", null) == null ? "so far" + standing(outcome)
                 : "so far: lots sold for " + Money.format(outcome.priceCents()) + " in total; 'sale " + event.auctionId() + "' shows all lots";
-            case "opened" -> event.auctionId() + " is open" + standing(outcome);
-            case "joined" -> who(outcome) + (outcome.result().equals("rejected") ? " cannot join: " + outcome.reason() : " joined");
-            case "left" -> who(outcome) + " left";
-            case "bid" -> bid(outcome);
-            case "extended" -> "the end moves to " + Durations.clock(outcome.endsAtMs());
-            case "closed" -> closed(outcome);
-            default -> outcome.lot().isEmpty() && outcome.reason() == null ? event.type() : ofSale(event.type(), outcome);
+            case OPENED -> event.auctionId() + " is open" + standing(outcome);
+            case JOINED -> who(outcome) + (outcome.result().equals("rejected") ? " cannot join: " + outcome.reason() : " joined");
+            case LEFT -> who(outcome) + " left";
+            case BID -> bid(outcome);
+            case EXTENDED -> "the end moves to " + Durations.clock(outcome.endsAtMs());
+            case CLOSED -> closed(outcome);
+            case OTHER -> ofSale(event.type(), outcome);
         };
-    }
-
-    private static String because(Outcome outcome) {
-        return outcome.reason() == null ? "" : " (" + outcome.reason() + ")";
     }
 
     /** A clerk's slip is nobody else's business. */
     static boolean isOfInterest(AuctionEvent event) {
-        return event.own() || !event.outcome().result().equals("rejected") || Set.of("bid", "joined", "left").contains(event.type());
+        return event.own() || !event.outcome().result().equals("rejected") || Set.of(EventKind.BID, EventKind.JOINED, EventKind.LEFT).contains(event.kind());
     }
 
     /** A clerk's word, or the clock's. */
     private static String ofSale(String type, Outcome outcome) {
-        String lot = outcome.lot().isEmpty() ? "" : "lot " + outcome.lot();
-        if (outcome.result().equals("rejected")) {
+        if (outcome.isRejected()) {
             return "'" + type + "' is refused: " + outcome.reason();
         }
-        String leader = outcome.leaderName().isEmpty() ? outcome.number("paddle") > 0 ? "paddle " + outcome.number("paddle") : "" : outcome.leaderName();
-        return switch (type) {
-            case "next", "begin" -> lot.isEmpty() ? "the sale begins" : lot + " is open, from " + Money.format(outcome.minimumCents());
-            case "sold" -> lot + " is sold to " + leader + " for " + Money.format(outcome.priceCents());
-            case "passed" -> lot + " is passed, not sold";
-            case "withdraw" -> lot + " is withdrawn" + because(outcome);
-            case "undo" -> lot + ": " + outcome.undone().map(what -> what.describe(Money::format)).orElse("the last action") + " was undone; " + Money.format(outcome.priceCents()) + (leader.isEmpty() ? "" : " by " + leader) + because(outcome);
-            case "close-lots" -> (lot.isEmpty() ? "bidding on all open lots" : "bidding on " + lot) + " is closed";
-            case "call" -> lot + ": " + outcome.reason();
-            case "paddle" -> "a paddle was assigned to " + outcome.name();
-            case "clerk" -> who(outcome) + " is a clerk now";
-            case "admit" -> who(outcome) + " was admitted as a clerk";
-            case "close-desk" -> "the desk is closed; only the organiser and admitted clerks can run the sale";
-            case "open-desk" -> "the desk is open";
-            case "reoffer" -> lot + " is put up again" + because(outcome);
-            case "restore" -> lot + " is back in the sale";
-            case "move-end" -> "the end of " + (lot.isEmpty() ? "all open lots" : lot) + " has moved";
-            case "lots" -> "the list of lots has changed";
-            default -> lot.isEmpty() ? type : lot + ": " + type;
-        };
+        String sentence = new SaleSentences(Money::format, Map.of()).describe(outcome);
+        return sentence.isEmpty() ? type : sentence;
     }
 
     private static String standing(Outcome outcome) {

@@ -2,10 +2,12 @@ package org.gavel.node.cli.sale;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.CommandReader;
 import org.gavel.node.cli.command.Question;
@@ -17,8 +19,12 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.node.text.ClerkInput;
+import org.gavel.node.text.ClerkSyntax;
 import org.gavel.node.text.Durations;
+import org.gavel.node.text.SaleSentences;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
@@ -32,16 +38,16 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.Money;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "clerk",
+        modelTransformer = ClerkCommand.CommandList.class,
         description =
                 "Runs a sale as its clerk. Sends one clerk command, or reads commands from standard input, one per line, if none is given.",
         footer = {
-            "",
-            "Clerk commands:",
-            ClerkCommand.HELP,
             "",
             "The user who started the sale is its clerk. Others become clerks with 'desk' or 'admit', which all can see.",
             "At a terminal, you are asked before a command that looks like a slip. Scripts are never asked.",
@@ -53,12 +59,28 @@ import picocli.CommandLine.Parameters;
             "  gavel-node clerk evening-1 sold"
         })
 public final class ClerkCommand extends BidderCommand {
-    static final String HELP = ClerkInput.HELP + "%n" + ClerkCorrection.HELP
+    private static final String HELP = ClerkSyntax.help() + "%n" + ClerkCorrection.HELP
             + "%n  N, G, S, P, U, B     next, going once, sold, passed, undo, and break (pause or resume)"
             + "%n  quit                 exits; the sale continues";
 
     private static final String DECLINED = "nothing was sent, because you did not answer yes";
     private static final List<String> QUIT = List.of("quit", "exit", "bye");
+    /** The commands whose answer is the new state of their lot or of the sale, in place of a sentence. */
+    private static final Set<SaleAction> SHOWN_BY_THE_STATE = EnumSet.of(
+            SaleAction.BUY_NOW,
+            SaleAction.BEGIN,
+            SaleAction.NEXT,
+            SaleAction.CALL,
+            SaleAction.SOLD,
+            SaleAction.PASSED,
+            SaleAction.ACCEPT,
+            SaleAction.PAUSE,
+            SaleAction.RESUME,
+            SaleAction.WITHDRAW,
+            SaleAction.RESTORE,
+            SaleAction.REOFFER,
+            SaleAction.END,
+            SaleAction.CLERK);
 
     @Parameters(index = "0", paramLabel = "AUCTION", description = "the sale's ID")
     String sale;
@@ -74,6 +96,17 @@ public final class ClerkCommand extends BidderCommand {
     private ClerkLedger ledger;
     /** Supplies commands and answers, or is null if the command was given as an argument. */
     private CommandReader in;
+
+    /** Puts the clerk's commands into the help. An annotation could hold only a constant. */
+    static final class CommandList implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec spec) {
+            List<String> footer = new ArrayList<>(List.of("", "Clerk commands:", HELP));
+            footer.addAll(List.of(spec.usageMessage().footer()));
+            spec.usageMessage().footer(footer.toArray(String[]::new));
+            return spec;
+        }
+    }
 
     @Override
     public int run(AuctionHouse house) {
@@ -145,7 +178,7 @@ public final class ClerkCommand extends BidderCommand {
             }
             ClerkInput.Reading reading = ClerkInput.read(typed, info);
             SaleWord command = reading.command();
-            if (command.type().equals("paddle") && info.state().equals("finished")) {
+            if (command.action() == SaleAction.PADDLE && info.phase() == SalePhase.FINISHED) {
                 return report(ledger.name(info, command.paddle(), command.text()));
             }
             return maySend(command, info) && sendIfConfirmed(house, info, command, reading.doubt());
@@ -178,10 +211,10 @@ public final class ClerkCommand extends BidderCommand {
     }
 
     private boolean maySend(SaleWord command, SaleInfo info) {
-        if (info.clerks().contains(info.you()) || command.type().equals("clerk")) {
+        if (info.clerks().contains(info.you()) || command.action() == SaleAction.CLERK) {
             return true;
         }
-        String remedy = info.state().equals("finished")
+        String remedy = info.phase() == SalePhase.FINISHED
                 ? "the sale is finished, so ask a clerk to run 'checkout --admit " + info.you() + "'"
                 : info.deskClosed()
                         ? "run 'join " + sale + "' and ask a clerk to enter 'admit " + options.as() + "'"
@@ -201,7 +234,8 @@ public final class ClerkCommand extends BidderCommand {
             ledger.lookUp(command.paddle(), info);
         }
         Map<Integer, String> guests = ledger.names();
-        Optional<ClerkQuestion> question = ClerkQuestion.before(command, doubt, info.withGuestNames(guests), guests, Money::format);
+        Optional<ClerkQuestion> question =
+                ClerkQuestion.before(command, doubt, info.withGuestNames(guests), guests, Money::format);
         if (question.isPresent() && !isConfirmed(question.get().text())) {
             ledger.forget(command.paddle());
             return refuse(DECLINED);
@@ -231,7 +265,7 @@ public final class ClerkCommand extends BidderCommand {
         if (!result.accepted()) {
             refuse(result.reason() == null ? "the command was refused" : result.reason());
             lateRemedy(command, now).ifPresent(this::refuse);
-        } else if (command.type().equals("paddle")) {
+        } else if (command.action() == SaleAction.PADDLE) {
             ledger.settleName(now, command).forEach(note -> context.lines().err(Tables.plain(note)));
         }
         if (json()) {
@@ -253,14 +287,15 @@ public final class ClerkCommand extends BidderCommand {
         LotInfo lot = lotOf(command, sale);
         if (lot == null
                 || !lot.isSold()
-                || !List.of("undo", "withdraw", "next").contains(command.type())
-                || command.type().equals("next") && command.lot().isEmpty()) {
+                || !List.of(SaleAction.UNDO, SaleAction.WITHDRAW, SaleAction.NEXT)
+                        .contains(command.action())
+                || command.action() == SaleAction.NEXT && command.lot().isEmpty()) {
             return Optional.empty();
         }
         String correct = "'correct " + sale.saleId() + "/" + lot.lot();
         return Optional.of(correct + " --paddle N --price AMOUNT' changes the buyer or the price, and " + correct
                 + " --void' cancels the sale"
-                + (sale.state().equals("finished") ? "" : "; 'reoffer " + lot.lot() + "' puts the lot up again"));
+                + (sale.phase() == SalePhase.FINISHED ? "" : "; 'reoffer " + lot.lot() + "' puts the lot up again"));
     }
 
     private boolean report(ClerkLedger.Recorded recorded) {
@@ -270,24 +305,22 @@ public final class ClerkCommand extends BidderCommand {
 
     private String describe(SaleWord command, BidResult result, SaleInfo now) {
         LotInfo lot = command.lot().isEmpty() ? null : now.lot(command.lot());
-        return switch (command.type()) {
-            case "paddle" -> "Paddle " + command.paddle() + " is " + command.text();
-            case "admit" -> result.outcome().name() + " is a clerk of " + now.saleId();
-            case "close-desk" -> "the desk is closed, and you are the only clerk; 'admit NAME' adds another";
-            case "open-desk" -> "the desk is open; 'desk' makes others clerks again";
-            case "close-lots" -> describeClosing(lot, now);
-            case "undo" -> describeUndo(result, ledger.names()) + (lot == null ? currentLot(now) : line(lot));
-            case "move-end" -> describeEnd(lot, now);
-            case "bid", "maximum" -> describeBid(command, result) + (lot == null ? currentLot(now) : line(lot));
-            default -> lot == null ? currentLot(now) : line(lot);
-        };
-    }
-
-    private static String describeUndo(BidResult undo, Map<Integer, String> guests) {
-        return undo.outcome()
-                .undone()
-                .map(what -> "took back " + what.withGuestName(guests).describe(Money::format) + "; ")
-                .orElse("");
+        String state = lot == null ? currentLot(now) : line(lot);
+        SaleSentences sentences = new SaleSentences(Money::format, ledger.names());
+        SaleAction action = command.action();
+        if (action == SaleAction.BID || action == SaleAction.MAXIMUM) {
+            return describeBid(command, result) + state;
+        }
+        if (action == SaleAction.UNDO) {
+            return sentences.undone(result.outcome()) + "; " + state;
+        }
+        if (action == SaleAction.CLOSE_LOTS) {
+            return describeClosing(lot, now);
+        }
+        if (action == SaleAction.MOVE_END) {
+            return describeEnd(lot, now);
+        }
+        return SHOWN_BY_THE_STATE.contains(action) ? state : sentences.answer(command, result.outcome());
     }
 
     /** Says what the lot's line does not show. It leaves out a maximum, because others may see the clerk's screen. */
@@ -336,7 +369,7 @@ public final class ClerkCommand extends BidderCommand {
     /** Describes the current lot, or the sale if no lot is current. */
     private static String currentLot(SaleInfo sale) {
         LotInfo lot = sale.inFront();
-        if (lot == null || !sale.state().equals("running")) {
+        if (lot == null || sale.phase() != SalePhase.RUNNING) {
             return sale.saleId() + " is " + sale.state() + ", " + SaleCommand.sold(sale);
         }
         return line(lot);

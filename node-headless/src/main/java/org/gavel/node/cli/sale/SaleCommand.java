@@ -10,6 +10,7 @@ import org.gavel.node.cli.output.Tables;
 import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.text.Money;
@@ -70,7 +71,7 @@ public final class SaleCommand extends PersonalCommand {
                 lot.lot(),
                 lot.title(),
                 below ? "open, reserve not met" : lot.state(),
-                lot.state().equals("withdrawn") ? "" : Money.format(lot.priceCents()),
+                lot.phase() == LotPhase.WITHDRAWN ? "" : Money.format(lot.priceCents()),
                 lot.who(),
                 Long.toString(lot.bids()),
                 lot.isOpen() ? Money.format(lot.minimumCents()) : "",

@@ -9,7 +9,7 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
@@ -28,7 +28,7 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
         SaleInfo sale = unfinishedSale();
         MergePlan plan = MergePlan.of(sale, list, Money::format);
         report.run();
-        list.noteFor(SaleWay.valueOf(sale.way().toUpperCase(Locale.ROOT))).ifPresent(context.lines()::err);
+        list.noteFor(sale.saleWay()).ifPresent(context.lines()::err);
         if (!json) {
             plan.lines().forEach(line -> context.lines().out(PlainText.line(line)));
         }
@@ -38,7 +38,10 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
             return;
         }
         if (!confirmed && (plan.risk(Money::format).isPresent() || Question.isWelcome(context))) {
-            Question.ask(context, plan.risk(Money::format).orElse("Lots: " + plan.summary() + "."), "Update " + saleId + "?");
+            Question.ask(
+                    context,
+                    plan.risk(Money::format).orElse("Lots: " + plan.summary() + "."),
+                    "Update " + saleId + "?");
             if (!plan.covers(MergePlan.of(unfinishedSale(), list, Money::format))) {
                 throw new RefusedException(saleId + " got new bids or lots meanwhile, so the list was not sent; "
                         + "run the command again to see what it would change");
@@ -53,7 +56,7 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
 
     private SaleInfo unfinishedSale() {
         SaleInfo sale = ClientCommand.await(house.sale(saleId));
-        if (sale.state().equals("finished")) {
+        if (sale.phase() == SalePhase.FINISHED) {
             throw new RefusedException(saleId + " is finished; sell these lots in a new sale");
         }
         return sale;

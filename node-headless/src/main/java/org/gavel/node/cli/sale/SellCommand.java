@@ -26,6 +26,7 @@ import org.gavel.node.text.Durations;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -249,7 +250,7 @@ public final class SellCommand extends BidderCommand {
         same.put("--currency", Amount.currencyKey(currency).equals(Amount.currencyKey(terms.currency())));
         same.put("--steps", steps().equals(terms.steps()));
         // Only a silent sale that has begun opens late lots by itself.
-        same.put("--prepare", terms.way() != SaleWay.SILENT || sale.state().equals("prepared"));
+        same.put("--prepare", terms.way() != SaleWay.SILENT || sale.phase() == SalePhase.PREPARED);
         String differing = same.keySet().stream()
                 .filter(option -> command.commandLine().getParseResult().hasMatchedOption(option) && !same.get(option))
                 .collect(Collectors.joining(", "));

@@ -10,6 +10,8 @@ import java.util.function.LongFunction;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidderInfo;
@@ -33,19 +35,21 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
      *
      * @param guests the names by paddle from elsewhere in the event: from the ledger or from another sale
      */
-    public static Optional<ClerkQuestion> before(SaleWord command, SaleInfo sale, Map<Integer, String> guests, LongFunction<String> money) {
+    public static Optional<ClerkQuestion> before(
+            SaleWord command, SaleInfo sale, Map<Integer, String> guests, LongFunction<String> money) {
         LotInfo lot = command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot());
         boolean open = lot != null && lot.isOpen();
-        return switch (command.type()) {
-            case "bid", "maximum", "buy-now" -> {
-                boolean possible = open && (command.bidKind() == BidKind.BID || sale.takesMaximums());
-                yield possible && command.paddle() != 0 ? beforeBid(command, lot, sale, guests, money) : Optional.empty();
-            }
-            case "sold" -> open && sale.way().equals(SaleWay.LIVE.word()) ? beforeHammer(lot, money) : Optional.empty();
-            case "accept" -> lot != null ? beforeAccept(lot, sale, money) : Optional.empty();
-            case "end" -> beforeEnd(command, sale);
-            default -> Optional.empty();
-        };
+        if (command.bidKind() != null) {
+            boolean possible = open && (command.bidKind() == BidKind.BID || sale.takesMaximums());
+            return possible && command.paddle() != 0 ? beforeBid(command, lot, sale, guests, money) : Optional.empty();
+        }
+        if (command.action() == SaleAction.SOLD && open && sale.saleWay() == SaleWay.LIVE) {
+            return beforeHammer(lot, money);
+        }
+        if (command.action() == SaleAction.ACCEPT && lot != null) {
+            return beforeAccept(lot, sale, money);
+        }
+        return command.action() == SaleAction.END ? beforeEnd(command, sale) : Optional.empty();
     }
 
     /**
@@ -66,7 +70,7 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
     /** The answer names the price, so that the lot does not sell at another if the maximum changes meanwhile. */
     private static Optional<ClerkQuestion> beforeAccept(LotInfo lot, SaleInfo sale, LongFunction<String> money) {
         Long cents = sale.acceptPrices().get(lot.lot());
-        if (cents == null || !lot.isOpen() && !lot.state().equals(LotPhase.PASSED.word())) {
+        if (cents == null || !lot.isOpen() && lot.phase() != LotPhase.PASSED) {
             return Optional.empty();
         }
         String text = "The highest bid on lot " + lot.lot() + " is " + money.apply(lot.priceCents())
@@ -138,10 +142,10 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
     /** The nodes refuse to end a sale with an open lot, so that case needs no question. */
     private static Optional<ClerkQuestion> beforeEnd(SaleWord end, SaleInfo sale) {
         long waiting = sale.lots().stream()
-                .filter(lot -> lot.state().equals(LotPhase.WAITING.word()))
+                .filter(lot -> lot.phase() == LotPhase.WAITING)
                 .count();
         if (waiting == 0
-                || sale.state().equals("finished")
+                || sale.phase() == SalePhase.FINISHED
                 || sale.lots().stream().anyMatch(LotInfo::isOpen)) {
             return Optional.empty();
         }

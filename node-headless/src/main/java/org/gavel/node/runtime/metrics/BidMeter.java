@@ -79,7 +79,7 @@ final class BidMeter implements CommandMeter {
     }
 
     private void count(Outcome bid, long atMs) {
-        if (bid.result().equals("accepted")) {
+        if (bid.isAccepted()) {
             accepted.inc();
         } else if (atMs >= bid.endsAtMs()) {
             refused.labelValues("not_open").inc();

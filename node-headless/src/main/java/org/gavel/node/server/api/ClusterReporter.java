@@ -14,6 +14,7 @@ import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
@@ -190,15 +191,15 @@ final class ClusterReporter {
         List<String> followers = followers(auction, auctioneer);
         Message.CopyReport paused = replicas.pauseReport(auction);
         Message.ActiveReport report = replicas.auctioneerReport(auction);
-        boolean running = auctioneer != null
-                && report != null
-                && !report.state()
-                        .equals("paused"); // An outdated pause report from another replica may still be stored, so the
-        // auctioneer's report wins.
+        // An outdated pause report from another replica may still be stored, so the auctioneer's report wins.
+        boolean running =
+                auctioneer != null && report != null && AuctionStatus.of(report.state()) != AuctionStatus.PAUSED;
         if (paused != null && !running) {
             return pausedInfo(auction, auctioneer, followers, paused);
         }
-        String state = auctioneer == null ? "electing" : report == null ? "running" : report.state();
+        String state = auctioneer == null
+                ? AuctionStatus.ELECTING.word()
+                : report == null ? AuctionStatus.RUNNING.word() : report.state();
         String notice = auctioneer != null && followers.size() < 2
                 ? "no fault tolerance: " + (followers.isEmpty() ? "no followers" : "only 1 follower")
                 : null;
@@ -236,7 +237,7 @@ final class ClusterReporter {
                 auction.assignment().group(),
                 auction.itemId(),
                 title(auction),
-                auctioneer == null ? "electing" : "paused",
+                (auctioneer == null ? AuctionStatus.ELECTING : AuctionStatus.PAUSED).word(),
                 auctioneer == null ? null : auctioneer.uid().toString(),
                 followers,
                 report.priceCents(),

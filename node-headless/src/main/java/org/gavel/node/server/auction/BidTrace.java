@@ -6,6 +6,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.Sampling;
 import org.gavel.node.server.replication.SubmitResult;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.host.BoundedCollections;
@@ -64,15 +65,19 @@ final class BidTrace {
                 submit.client(),
                 client,
                 alone ? submit.sequence() << CODE_BITS | SUBMIT : 0,
-result.index());
+                result.index());
     }
 
     /** Traces an entry that has been applied here, with the bid that it holds and the resulting price. */
     void onCommitted(LogEntry entry, byte[] outcome) {
         if (context.host().tracingMessages() && isSampled(entry.index())) {
             Standing standing = replica.state().standing();
-            TraceEvent.Entry committed = new TraceEvent.Entry(entry.index(), bid(entry, outcome),
-                    standing.leaderName().isEmpty() ? null : new TraceEvent.Entry.HighBid(standing.leaderName(), standing.priceCents()));
+            TraceEvent.Entry committed = new TraceEvent.Entry(
+                    entry.index(),
+                    bid(entry, outcome),
+                    standing.leaderName().isEmpty()
+                            ? null
+                            : new TraceEvent.Entry.HighBid(standing.leaderName(), standing.priceCents()));
             context.host()
                     .trace(new TraceEvent(
                                     context.host().wallClockMs(),
@@ -81,7 +86,8 @@ result.index());
                                     "committed",
                                     replica.number(),
                                     Uid.NOBODY,
-                                    committed.commitSentence(Money::format)).about(committed)
+                                    committed.commitSentence(Money::format))
+                            .about(committed)
                             .with(replica.number(), log.epoch(), entry.index(), null));
         }
     }
@@ -95,7 +101,8 @@ result.index());
                     "delivers entry " + entry.index() + " to " + name(client),
                     entry.client(),
                     client,
-                    entry.index() << CODE_BITS | DELIVERED, entry.index());
+                    entry.index() << CODE_BITS | DELIVERED,
+                    entry.index());
         }
     }
 
@@ -110,7 +117,9 @@ result.index());
         }
         try {
             Outcome outcome = Outcome.fromJson(json);
-            return outcome.type().equals("bid") ? new TraceEvent.Entry.Bid(outcome.amountCents(), outcome.accepted()) : null;
+            return outcome.kind() == EntryKind.BID
+                    ? new TraceEvent.Entry.Bid(outcome.amountCents(), outcome.accepted())
+                    : null;
         } catch (MalformedException e) {
             // A trace only describes, so it must not stop the auctioneer.
             return null;
@@ -131,18 +140,20 @@ result.index());
         return named == null || named.name().isBlank() ? client.uid().shortForm() : named.name();
     }
 
-    private void emit(String protocol, String kind, String text, Uid subject, NodeRef client, long messageNumber, long index) {
+    private void emit(
+            String protocol, String kind, String text, Uid subject, NodeRef client, long messageNumber, long index) {
         context.host()
                 .trace(new TraceEvent(
-                        context.host().wallClockMs(),
-                        context.self().uid(),
-                        protocol,
-                        kind,
-                        replica.number(),
-                        subject,
-                        text,
-                        client.uid(),
-                        messageNumber,
-                        name(client)).about(index));
+                                context.host().wallClockMs(),
+                                context.self().uid(),
+                                protocol,
+                                kind,
+                                replica.number(),
+                                subject,
+                                text,
+                                client.uid(),
+                                messageNumber,
+                                name(client))
+                        .about(index));
     }
 }

@@ -11,6 +11,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Message;
 
@@ -73,7 +74,7 @@ final class Rebalancer {
     private boolean isSteady(DirectoryEntry auction, Message.ActiveReport report) {
         List<NodeRef> members = auction.group().members();
         return auction.stage() == AuctionStage.RUNNING
-                && report.state().equals("running")
+                && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
                 && !idle.isUnderWay(auction.auctionId())
                 && members.size() == AuctionGroup.MEMBERS
                 && report.members().size() == AuctionGroup.MEMBERS

@@ -1,5 +1,6 @@
 package org.gavel.node.server.state;
 
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.wire.MalformedException;
@@ -104,7 +105,7 @@ final class AuctionLifecycle {
                             entry,
                             entry.auctionId() + " is " + entry.stage().word() + " with a different result");
         }
-        boolean cancelled = result.type().equals("cancelled");
+        boolean cancelled = result.kind() == EntryKind.CANCELLED;
         DirectoryEntry settled = entry.withResult(
                         cancelled ? AuctionStage.CANCELLED : AuctionStage.FINISHED,
                         SaleRecord.without(command.result()))

@@ -19,6 +19,7 @@ import org.gavel.node.tools.processes.NodeFailedException;
 import org.gavel.node.tools.processes.NodeLaunch;
 import org.gavel.node.tools.processes.NodeProcesses;
 import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -125,7 +126,7 @@ final class BenchGroup implements AutoCloseable {
         SaleTerms terms = new SaleTerms(way, AUCTION_MS, 0, 0, 0, "", Steps.USUAL);
         String sale = Waiting.on(operator.startSale(SaleRequest.of(way.word(), "A sale of " + lots, terms))).auctionId();
         say(sale, SaleWord.lots(IntStream.rangeClosed(1, lots)
-            .mapToObj(lot -> new SaleLot(Integer.toString(lot), "Thing number " + lot, "as good as new, the box is missing", LOT_CENTS, LOT_CENTS, 0, "", "")).toList()));
+            .mapToObj(lot -> new SaleLot(Integer.toString(lot), LotTexts.of("Thing number " + lot, "as good as new, the box is missing"), LOT_CENTS, LOT_CENTS, 0, 0)).toList()));
         say(sale, SaleWord.begin());
         awaitWhole(sale);
         return sale;

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.util.concurrent.atomic.AtomicReference;
 import org.gavel.node.verification.linearizability.HistoryRecorder.Call;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 
@@ -39,7 +40,7 @@ public final class GuestHistory {
 
     /** Records how each lot of a finished sale ended, without which a lot's last bid could be lost unnoticed. */
     public void results(SaleInfo sale, Uid reader) {
-        if (!sale.state().equals("finished")) {
+        if (sale.phase() != SalePhase.FINISHED) {
             throw new IllegalArgumentException(sale.saleId() + " has no results yet; end the sale first");
         }
         recorder.heard(recorder.invoke(Op.RESULT, sale.saleId(), reader, 0), sale);

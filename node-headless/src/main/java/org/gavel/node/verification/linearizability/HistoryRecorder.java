@@ -194,9 +194,9 @@ public final class HistoryRecorder implements Closeable {
 
     /** An event of the auction's order reached a client whose {@link Op#RESULT} is under way; true if that is answered by it. */
     public boolean heard(Call result, AuctionEvent event) {
-        switch (event.type()) {
-            case "snapshot" -> learnTerms(result.auction, event.outcome());
-            case "closed" -> {
+        switch (event.kind()) {
+            case SNAPSHOT -> learnTerms(result.auction, event.outcome());
+            case CLOSED -> {
                 Outcome end = event.outcome();
                 boolean cancelled = end.type().equals("cancelled");
                 // The INM's word when all nodes of an auction are gone: it knows no standing, and its zeros claim none.

@@ -17,7 +17,10 @@ final class SaleLines {
 
     /** Returns the operation for a command, or null if it changes nothing that is checked, such as 'going once'. */
     static Op op(SaleWord command) {
-        return Op.ofWord(command.type());
+        return switch (command.action()) {
+            case BID, MAXIMUM, BUY_NOW, LOTS, BEGIN, NEXT, SOLD, PASSED, ACCEPT, UNDO, PAUSE, RESUME, WITHDRAW, RESTORE, REOFFER -> Op.ofWord(command.type());
+            case CALL, CLOSE_LOTS, MOVE_END, PADDLE, END, CLERK, ADMIT, CLOSE_DESK, OPEN_DESK, UNKNOWN -> null;
+        };
     }
 
     /** Returns the name of the checked object. Each lot is its own object; a command without a lot goes to the sale. */

@@ -15,6 +15,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.LogEntry;
@@ -129,7 +130,7 @@ final class SafetyObserver implements OperationObserver {
         if (event.outcome().minimumCents() > 0) {
             minimums.put(process, event.outcome().minimumCents());
         }
-        if (event.type().equals("closed") && event.outcome().sold()) {
+        if (event.kind() == EventKind.CLOSED && event.outcome().sold()) {
             String winner = event.outcome().winnerName();
             if (sales.putIfAbsent(
                             winner,

@@ -3,6 +3,7 @@ package org.gavel.node.verification.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.LogEntry;
@@ -25,7 +26,7 @@ public record LoggedBid(long index, long checksum, String bidder, long cents) {
         for (long index = Math.max(1, group.firstIndex()); index <= group.lastIndex(); index++) {
             LogEntry entry = group.entry(index);
             AuctionCommand command = entry.kind() == LogEntry.Kind.COMMAND ? parse(entry) : null;
-            if (command != null && command.type().equals("bid")) {
+            if (command != null && command.kind() == EntryKind.BID) {
                 bids.add(new LoggedBid(index, entry.checksum(), name(world, entry.client()), command.amountCents()));
             }
         }

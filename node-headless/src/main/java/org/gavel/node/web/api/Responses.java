@@ -8,6 +8,7 @@ import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.BidAnswer;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
+import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.wire.Json;
 
 /** Builds the JSON that guests receive. */
@@ -60,11 +61,14 @@ final class Responses {
      * is always written, which saves the client a request for it.
      */
     private static void addText(JsonObject json, LotView.Text text, boolean withDescription) {
-        json.addProperty("title", text.title());
-        if (withDescription || text.description() == null || text.description().isEmpty()) {
-            json.addProperty("description", text.description());
+        for (LotField field : LotField.values()) {
+            boolean deferred = field == LotField.DESCRIPTION
+                    && !withDescription
+                    && !text.texts().get(field).isEmpty();
+            if (field != LotField.PHOTO && !deferred) {
+                json.addProperty(field.word(), text.text(field));
+            }
         }
-        json.addProperty("seller", text.seller());
         json.addProperty("picture", text.picture());
     }
 

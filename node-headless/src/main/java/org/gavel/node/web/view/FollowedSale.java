@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
@@ -145,8 +146,7 @@ final class FollowedSale implements RelayListener {
                         .orElse(0);
         return new LotInfo(
                 lot.lot(),
-                listed.title(),
-                null,
+                LotTexts.of(listed.title(), null),
                 lot.state(),
                 lot.reserveMet(),
                 lot.priceCents(),
@@ -158,9 +158,9 @@ final class FollowedSale implements RelayListener {
                 0,
                 0,
                 null,
+                lot.soldAtMs(),
                 null,
-                null,
-                lot.soldAtMs());
+                null);
     }
 
     /** Replaces the view if anything has changed, and returns true if it did. */

@@ -57,7 +57,7 @@ final class LotTable {
         pictures = Map.copyOf(idsByLot);
         for (LotView lot : lots) {
             LotView.Text old = lot.text();
-            LotView.Text text = new LotView.Text(old.title(), old.description(), old.seller(), pictures.get(lot.lot()));
+            LotView.Text text = new LotView.Text(old.texts(), pictures.get(lot.lot()));
             if (!text.equals(old)) {
                 lots = lots.with(new LotView(lot.lot(), text, lot.status(), lot.stateSeq(), seq + 1, lot.recentBids()));
             }
@@ -65,7 +65,7 @@ final class LotTable {
     }
 
     private LotView view(LotInfo lot, LotView known, long seq) {
-        LotView.Text text = new LotView.Text(lot.title(), lot.description(), lot.seller(), pictures.get(lot.lot()));
+        LotView.Text text = new LotView.Text(lot.texts(), pictures.get(lot.lot()));
         LotView.Status status = status(lot);
         return new LotView(
                 lot.lot(),

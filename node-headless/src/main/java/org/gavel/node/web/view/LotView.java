@@ -1,6 +1,9 @@
 package org.gavel.node.web.view;
 
 import java.util.List;
+import org.gavel.protocol.auction.DescribedLot;
+import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.auction.LotTexts;
 
 /**
  * One lot as every guest may see it.
@@ -11,8 +14,16 @@ import java.util.List;
  * @param recentBids the latest bids that this node has seen, newest first
  */
 public record LotView(String lot, Text text, Status status, long stateSeq, long textSeq, List<Bid> recentBids) {
-    /** The fields that rarely change. All but the title may be null; {@code picture} is an ID. */
-    public record Text(String title, String description, String seller, String picture) {}
+    /**
+     * The fields that rarely change.
+     *
+     * @param picture the ID of the lot's picture, or null. It takes the place of the photo's file name.
+     */
+    public record Text(LotTexts texts, String picture) implements DescribedLot {
+        public Text {
+            texts = texts.byField().containsKey(LotField.PHOTO) ? texts.with(LotField.PHOTO, null) : texts;
+        }
+    }
 
     /**
      * The fields that bidding changes.

@@ -1,5 +1,7 @@
 package org.gavel.node.web.view;
 
+import org.gavel.protocol.auction.SalePhase;
+
 /**
  * A sale or a single auction as every guest may see it. A single auction is a sale with the one lot "1".
  *
@@ -27,7 +29,7 @@ public record SaleView(
         long listSeq,
         LotVersions lots) {
     /** The state of a sale that has ended. */
-    public static final String FINISHED = "finished";
+    public static final String FINISHED = SalePhase.FINISHED.word();
 
     /**
      * A reading of a sale's clock.

@@ -1,5 +1,9 @@
+import { LOT_TEXTS } from "./text.js";
+
 /** Smaller differences between two readings of a sale's clock are network delay, and would make countdowns stutter. */
 const CLOCK_TOLERANCE_MS = 400;
+/** An event leaves these out while they are unchanged. */
+const KEPT_FIELDS = /** @type {const} */ ([...LOT_TEXTS, "picture"]);
 
 /**
  * @param {string} saleId
@@ -59,8 +63,8 @@ export class Sales {
     this.setClock({ ...terms, timeMs, clockRunning });
     if (complete) sale.lots = new Map();
     for (const lot of lots) {
-      const { title, description, seller, picture } = sale.lots.get(lot.lot) ?? {};
-      const kept = lot.title === undefined && { title, description, seller, picture };
+      const before = sale.lots.get(lot.lot);
+      const kept = lot.title === undefined && Object.fromEntries(KEPT_FIELDS.map((name) => [name, before?.[name]]));
       sale.lots.set(lot.lot, { ...kept, ...lot, sale, key: lotKey(sale.saleId, lot.lot) });
     }
     return true;

@@ -1,6 +1,8 @@
 // Prepares text for display.
 
-const USER_FIELDS = new Set(["title", "description", "name", "leaderName", "seller", "currency", "reason", "detail"]);
+/** The texts that describe a lot. */
+export const LOT_TEXTS = /** @type {const} */ (["title", "description", "seller"]);
+const USER_FIELDS = new Set([...LOT_TEXTS, "name", "leaderName", "currency", "reason", "detail"]);
 const TITLE_CHARS_MAX = 40;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.gavel.node.catalogue.ItemsFile;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.LotTexts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +57,7 @@ class BuyNowColumnTest {
                 .lots()
                 .get(0);
 
-        assertThat(lot).isEqualTo(new Lot("1", "Kite", null, 800L, null, 900L, null, null, 2, 3_000L));
+        assertThat(lot).isEqualTo(new Lot("1", LotTexts.of("Kite", null), 800L, null, 900L, 2, 3_000L));
     }
 
     @ParameterizedTest

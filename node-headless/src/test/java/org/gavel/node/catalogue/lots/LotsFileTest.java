@@ -54,8 +54,8 @@ class LotsFileTest {
 
         assertThat(list.lots())
                 .containsExactly(
-                        new Lot("12a", "Gästebett, groß", null, 125_000L, 550L, 180_000L, "Möbelhaus", null, 2),
-                        new Lot("3", "Käsereibe", null, 350L, 50L, null, null, null, 3));
+                        ListedLots.lot("12a", "Gästebett, groß", null, 125_000L, 550L, 180_000L, "Möbelhaus", null, 2),
+                        ListedLots.lot("3", "Käsereibe", null, 350L, 50L, null, null, null, 3));
     }
 
     @Test
@@ -181,8 +181,8 @@ class LotsFileTest {
 
         assertThat(LotsFile.read(file, LotsFile.Hints.NONE).lots())
                 .containsExactly(
-                        new Lot("1", "Sextant", null, 22_000L, null, 150_075L, null, null, 4),
-                        new Lot("2b", "Clock", null, 18_050L, null, null, null, null, 5));
+                        ListedLots.lot("1", "Sextant", null, 22_000L, null, 150_075L, null, null, 4),
+                        ListedLots.lot("2b", "Clock", null, 18_050L, null, null, null, null, 5));
         assertThatThrownBy(() -> LotsFile.read(file, new LotsFile.Hints("Lost", null, (char) 0)))
                 .message()
                 .contains("no sheet 'Lost'", "Notes, Lots");

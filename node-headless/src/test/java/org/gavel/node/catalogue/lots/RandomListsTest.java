@@ -17,6 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.auction.LotTexts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,15 +110,19 @@ class RandomListsTest {
                 if (random.nextInt(6) == 0) {
                     addText(pick("FOOD AND DRINK", "For children:", null));
                 }
+                LotTexts texts = LotTexts.of(
+                        THINGS.get((first + n) % THINGS.size()),
+                        described ? pick("As new", "Two nights, for six.\nNot in July.", null) : null);
+                Long start = amount();
+                Long step = stepped ? pick(50L, 500L, null) : null;
+                Long reserve = reserved ? pick(amount(), null) : null;
+                texts = texts.with(LotField.SELLER, sellers ? pick("Class 4", "Bäckerei am Markt", null) : null);
                 Lot lot = new Lot(
                         (numbered ? prefix : "") + n,
-                        THINGS.get((first + n) % THINGS.size()),
-                        described ? pick("As new", "Two nights, for six.\nNot in July.", null) : null,
-                        amount(),
-                        stepped ? pick(50L, 500L, null) : null,
-                        reserved ? pick(amount(), null) : null,
-                        sellers ? pick("Class 4", "Bäckerei am Markt", null) : null,
-                        null,
+                        texts,
+                        start,
+                        step,
+                        reserve,
                         rows.size() + 1,
                         buyNow ? pick(ABOVE_ALL_AMOUNTS_CENTS + amount(), null) : null);
                 lots.add(lot);
@@ -125,7 +131,8 @@ class RandomListsTest {
             }
             if (random.nextBoolean()) {
                 long sum = lots.stream().mapToLong(Lot::startPriceCents).sum();
-                Lot total = new Lot(null, pick("Total", "Grand total:", "Summe"), null, sum, null, null, null, null, 0);
+                Lot total = ListedLots.lot(
+                        null, pick("Total", "Grand total:", "Summe"), null, sum, null, null, null, null, 0);
                 rows.add(columns.stream()
                         .map(column -> column.cell().apply(total))
                         .toList());

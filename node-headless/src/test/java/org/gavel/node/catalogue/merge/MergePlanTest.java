@@ -6,6 +6,8 @@ import java.util.List;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.merge.LotChange.Kind;
+import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -21,7 +23,7 @@ class MergePlanTest {
     }
 
     private static Lot row(String number, String title, String seller) {
-        return new Lot(number, title, null, 500L, null, null, seller, null, 2);
+        return new Lot(number, LotTexts.of(title, null).with(LotField.SELLER, seller), 500L, null, null, 2, null);
     }
 
     private static MergePlan plan(Lot row, LotInfo... lots) {

@@ -16,6 +16,8 @@ import org.gavel.node.web.view.LotVersions;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.identity.Uid;
 
 /** Stands in for a cluster with one guest, and with a value in every optional field. */
@@ -53,7 +55,8 @@ final class FakeModel implements WebModel {
     static LotView lot(String number, long priceCents, long seq) {
         return new LotView(
                 number,
-                new LotView.Text("Lamp <b>\n" + number, "Brass", "Ben", "f".repeat(32)),
+                new LotView.Text(
+                        LotTexts.of("Lamp <b>\n" + number, "Brass").with(LotField.SELLER, "Ben"), "f".repeat(32)),
                 new LotView.Status("open", true, priceCents, priceCents + 1_00, 1, "Anna", 501, 0, 9, 0, 90_00, 99_00),
                 seq,
                 LIST_SEQ,

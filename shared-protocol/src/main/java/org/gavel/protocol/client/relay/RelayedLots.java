@@ -110,8 +110,7 @@ public final class RelayedLots {
     private static LotInfo withdrawn(LotInfo lot) {
         return new LotInfo(
                 lot.lot(),
-                lot.title(),
-                lot.description(),
+                lot.texts(),
                 LotPhase.WITHDRAWN.word(),
                 null,
                 lot.priceCents(),
@@ -122,8 +121,10 @@ public final class RelayedLots {
                 0,
                 0,
                 0,
-                lot.seller(),
-                lot.photo());
+                null,
+                0,
+                null,
+                null);
     }
 
     private void reportAll(boolean restored) {

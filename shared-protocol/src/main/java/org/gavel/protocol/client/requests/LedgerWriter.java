@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
@@ -17,7 +18,8 @@ import org.gavel.protocol.wire.Json;
 /** Sends the requests that change the ledger, or that change who may write to it. */
 public final class LedgerWriter {
     /** The commands of a sale that apply to the checkout too. */
-    private static final Set<String> DESK_COMMANDS = Set.of("admit", "close-desk", "open-desk");
+    private static final Set<SaleAction> DESK_COMMANDS =
+            Set.of(SaleAction.ADMIT, SaleAction.CLOSE_DESK, SaleAction.OPEN_DESK);
 
     private final ServerCalls calls;
     private final LedgerReader reader;
@@ -44,7 +46,7 @@ public final class LedgerWriter {
     }
 
     public static boolean concernsCheckout(SaleWord command) {
-        return DESK_COMMANDS.contains(command.type());
+        return DESK_COMMANDS.contains(command.action());
     }
 
     /**

@@ -3,6 +3,7 @@ package org.gavel.protocol.client.view;
 import java.util.List;
 import java.util.function.Function;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -41,7 +42,7 @@ public final class SaleResults {
                 sale.currency(),
                 sale.premiumPermille(),
                 false,
-                sale.state().equals("finished"),
+                sale.phase() == SalePhase.FINISHED,
                 sale.bidders().stream()
                         .map(one -> bidder(id, one.uid(), one.paddle(), one.name()))
                         .toList(),
@@ -73,12 +74,12 @@ public final class SaleResults {
     }
 
     public static boolean isOver(AuctionInfo auction) {
-        return auction.state().equals("finished") || isCalledOff(auction);
+        return auction.status().isOver();
     }
 
     /** Returns true if the auction was cancelled or never began, so that it has no result. */
     public static boolean isCalledOff(AuctionInfo auction) {
-        return auction.state().equals("cancelled") || auction.state().equals("lapsed");
+        return auction.status().isCalledOff();
     }
 
     private static Lot lot(String saleId, LotInfo lot) {
@@ -91,14 +92,14 @@ public final class SaleResults {
                     : new Bid(bidder(saleId, second.bidder(), second.paddle(), second.name()), second.amountCents());
             return Lot.sold(lot.lot(), lot.title(), seller, winner, runnerUp, lot.soldAtMs());
         }
-        if (lot.isOpen() || lot.state().equals(LotPhase.WAITING.word())) {
+        if (lot.isOpen() || lot.phase() == LotPhase.WAITING) {
             return Lot.notSold(lot.lot(), lot.title(), seller, lot.isOpen() ? State.OPEN : State.WAITING, "");
         }
         return Lot.notSold(lot.lot(), lot.title(), seller, State.UNSOLD, whyUnsold(lot));
     }
 
     private static String whyUnsold(LotInfo lot) {
-        if (lot.state().equals(LotPhase.WITHDRAWN.word())) {
+        if (lot.phase() == LotPhase.WITHDRAWN) {
             return "withdrawn";
         }
         if (lot.bids() == 0) {

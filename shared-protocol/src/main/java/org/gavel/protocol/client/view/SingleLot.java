@@ -3,8 +3,10 @@ package org.gavel.protocol.client.view;
 import java.util.List;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.ReasonCode;
@@ -54,7 +56,7 @@ public final class SingleLot {
 
     /** Returns the item as the stored result shows it. Its title is empty if the state has never had the terms. */
     public static LotInfo of(AuctionState auction, Outcome result) {
-        if (!result.type().equals("closed")) {
+        if (result.kind() != EntryKind.CLOSED) {
             Standing before = new Standing(auction.standing().priceCents(), Uid.NOBODY, "", 0, 0, 0);
             return lot(auction, LotPhase.WITHDRAWN, before, null, 0);
         }
@@ -70,15 +72,15 @@ public final class SingleLot {
     }
 
     /** Builds the lot; {@code reserveMet} counts only if the terms are unknown. */
-    private static LotInfo lot(AuctionState auction, LotPhase phase, Standing standing, Boolean reserveMet, long maximumCents) {
+    private static LotInfo lot(
+            AuctionState auction, LotPhase phase, Standing standing, Boolean reserveMet, long maximumCents) {
         Item item = auction.terms() == null ? null : auction.terms().item();
         boolean led = standing.bids() > 0;
         boolean open = phase == LotPhase.OPEN;
         long buyNowCents = open ? PriceRules.of(item).buyNowOffer(standing.bids(), standing.priceCents()) : 0;
         return new LotInfo(
                 AuctionRelay.ONLY_LOT,
-                item == null ? "" : item.title(),
-                item == null ? null : item.description(),
+                item == null ? LotTexts.of("", null) : LotTexts.of(item.title(), item.description()),
                 phase.word(),
                 item == null ? reserveMet : reserveMet(item, standing),
                 standing.priceCents(),
@@ -89,8 +91,6 @@ public final class SingleLot {
                 auction.participant(standing.leader()).map(Participant::paddle).orElse(0),
                 0,
                 open ? standing.endsAtMs() : 0,
-                null,
-                null,
                 null,
                 phase == LotPhase.SOLD ? standing.endsAtMs() : 0,
                 buyNowCents == 0 ? null : buyNowCents,

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.gavel.desktop.model.SampleItems;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.Outcome;
 
 /** Records the bids that each watching client has handed to its application, in the order of delivery. */
@@ -14,11 +15,7 @@ final class Deliveries implements OperationObserver {
     /** A bid with its number in the auction's order. */
     record Ordered(long number, String bidder, long cents, boolean accepted) {
         static Ordered of(long number, Outcome outcome) {
-            return new Ordered(
-                    number,
-                    outcome.name(),
-                    outcome.amountCents(),
-                    outcome.result().equals("accepted"));
+            return new Ordered(number, outcome.name(), outcome.amountCents(), outcome.isAccepted());
         }
 
         String label() {
@@ -34,7 +31,7 @@ final class Deliveries implements OperationObserver {
 
     @Override
     public void onEvent(String client, AuctionEvent event) {
-        if (event.type().equals("bid") && byClient.containsKey(client)) {
+        if (event.kind() == EventKind.BID && byClient.containsKey(client)) {
             byClient.get(client).add(Ordered.of(event.seq(), event.outcome()));
         }
     }

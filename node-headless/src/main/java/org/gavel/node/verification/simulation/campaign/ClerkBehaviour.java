@@ -5,7 +5,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -55,7 +59,7 @@ final class ClerkBehaviour {
     }
 
     SaleWord next(SaleInfo sale) {
-        if (sale.state().equals("prepared")) {
+        if (sale.phase() == SalePhase.PREPARED) {
             return sale.lots().isEmpty() ? list() : onceIn(8) ? randomCommand(sale) : SaleWord.begin();
         }
         if (planned.isEmpty() && sale.takesMaximums() && onceIn(12)) {
@@ -64,15 +68,15 @@ final class ClerkBehaviour {
         if (!planned.isEmpty()) {
             return planned.poll();
         }
-        if (sale.state().equals("paused")) {
+        if (sale.phase() == SalePhase.PAUSED) {
             return onceIn(3) ? randomCommand(sale) : SaleWord.resume();
         }
-        return onceIn(4) ? randomCommand(sale) : sale.way().equals(SaleWay.LIVE.word()) ? live(sale) : null;
+        return onceIn(4) ? randomCommand(sale) : sale.saleWay() == SaleWay.LIVE ? live(sale) : null;
     }
 
     /** Plans commands that matter only in combination, and that single random commands would rarely produce. */
     private void plan(SaleInfo sale) {
-        String lot = lotIn(sale, "open");
+        String lot = lotIn(sale, LotPhase.OPEN);
         int paddle = 1 + random.nextInt(PADDLES);
         long cents = Math.max(
                 RESERVE_CENTS - 5_00, sale.lot(lot) == null ? 0 : sale.lot(lot).minimumCents());
@@ -97,7 +101,7 @@ final class ClerkBehaviour {
     private SaleWord live(SaleInfo sale) {
         LotInfo front = sale.inFront();
         if (front == null || !front.isOpen()) {
-            return sale.lots().stream().anyMatch(lot -> lot.state().equals("waiting"))
+            return sale.lots().stream().anyMatch(lot -> lot.phase() == LotPhase.WAITING)
                     ? SaleWord.next("")
                     : SaleWord.end();
         }
@@ -122,15 +126,12 @@ final class ClerkBehaviour {
     }
 
     private SaleLot lot(String number, String description) {
-        return new SaleLot(
-                number,
-                "Lot " + number,
-                description,
-                random.nextLong(30) * 50,
-                onceIn(4) ? 2_50 : 0,
-                onceIn(3) ? RESERVE_CENTS : 0,
-                onceIn(5) ? "bidder-1" : onceIn(9) ? "2" : "",
-                "");
+        long startPriceCents = random.nextLong(30) * 50;
+        long incrementCents = onceIn(4) ? 2_50 : 0;
+        long reserveCents = onceIn(3) ? RESERVE_CENTS : 0;
+        LotTexts texts = LotTexts.of("Lot " + number, description)
+                .with(LotField.SELLER, onceIn(5) ? "bidder-1" : onceIn(9) ? "2" : "");
+        return new SaleLot(number, texts, startPriceCents, incrementCents, reserveCents, 0);
     }
 
     /** Returns the number of a random lot, or sometimes an empty string for the current lot. */
@@ -141,9 +142,9 @@ final class ClerkBehaviour {
     }
 
     /** Returns the number of the first lot in this state, or of any lot if there is none. */
-    private String lotIn(SaleInfo sale, String state) {
+    private String lotIn(SaleInfo sale, LotPhase phase) {
         return sale.lots().stream()
-                .filter(lot -> lot.state().equals(state))
+                .filter(lot -> lot.phase() == phase)
                 .map(LotInfo::lot)
                 .findFirst()
                 .orElseGet(() -> randomLot(sale));
@@ -170,8 +171,8 @@ final class ClerkBehaviour {
             case 9 -> SaleWord.next(lot);
             case 10 -> SaleWord.resume();
             case 11 -> SaleWord.accept(lot);
-            case 12 -> SaleWord.reoffer(lotIn(sale, "sold"), "the winner left");
-            case 13, 14 -> SaleWord.restore(lotIn(sale, "withdrawn"));
+            case 12 -> SaleWord.reoffer(lotIn(sale, LotPhase.SOLD), "the winner left");
+            case 13, 14 -> SaleWord.restore(lotIn(sale, LotPhase.WITHDRAWN));
             case 15, 16 -> SaleWord.moveEnd(lot, random.nextLong(-6_000, 6_000));
             case 17 -> SaleWord.closeLots(lot);
             case 18 -> deskCommand(sale);

@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation.campaign;
 
 import java.util.SplittableRandom;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 
@@ -29,7 +30,7 @@ final class Offers {
 
     /** Returns the command, or a variant of it. A new bid has a unique note, by which it is found in the log. */
     SaleWord vary(SaleWord command) {
-        if (enabled && command.type().equals("lots")) {
+        if (enabled && command.action() == SaleAction.LOTS) {
             return SaleWord.lots(command.lots().stream().map(this::vary).toList());
         }
         int percent = enabled && command.bidKind() == BidKind.BID ? random.nextInt(100) : 100;
@@ -47,13 +48,10 @@ final class Offers {
     private SaleLot vary(SaleLot lot) {
         return new SaleLot(
                 lot.number(),
-                lot.title(),
-                lot.description(),
+                lot.texts(),
                 lot.startPriceCents(),
                 lot.incrementCents(),
                 lot.reserveCents(),
-                lot.seller(),
-                lot.photo(),
                 random.nextBoolean() ? BUY_NOW_CENTS : 0);
     }
 }

@@ -12,6 +12,7 @@ import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -130,7 +131,7 @@ final class SaleCustomers implements OperationObserver {
             return;
         }
         List<SaleInfo> running = views.get(client.name()).values().stream()
-                .filter(sale -> !sale.state().equals("finished"))
+                .filter(sale -> sale.phase() != SalePhase.FINISHED)
                 .toList();
         if (!running.isEmpty()) {
             bid(client, running.get(person.random().nextInt(running.size())), person.random());
@@ -140,7 +141,7 @@ final class SaleCustomers implements OperationObserver {
     private void actAsClerk(SimulatedClient client, Person person) {
         SaleSeries series = person.series();
         SaleInfo sale = series.saleId == null ? null : views.get(client.name()).get(series.saleId);
-        if (series.saleId == null || sale != null && sale.state().equals("finished")) {
+        if (series.saleId == null || sale != null && sale.phase() == SalePhase.FINISHED) {
             if (!series.asked && world.nowMs() < startsUntilMs) {
                 series.asked = true;
                 series.saleId = null;
@@ -211,8 +212,7 @@ final class SaleCustomers implements OperationObserver {
     public void onSale(String process, SaleInfo sale) {
         if (views.containsKey(process)) {
             SaleInfo before = views.get(process).put(sale.saleId(), sale);
-            if (sale.state().equals("finished")
-                    && (before == null || !before.state().equals("finished"))) {
+            if (sale.phase() == SalePhase.FINISHED && (before == null || before.phase() != SalePhase.FINISHED)) {
                 coverage.count("sale heard to its end");
                 coverage.count(
                         "lots sold",
@@ -225,7 +225,7 @@ final class SaleCustomers implements OperationObserver {
     @Override
     public void onEnd(String process, String auctionId, boolean failed) {
         SaleInfo last = views.getOrDefault(process, Map.of()).get(auctionId);
-        if (last != null && !last.state().equals("finished")) {
+        if (last != null && last.phase() != SalePhase.FINISHED) {
             joined.get(process).remove(auctionId);
         }
     }

@@ -9,6 +9,8 @@ import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.EntryKind;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.Standing;
@@ -127,11 +129,11 @@ final class AuctionModel {
             word(entry, sender, body, outcome);
             return;
         }
-        switch (body.get("type").getAsString()) {
-            case "open" -> open(entry, body, outcome);
-            case "bid", "maximum", "buy-now" -> bid(entry, sender, body, outcome);
-            case "close" -> close(entry, outcome);
-            case "end-maximums" -> endMaximums(entry, sender, body, outcome);
+        switch (EntryKind.of(body.get("type").getAsString())) {
+            case OPEN -> open(entry, body, outcome);
+            case BID, MAXIMUM, BUY_NOW -> bid(entry, sender, body, outcome);
+            case CLOSE -> close(entry, outcome);
+            case END_MAXIMUMS -> endMaximums(entry, sender, body, outcome);
             default -> { }
         }
     }
@@ -192,7 +194,7 @@ final class AuctionModel {
         LotModel lot = ruling.lot();
         Standing told = outcome.standing();
         boolean same = lot == null ? !ruling.accepted() || told.priceCents() == sale.soldCents() : outcome.lot().equals(lot.number()) && told.bids() == lot.bids()
-            && told.leader().equals(lot.leader()) && (lot.bids() == 0 || told.priceCents() == lot.priceCents()) && (!lot.is("open") || told.minimumCents() == lot.minimumCents());
+            && told.leader().equals(lot.leader()) && (lot.bids() == 0 || told.priceCents() == lot.priceCents()) && (!lot.is(LotPhase.OPEN) || told.minimumCents() == lot.minimumCents());
         if (!same) {
             throw new Violation(bid ? InvariantNames.HIGHEST_WINS : InvariantNames.LOT_BY_LOT, key + ": after " + text(entry) + " at " + entry + " the standing is " + outcome.lot() + " "
                 + told + ", but it should be one of\n" + sale.digest());

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -29,7 +30,7 @@ final class CrossLogCheck {
         } else if (command instanceof RingCommand.Elect) {
             begun.add(auctionId);
         } else if (command instanceof RingCommand.Settle settle
-                && Outcome.of(settle.result()).type().equals("closed")
+                && Outcome.of(settle.result()).kind() == EntryKind.CLOSED
                 && !ended.contains(auctionId)) {
             throw new Violation(
                     InvariantNames.LOGS_IN_STEP,

@@ -12,6 +12,7 @@ import org.gavel.node.server.state.LedgerEntries;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bill;
@@ -23,7 +24,8 @@ import org.gavel.protocol.ledger.SaleResult;
 
 /**
  * Checks that each acknowledged entry of the ledger is kept exactly once, that no bill is paid by two desks, and that
- * every bill that a client sees equals that of the {@link ReferenceLedger}. Each entry is recognised by its unique reason.
+ * every bill that a client sees equals that of the {@link ReferenceLedger}. Each entry is recognised by its unique
+ * reason.
  */
 public final class LedgerCheck implements OperationObserver {
     /** An acknowledged entry may take this long to reach every member of the ring. */
@@ -44,7 +46,7 @@ public final class LedgerCheck implements OperationObserver {
 
     @Override
     public void onSale(String process, SaleInfo sale) {
-        if (sale.state().equals("finished")) {
+        if (sale.phase() == SalePhase.FINISHED) {
             finished.putIfAbsent(sale.saleId(), sale);
         }
     }
@@ -96,7 +98,8 @@ public final class LedgerCheck implements OperationObserver {
         ledger.sales().stream()
                 .filter(one -> one.finished() && finished.containsKey(one.saleId()))
                 .forEach(this::checkSale);
-        List<ReferenceLedger.Account> expected = ReferenceLedger.bills(ledger.sales(), ledger.entries(), ledger.checkedIn());
+        List<ReferenceLedger.Account> expected =
+                ReferenceLedger.bills(ledger.sales(), ledger.entries(), ledger.checkedIn());
         List<ReferenceLedger.Account> actual =
                 ledger.bills().stream().map(LedgerCheck::account).toList();
         if (actual.size() != expected.size() || !actual.containsAll(expected)) {

@@ -10,6 +10,7 @@ import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.identity.Uid;
 
 /** One lot in the {@link ReferenceSale}, with its state after each command that can be undone. */
@@ -23,7 +24,7 @@ final class LotModel {
     private final LongUnaryOperator saleIncrement;
     private final Deque<Stage> stages = new ArrayDeque<>();
     private JsonObject terms;
-    private String state;
+    private LotPhase state;
     private int undoableBids;
     private int calls;
     private long endsAtMs;
@@ -65,16 +66,16 @@ final class LotModel {
 
     /** Applies new terms. A sold lot does not change, and an open lot with bids keeps its prices. */
     void correct(JsonObject now) {
-        if (is("sold")) {
+        if (is(LotPhase.SOLD)) {
             return;
         }
         JsonObject before = terms;
         terms = now.deepCopy();
-        if (is("open") && bids() > 0) {
+        if (is(LotPhase.OPEN) && bids() > 0) {
             for (String price : List.of("startPriceCents", "incrementCents", "reserveCents", "buyNowCents")) {
                 terms.addProperty(price, before.has(price) ? before.get(price).getAsLong() : 0);
             }
-        } else if (is("open")) {
+        } else if (is(LotPhase.OPEN)) {
             boolean closed = closedEarly;
             open(endsAtMs);
             closedEarly = closed;
@@ -89,7 +90,7 @@ final class LotModel {
 
     /** Lets the lot wait for its turn again, without bids. */
     void reset() {
-        state = "waiting";
+        state = LotPhase.WAITING;
         stages.clear();
         stages.push(new Stage(Lead.NONE, Uid.NOBODY, ""));
         undoableBids = 0;
@@ -150,7 +151,7 @@ final class LotModel {
     }
 
     boolean canUndoBid() {
-        return is("open") && !closedEarly && undoableBids > 0;
+        return is(LotPhase.OPEN) && !closedEarly && undoableBids > 0;
     }
 
     void undoBid() {
@@ -161,7 +162,7 @@ final class LotModel {
     }
 
     void reopen(long untilMs) {
-        state = "open";
+        state = LotPhase.OPEN;
         closedEarly = false;
         calls = 0;
         endsAtMs = untilMs;
@@ -171,8 +172,8 @@ final class LotModel {
         calls = Math.min(2, calls + 1);
     }
 
-    void end(String how) {
-        if (how.equals("sold") || is("passed")) {
+    void end(LotPhase how) {
+        if (how == LotPhase.SOLD || is(LotPhase.PASSED)) {
             replaceLead(lead().withMaximum(0));
         }
         state = how;
@@ -189,17 +190,20 @@ final class LotModel {
 
     // ---------------------------------------------------------------- queries
 
-    boolean is(String wanted) {
-        return state.equals(wanted);
+    boolean is(LotPhase wanted) {
+        return state == wanted;
     }
 
     /** Returns true if a clerk has closed the lot, and the clock has yet to sell or pass it. */
     boolean isClosing() {
-        return is("open") && closedEarly;
+        return is(LotPhase.OPEN) && closedEarly;
     }
 
     boolean isOver() {
-        return !is("waiting") && !is("open");
+        return switch (state) {
+            case WAITING, OPEN -> false;
+            case SOLD, PASSED, WITHDRAWN -> true;
+        };
     }
 
     boolean reachesReserve() {

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.wire.LogEntry;
 
 /**
@@ -75,8 +76,8 @@ final class LotTimeCheck {
                             + " ms after bidding became possible again");
         }
         if (now != null) {
-            sale.lots().stream().filter(lot -> lot.is("open")).forEach(lot -> openedIn.putIfAbsent(lot, now));
-            openedIn.keySet().removeIf(lot -> !lot.is("open"));
+            sale.lots().stream().filter(lot -> lot.is(LotPhase.OPEN)).forEach(lot -> openedIn.putIfAbsent(lot, now));
+            openedIn.keySet().removeIf(lot -> !lot.is(LotPhase.OPEN));
         }
     }
 }

@@ -12,7 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.EntryKind;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * The reference model of a multi-lot sale: an independent implementation of what each committed command must do. It
@@ -27,7 +33,7 @@ final class ReferenceSale {
     private static final Ruling REFUSED = new Ruling(false, null);
     private static final Ruling DONE = new Ruling(true, null);
 
-    private final String way;
+    private final SaleWay way;
     private final long eachMs;
     private final long staggerMs;
     private final long softCloseMs;
@@ -48,7 +54,7 @@ final class ReferenceSale {
     /** @param open the command that opened the sale at auction time {@code timeMs} */
     ReferenceSale(JsonObject open, long timeMs) {
         JsonObject terms = open.getAsJsonObject("item").getAsJsonObject("sale");
-        way = terms.get("way").getAsString();
+        way = Worded.of(SaleWay.class, terms.get("way").getAsString());
         eachMs = terms.get("eachMs").getAsLong();
         staggerMs = terms.get("staggerMs").getAsLong();
         softCloseMs = terms.get("softCloseMs").getAsLong();
@@ -76,7 +82,7 @@ final class ReferenceSale {
 
     long soldCents() {
         return lots.stream()
-                .filter(lot -> lot.is("sold"))
+                .filter(lot -> lot.is(LotPhase.SOLD))
                 .mapToLong(LotModel::priceCents)
                 .sum();
     }
@@ -88,7 +94,7 @@ final class ReferenceSale {
 
     String digest() {
         return SaleDigest.sale(
-                over ? "finished" : !begun ? "prepared" : pausedAtMs < 0 ? "running" : "paused",
+                SalePhase.of(over, begun, pausedAtMs >= 0),
                 front == null ? "" : front.number(),
                 lots.stream()
                         .map(lot -> lot.digest(isClocked(), participants.nameOf(lot.leader())))
@@ -102,49 +108,47 @@ final class ReferenceSale {
     }
 
     private boolean isClocked() {
-        return !way.equals("live");
+        return way != SaleWay.LIVE;
     }
 
     Ruling apply(Uid by, long nowMs, JsonObject command) {
         String type = command.get("type").getAsString();
+        EntryKind kind = EntryKind.of(type);
         endedByClock = null;
         if (by.isNobody()) {
-            return over ? REFUSED : auctioneer(type, command, nowMs);
+            return over ? REFUSED : auctioneer(kind, command, nowMs);
         }
-        if (type.equals("leave")) {
+        if (kind == EntryKind.LEAVE) {
             return participants.leave(by) ? DONE : REFUSED;
         }
         if (over || nowMs >= lastsUntilMs) {
             return REFUSED;
         }
-        return switch (type) {
-            case "join" -> {
-                participants.join(by, text(command, "name"), (int) number(command, "paddle"));
-                yield DONE;
-            }
-            case "bid", "maximum", "buy-now" -> bid(by, command, nowMs);
-            case "clerk" -> {
-                boolean may = !deskClosed || isClerk(by);
-                if (may) {
-                    clerks.add(by);
-                }
-                yield may ? DONE : REFUSED;
-            }
-            case "close-desk", "open-desk" -> by.equals(organiser) ? desk(type.equals("close-desk")) : REFUSED;
-            default -> isClerk(by) ? clerk(type, command, nowMs) : REFUSED;
-        };
+        if (kind == EntryKind.JOIN) {
+            participants.join(by, text(command, "name"), (int) number(command, "paddle"));
+            return DONE;
+        }
+        boolean anybodyMay = BidKind.ofType(type) != null || SaleAction.of(type) == SaleAction.CLERK;
+        return anybodyMay || isClerk(by) ? perform(SaleAction.of(type), by, command, nowMs) : REFUSED;
     }
 
-    private Ruling auctioneer(String type, JsonObject command, long nowMs) {
-        return switch (type) {
-            case "close" -> clock(nowMs);
-            case "go-on" -> resumeAfterOutage(nowMs);
-            case "end-maximums" -> {
-                lots.forEach(lot -> lot.endMaximums(Uid.parseHex(text(command, "bidder"))));
-                yield DONE;
-            }
-            default -> REFUSED;
-        };
+    private Ruling auctioneer(EntryKind kind, JsonObject command, long nowMs) {
+        if (kind == EntryKind.END_MAXIMUMS) {
+            lots.forEach(lot -> lot.endMaximums(Uid.parseHex(text(command, "bidder"))));
+            return DONE;
+        }
+        if (kind == EntryKind.GO_ON) {
+            return resumeAfterOutage(nowMs);
+        }
+        return kind == EntryKind.CLOSE ? clock(nowMs) : REFUSED;
+    }
+
+    private Ruling volunteer(Uid who) {
+        if (deskClosed && !isClerk(who)) {
+            return REFUSED;
+        }
+        clerks.add(who);
+        return DONE;
     }
 
     private static String text(JsonObject command, String name) {
@@ -186,7 +190,7 @@ final class ReferenceSale {
         boolean guest = command.has("guestPaddle");
         int ownPaddle = guest ? (int) number(command, "guestPaddle") : paddle;
         boolean sells = !lot.seller().isEmpty() && participants.isCalled(lot.seller(), bidder, ownPaddle);
-        boolean inTime = lot.is("open") && pausedAtMs < 0 && nowMs < lot.endsAtMs();
+        boolean inTime = lot.is(LotPhase.OPEN) && pausedAtMs < 0 && nowMs < lot.endsAtMs();
         long bidsBefore = lot.bids();
         boolean allowed = inTime && !sells && (isClocked() || kind == BidKind.BID);
         if (!allowed || !lot.bid(kind, bidder, number(command, "amountCents"), paddle != 0)) {
@@ -229,50 +233,53 @@ final class ReferenceSale {
                 .orElse(null);
     }
 
-    private Ruling clerk(String type, JsonObject command, long nowMs) {
+    private Ruling perform(SaleAction action, Uid by, JsonObject command, long nowMs) {
         LotModel target = text(command, "lot").isEmpty() ? front : lot(text(command, "lot"));
-        boolean open = target != null && target.is("open");
-        return switch (type) {
-            case "lots" -> list(command.getAsJsonArray("lots"), nowMs);
-            case "begin" -> begin(nowMs);
-            case "next" -> next(text(command, "lot").isEmpty() ? waiting() : target, nowMs);
-            case "call" -> front != null && front.is("open") ? act(front, LotModel::call) : REFUSED;
-            case "sold" -> open && !isClocked() && target.reachesReserve() ? end(target, true) : REFUSED;
-            case "passed" -> open && !isClocked() ? end(target, false) : REFUSED;
-            case "undo" -> undo(target);
-            case "withdraw" ->
-                target == null || target.is("sold") || target.isClosing() && target.reachesReserve()
+        boolean open = target != null && target.is(LotPhase.OPEN);
+        return switch (action) {
+            case BID, MAXIMUM, BUY_NOW -> bid(by, command, nowMs);
+            case CLERK -> volunteer(by);
+            case CLOSE_DESK, OPEN_DESK -> by.equals(organiser) ? desk(action == SaleAction.CLOSE_DESK) : REFUSED;
+            case LOTS -> list(command.getAsJsonArray("lots"), nowMs);
+            case BEGIN -> begin(nowMs);
+            case NEXT -> next(text(command, "lot").isEmpty() ? waiting() : target, nowMs);
+            case CALL -> front != null && front.is(LotPhase.OPEN) ? act(front, LotModel::call) : REFUSED;
+            case SOLD -> open && !isClocked() && target.reachesReserve() ? end(target, true) : REFUSED;
+            case PASSED -> open && !isClocked() ? end(target, false) : REFUSED;
+            case UNDO -> undo(target);
+            case WITHDRAW ->
+                target == null || target.is(LotPhase.SOLD) || target.isClosing() && target.reachesReserve()
                         ? REFUSED
                         : act(target, lot -> {
-                            lot.end("withdrawn");
+                            lot.end(LotPhase.WITHDRAWN);
                             lot.settle();
                         });
-            case "close-lots" -> closeLots(text(command, "lot"), nowMs);
-            case "accept" ->
+            case CLOSE_LOTS -> closeLots(text(command, "lot"), nowMs);
+            case ACCEPT ->
                 target != null
-                                && (open || target.is("passed"))
+                                && (open || target.is(LotPhase.PASSED))
                                 && target.bids() > 0
                                 && target.accept(number(command, "amountCents"))
                         ? end(target, true)
                         : REFUSED;
-            case "reoffer" -> reoffer(lot(text(command, "lot")), nowMs);
-            case "restore" -> restore(lot(text(command, "lot")), nowMs);
-            case "move-end" -> moveEnd(text(command, "lot"), number(command, "byMs"), nowMs);
-            case "admit" -> admit(Uid.parseHex(text(command, "text")));
-            case "pause" -> pause(nowMs);
-            case "resume" -> resume(nowMs);
-            case "paddle" -> {
+            case REOFFER -> reoffer(lot(text(command, "lot")), nowMs);
+            case RESTORE -> restore(lot(text(command, "lot")), nowMs);
+            case MOVE_END -> moveEnd(text(command, "lot"), number(command, "byMs"), nowMs);
+            case ADMIT -> admit(Uid.parseHex(text(command, "text")));
+            case PAUSE -> pause(nowMs);
+            case RESUME -> resume(nowMs);
+            case PADDLE -> {
                 int paddle = command.has("paddle") ? command.get("paddle").getAsInt() : 0;
                 if (paddle > 0) {
                     participants.name(paddle, text(command, "text"));
                 }
                 yield paddle > 0 ? DONE : REFUSED;
             }
-            case "end" -> {
-                over = lots.stream().noneMatch(lot -> lot.is("open"));
+            case END -> {
+                over = lots.stream().noneMatch(lot -> lot.is(LotPhase.OPEN));
                 yield over ? DONE : REFUSED;
             }
-            default -> REFUSED;
+            case UNKNOWN -> REFUSED;
         };
     }
 
@@ -293,7 +300,7 @@ final class ReferenceSale {
             }
             place++;
         }
-        if (begun && way.equals("silent")) {
+        if (begun && way == SaleWay.SILENT) {
             openAll(nowMs);
         }
         return DONE;
@@ -306,14 +313,15 @@ final class ReferenceSale {
 
     private void openAll(long nowMs) {
         long untilMs = saleTimeMs(nowMs) + eachMs;
-        for (LotModel lot : lots.stream().filter(one -> one.is("waiting")).toList()) {
+        for (LotModel lot :
+                lots.stream().filter(one -> one.is(LotPhase.WAITING)).toList()) {
             lot.open(untilMs);
             untilMs += staggerMs;
         }
     }
 
     private LotModel waiting() {
-        return lots.stream().filter(lot -> lot.is("waiting")).findFirst().orElse(null);
+        return lots.stream().filter(lot -> lot.is(LotPhase.WAITING)).findFirst().orElse(null);
     }
 
     private Ruling begin(long nowMs) {
@@ -321,7 +329,7 @@ final class ReferenceSale {
             return REFUSED;
         }
         begun = true;
-        if (way.equals("silent")) {
+        if (way == SaleWay.SILENT) {
             openAll(nowMs);
             return DONE;
         }
@@ -330,10 +338,10 @@ final class ReferenceSale {
 
     private Ruling next(LotModel lot, long nowMs) {
         boolean may = begun
-                && !way.equals("silent")
-                && (front == null || !front.is("open"))
+                && way != SaleWay.SILENT
+                && (front == null || !front.is(LotPhase.OPEN))
                 && lot != null
-                && !lot.is("sold");
+                && !lot.is(LotPhase.SOLD);
         return may ? open(lot, nowMs) : REFUSED;
     }
 
@@ -347,8 +355,8 @@ final class ReferenceSale {
     }
 
     private Ruling end(LotModel lot, boolean sold) {
-        lot.end(sold ? "sold" : "passed");
-        if (way.equals("silent")) {
+        lot.end(sold ? LotPhase.SOLD : LotPhase.PASSED);
+        if (way == SaleWay.SILENT) {
             lot.settle();
         }
         return new Ruling(true, lot);
@@ -358,41 +366,42 @@ final class ReferenceSale {
         if (lot != null && lot.canUndoBid()) {
             return act(lot, LotModel::undoBid);
         }
-        boolean hammer = lot != null && lot == front && !isClocked() && (lot.is("sold") || lot.is("passed"));
+        boolean hammer =
+                lot != null && lot == front && !isClocked() && (lot.is(LotPhase.SOLD) || lot.is(LotPhase.PASSED));
         return hammer ? act(lot, one -> one.reopen(AuctionTerms.DURATION_MS_MAX)) : REFUSED;
     }
 
     private Ruling reoffer(LotModel lot, long nowMs) {
-        return lot != null && (lot.is("sold") || lot.is("passed")) ? startOver(lot, nowMs) : REFUSED;
+        return lot != null && (lot.is(LotPhase.SOLD) || lot.is(LotPhase.PASSED)) ? startOver(lot, nowMs) : REFUSED;
     }
 
     private Ruling restore(LotModel lot, long nowMs) {
-        if (lot == null || !lot.is("withdrawn")) {
+        if (lot == null || !lot.is(LotPhase.WITHDRAWN)) {
             return REFUSED;
         }
-        boolean keepsBids = lot.bids() > 0 && (lot == front || way.equals("silent"));
+        boolean keepsBids = lot.bids() > 0 && (lot == front || way == SaleWay.SILENT);
         return keepsBids ? act(lot, one -> one.restore(endOnReturnMs(nowMs))) : startOver(lot, nowMs);
     }
 
     private Ruling startOver(LotModel lot, long nowMs) {
-        return act(lot, begun && way.equals("silent") ? one -> one.open(endOnReturnMs(nowMs)) : LotModel::reset);
+        return act(lot, begun && way == SaleWay.SILENT ? one -> one.open(endOnReturnMs(nowMs)) : LotModel::reset);
     }
 
     /** Returns the end of a lot that comes back into the sale. */
     private long endOnReturnMs(long nowMs) {
-        if (!way.equals("silent")) {
+        if (way != SaleWay.SILENT) {
             return isClocked() ? saleTimeMs(nowMs) + eachMs : AuctionTerms.DURATION_MS_MAX;
         }
         long untilMs = saleTimeMs(nowMs) + Math.min(LEFT_MS_MIN, eachMs);
         for (LotModel lot : lots) {
-            untilMs = lot.is("open") ? Math.max(untilMs, lot.endsAtMs()) : untilMs;
+            untilMs = lot.is(LotPhase.OPEN) ? Math.max(untilMs, lot.endsAtMs()) : untilMs;
         }
         return untilMs;
     }
 
     private Ruling moveEnd(String number, long byMs, long nowMs) {
         List<LotModel> moving = lots.stream()
-                .filter(lot -> lot.is("open") && lot.endsAtMs() > saleTimeMs(nowMs))
+                .filter(lot -> lot.is(LotPhase.OPEN) && lot.endsAtMs() > saleTimeMs(nowMs))
                 .filter(lot -> number.isEmpty() || lot == lot(number))
                 .toList();
         if (!isClocked() || byMs == 0 || moving.isEmpty()) {
@@ -407,7 +416,7 @@ final class ReferenceSale {
 
     private Ruling closeLots(String number, long nowMs) {
         List<LotModel> closing = lots.stream()
-                .filter(lot -> lot.is("open") && (number.isEmpty() || lot == lot(number)))
+                .filter(lot -> lot.is(LotPhase.OPEN) && (number.isEmpty() || lot == lot(number)))
                 .toList();
         if (!isClocked() || pausedAtMs >= 0 || closing.isEmpty()) {
             return REFUSED;
@@ -437,7 +446,7 @@ final class ReferenceSale {
     private void extendLots(long pausedMs, long nowMs) {
         if (isClocked()) {
             lots.stream()
-                    .filter(lot -> lot.is("open") && !lot.isClosing())
+                    .filter(lot -> lot.is(LotPhase.OPEN) && !lot.isClosing())
                     .forEach(lot ->
                             lot.endsAtMs(Math.max(lot.endsAtMs() + pausedMs, nowMs + Math.min(LEFT_MS_MIN, eachMs))));
         }
@@ -453,14 +462,15 @@ final class ReferenceSale {
     private Ruling clock(long nowMs) {
         boolean timeIsUp = nowMs >= lastsUntilMs;
         LotModel due = lots.stream()
-                .filter(lot -> lot.is("open") && (timeIsUp || isClocked() && pausedAtMs < 0 && lot.endsAtMs() <= nowMs))
+                .filter(lot ->
+                        lot.is(LotPhase.OPEN) && (timeIsUp || isClocked() && pausedAtMs < 0 && lot.endsAtMs() <= nowMs))
                 .findFirst()
                 .orElse(null);
         if (due != null) {
             endedByClock = timeIsUp || due.isClosing() ? null : due;
             return end(due, due.reachesReserve());
         }
-        boolean between = begun && isClocked() && lots.stream().noneMatch(lot -> lot.is("open"));
+        boolean between = begun && isClocked() && lots.stream().noneMatch(lot -> lot.is(LotPhase.OPEN));
         if (between && pausedAtMs < 0 && !timeIsUp && waiting() != null) {
             return open(waiting(), nowMs);
         }

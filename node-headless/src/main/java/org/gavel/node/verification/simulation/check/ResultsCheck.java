@@ -8,6 +8,7 @@ import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.ledger.Ledger;
 
@@ -30,7 +31,7 @@ public final class ResultsCheck implements OperationObserver {
 
     @Override
     public void onEvent(String process, AuctionEvent event) {
-        if (event.type().equals("closed")) {
+        if (event.kind() == EventKind.CLOSED) {
             reported.putIfAbsent(event.auctionId(), new Reported(event.outcome(), world.nowMs()));
         }
     }

@@ -2,10 +2,10 @@ package org.gavel.node.verification.simulation.check;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Standing;
@@ -17,15 +17,15 @@ import org.gavel.protocol.identity.Uid;
 final class SaleDigest {
     private SaleDigest() {}
 
-    static String sale(String state, String front, List<String> lots, List<String> bidders) {
-        return state + ", current lot " + (front.isEmpty() ? "none" : front) + "\n" + String.join("\n", lots)
+    static String sale(SalePhase phase, String front, List<String> lots, List<String> bidders) {
+        return phase.word() + ", current lot " + (front.isEmpty() ? "none" : front) + "\n" + String.join("\n", lots)
                 + "\nbidders: " + String.join(", ", bidders);
     }
 
     /** @param endsAtMs the lot's end time, or 0 if it is not timed */
     static String lot(
             String number,
-            String state,
+            LotPhase phase,
             long bids,
             long priceCents,
             long minimumCents,
@@ -33,8 +33,8 @@ final class SaleDigest {
             String leaderName,
             int calls,
             long endsAtMs) {
-        boolean open = state.equals("open");
-        return number + " " + state
+        boolean open = phase == LotPhase.OPEN;
+        return number + " " + phase.word()
                 + (bids == 0 ? "" : " at " + priceCents + " by " + leader + " (" + leaderName + ") after " + bids)
                 + (calls == 0 ? "" : ", called " + calls) + (open ? ", next " + minimumCents : "")
                 + (open && endsAtMs > 0 ? ", until " + endsAtMs : "");
@@ -52,7 +52,7 @@ final class SaleDigest {
     /** Renders a client's view of a sale. */
     static String of(SaleInfo sale) {
         return sale(
-                sale.state(),
+                sale.phase(),
                 sale.front() == null ? "" : sale.front(),
                 sale.lots().stream().map(SaleDigest::lot).toList(),
                 sale.bidders().stream()
@@ -65,7 +65,7 @@ final class SaleDigest {
         LotInfo.Bid second = lot.runnerUp();
         return lot(
                         lot.lot(),
-                        lot.state(),
+                        lot.phase(),
                         lot.bids(),
                         lot.priceCents(),
                         lot.minimumCents(),
@@ -84,11 +84,8 @@ final class SaleDigest {
                 .map(lot -> lot.lot().number())
                 .filter(number -> number.equalsIgnoreCase(sale.front()))
                 .collect(Collectors.joining());
-        String state = auction.phase() == AuctionPhase.CLOSED
-                ? "finished"
-                : !sale.begun() ? "prepared" : sale.pausedAtMs() < 0 ? "running" : "paused";
         return sale(
-                state,
+                SalePhase.of(auction.phase().isOver(), sale.begun(), sale.pausedAtMs() >= 0),
                 front,
                 sale.lots().stream().map(lot -> lot(lot, clocked)).toList(),
                 auction.participants().stream()
@@ -101,7 +98,7 @@ final class SaleDigest {
         Standing now = lot.standing();
         return lot(
                         lot.lot().number(),
-                        lot.phase().word(),
+                        lot.phase(),
                         now.bids(),
                         now.priceCents(),
                         now.minimumCents(),
