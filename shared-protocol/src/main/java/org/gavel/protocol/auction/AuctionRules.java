@@ -62,12 +62,16 @@ final class AuctionRules {
     /** Checks that a lot accepts bids at the given auction time, and that this bidder may bid on it. */
     static Optional<Reason> checkLot(LotState lot, Participant bidder, boolean paused, long timeMs) {
         String number = lot.lot().number();
-        if (lot.phase() == LotPhase.WAITING) {
-            return reject(ReasonCode.LOT_NOT_OPEN_YET, number);
-        }
-        if (lot.phase() != LotPhase.OPEN) {
-            return reject(ReasonCode.LOT_OVER, number, lot.phase().word());
-        }
+        return switch (lot.phase()) {
+            case WAITING -> reject(ReasonCode.LOT_NOT_OPEN_YET, number);
+            case OPEN -> checkOpenLot(lot, bidder, paused, timeMs);
+            case SOLD, PASSED, WITHDRAWN ->
+                reject(ReasonCode.LOT_OVER, number, lot.phase().word());
+        };
+    }
+
+    private static Optional<Reason> checkOpenLot(LotState lot, Participant bidder, boolean paused, long timeMs) {
+        String number = lot.lot().number();
         if (paused) {
             return reject(ReasonCode.SALE_PAUSED);
         }

@@ -228,7 +228,8 @@ final class Sale {
     }
 
     private static CommandResult noneOpen(String number) {
-        return CommandResult.rejected(number.isEmpty() ? ReasonCode.NO_CURRENT_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
+        return CommandResult.rejected(
+                number.isEmpty() ? ReasonCode.NO_CURRENT_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
     }
 
     private CommandResult call() {
@@ -249,7 +250,8 @@ final class Sale {
             return noneOpen(number);
         }
         if (sold && !lot.canBeSold()) {
-            return CommandResult.rejected(lot.standing().bids() == 0 ? ReasonCode.LOT_HAS_NO_BIDS : ReasonCode.LOT_BELOW_RESERVE,
+            return CommandResult.rejected(
+                    lot.standing().bids() == 0 ? ReasonCode.LOT_HAS_NO_BIDS : ReasonCode.LOT_BELOW_RESERVE,
                     lot.lot().number());
         }
         return end(lot.withEnd(timeMs), sold);
@@ -263,7 +265,9 @@ final class Sale {
         if (!sold && rules.includes(RuleSet.FORMAT_8)) {
             ended = ended.withMaximum(lot.maximumCents()); // A clerk may still accept it.
         }
-        return CommandResult.announce(sold ? SaleAction.SOLD : SaleAction.PASSED, lots.put(terms.way() == SaleWay.SILENT ? ended.settled() : ended));
+        return CommandResult.announce(
+                sold ? SaleAction.SOLD : SaleAction.PASSED,
+                lots.put(terms.way() == SaleWay.SILENT ? ended.settled() : ended));
     }
 
     private CommandResult undo(String number) {
@@ -290,7 +294,8 @@ final class Sale {
                     : Undone.of(Undone.Kind.PASSED, null, 0);
             return undone(hammer, lots.put(lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX)));
         }
-        return CommandResult.rejected(lot.phase() == LotPhase.OPEN
+        return CommandResult.rejected(
+                lot.phase() == LotPhase.OPEN
                         ? ReasonCode.NO_BID_TO_UNDO.with(lot.lot().number())
                         : ReasonCode.TOO_LATE_TO_UNDO.with(
                                 lot.lot().number(), lot.phase().word()));
@@ -331,7 +336,8 @@ final class Sale {
             return end(lot.withEnd(timeMs), true);
         }
         if (expectedCents != 0 && expectedCents != lot.acceptCents()) {
-            return CommandResult.rejected(ReasonCode.ACCEPT_PRICE_CHANGED, lot.lot().number());
+            return CommandResult.rejected(
+                    ReasonCode.ACCEPT_PRICE_CHANGED, lot.lot().number());
         }
         Standing lifted = PriceRules.of(lot.lot(), terms).liftedTo(lot.standing(), lot.acceptCents());
         return end(putCountingBids(lot, lot.withStanding(lifted.withEnd(timeMs))), true);
@@ -343,9 +349,8 @@ final class Sale {
             return CommandResult.rejected(unknown(number));
         }
         if (lot.phase() != LotPhase.SOLD && lot.phase() != LotPhase.PASSED) {
-            return CommandResult.rejected(ReasonCode.CANNOT_REOFFER,
-                    lot.lot().number(),
-                    lot.phase().word());
+            return CommandResult.rejected(
+                    ReasonCode.CANNOT_REOFFER, lot.lot().number(), lot.phase().word());
         }
         soldCents -= lot.phase() == LotPhase.SOLD ? lot.standing().priceCents() : 0;
         return CommandResult.done(offerAfresh(lot, timeMs));
@@ -357,9 +362,8 @@ final class Sale {
             return CommandResult.rejected(unknown(number));
         }
         if (lot.phase() != LotPhase.WITHDRAWN) {
-            return CommandResult.rejected(ReasonCode.NOT_WITHDRAWN,
-                    lot.lot().number(),
-                    lot.phase().word());
+            return CommandResult.rejected(
+                    ReasonCode.NOT_WITHDRAWN, lot.lot().number(), lot.phase().word());
         }
         boolean mayOpen = terms.way() == SaleWay.SILENT || lot.lot().isKey(front);
         if (!mayOpen || lot.standing().bids() == 0) {
@@ -391,7 +395,8 @@ final class Sale {
                 .filter(lot -> lot.standing().endsAtMs() > lotTime(timeMs))
                 .toList();
         if (running.isEmpty()) {
-            return CommandResult.rejected(number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
+            return CommandResult.rejected(
+                    number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
         }
         nextEndMs = -1;
         running.forEach(lot -> lots.put(moved(lot, byMs, timeMs)));
@@ -414,7 +419,8 @@ final class Sale {
         }
         LotState first = number.isEmpty() ? lots.first(LotPhase.OPEN) : openLot(number);
         if (first == null) {
-            return CommandResult.rejected(number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
+            return CommandResult.rejected(
+                    number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
         }
         nextEndMs = -1;
         for (LotState lot : number.isEmpty() ? lots.in(LotPhase.OPEN).toList() : List.of(first)) {

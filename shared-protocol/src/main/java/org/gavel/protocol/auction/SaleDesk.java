@@ -23,9 +23,7 @@ final class SaleDesk {
 
     /** Makes a client a clerk at its own request. */
     CommandResult volunteer(Uid client) {
-        return closed && !isClerk(client)
-                ? CommandResult.rejected(ReasonCode.DESK_CLOSED)
-                : add(client, null);
+        return closed && !isClerk(client) ? CommandResult.rejected(ReasonCode.DESK_CLOSED) : add(client, null);
     }
 
     /** Makes a participant a clerk at the request of another clerk. */

@@ -38,26 +38,14 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.Money;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "clerk",
-        modelTransformer = ClerkCommand.CommandList.class,
         description =
-                "Runs a sale as its clerk. Sends one clerk command, or reads commands from standard input, one per line, if none is given.",
-        footer = {
-            "",
-            "The user who started the sale is its clerk. Others become clerks with 'desk' or 'admit', which all can see.",
-            "At a terminal, you are asked before a command that looks like a slip. Scripts are never asked.",
-            "",
-            "Examples:",
-            "  gavel-node clerk evening-1",
-            "  gavel-node clerk evening-1 47 130",
-            "  gavel-node clerk evening-1 '#12 undo'",
-            "  gavel-node clerk evening-1 sold"
-        })
+                "Runs a sale as its clerk. Sends one clerk command, or reads commands from standard input, one per line, if none is given.")
 public final class ClerkCommand extends BidderCommand {
     private static final String HELP = ClerkSyntax.help() + "%n" + ClerkCorrection.HELP
             + "%n  N, G, S, P, U, B     next, going once, sold, passed, undo, and break (pause or resume)"
@@ -97,15 +85,23 @@ public final class ClerkCommand extends BidderCommand {
     /** Supplies commands and answers, or is null if the command was given as an argument. */
     private CommandReader in;
 
-    /** Puts the clerk's commands into the help. An annotation could hold only a constant. */
-    static final class CommandList implements IModelTransformer {
-        @Override
-        public CommandSpec transform(CommandSpec spec) {
-            List<String> footer = new ArrayList<>(List.of("", "Clerk commands:", HELP));
-            footer.addAll(List.of(spec.usageMessage().footer()));
-            spec.usageMessage().footer(footer.toArray(String[]::new));
-            return spec;
-        }
+    /** Sets the end of the help, with the clerk's commands. An annotation could hold only a constant. */
+    @Spec
+    void setFooter(CommandSpec spec) {
+        spec.usageMessage()
+                .footer(
+                        "",
+                        "Clerk commands:",
+                        HELP,
+                        "",
+                        "The user who started the sale is its clerk. Others become clerks with 'desk' or 'admit', which all can see.",
+                        "At a terminal, you are asked before a command that looks like a slip. Scripts are never asked.",
+                        "",
+                        "Examples:",
+                        "  gavel-node clerk evening-1",
+                        "  gavel-node clerk evening-1 47 130",
+                        "  gavel-node clerk evening-1 '#12 undo'",
+                        "  gavel-node clerk evening-1 sold");
     }
 
     @Override

@@ -18,7 +18,21 @@ final class SaleLines {
     /** Returns the operation for a command, or null if it changes nothing that is checked, such as 'going once'. */
     static Op op(SaleWord command) {
         return switch (command.action()) {
-            case BID, MAXIMUM, BUY_NOW, LOTS, BEGIN, NEXT, SOLD, PASSED, ACCEPT, UNDO, PAUSE, RESUME, WITHDRAW, RESTORE, REOFFER -> Op.ofWord(command.type());
+            case BID,
+                    MAXIMUM,
+                    BUY_NOW,
+                    LOTS,
+                    BEGIN,
+                    NEXT,
+                    SOLD,
+                    PASSED,
+                    ACCEPT,
+                    UNDO,
+                    PAUSE,
+                    RESUME,
+                    WITHDRAW,
+                    RESTORE,
+                    REOFFER -> Op.ofWord(command.type());
             case CALL, CLOSE_LOTS, MOVE_END, PADDLE, END, CLERK, ADMIT, CLOSE_DESK, OPEN_DESK, UNKNOWN -> null;
         };
     }

@@ -41,6 +41,17 @@ class ClerkSlipsTest {
     }
 
     @Test
+    void theHelpListsTheClerkCommandsOnce() {
+        for (String[] arguments : List.of(new String[] {"clerk", "--help"}, new String[] {"help", "clerk"})) {
+            program.out.clear();
+            assertThat(program.run(arguments)).isZero();
+            assertThat(String.join("\n", program.out))
+                    .containsOnlyOnce("Clerk commands:")
+                    .containsSubsequence("Clerk commands:", "reoffer 12", "Examples:");
+        }
+    }
+
+    @Test
     void undoWithALotNeverChangesAnotherLot() {
         sellTheLampAndBidOnTheSofa();
         assertThat(clerk("undo 1")).isEqualTo(4);
