@@ -99,6 +99,20 @@ class QuoteTest {
     }
 
     @Test
+    void shouldLearnTheTermsFromTheOpeningIfItAttachedEarlier() {
+        house.log.clear();
+        house.outcomes.clear();
+        state.restore(new AuctionState().snapshot());
+        List<SaleInfo> seen = watch(true);
+        assertThat(seen).isEmpty();
+
+        deliver(this::open);
+
+        assertThat(seen.get(0).clerks()).containsExactly(SELLER.toString());
+        assertThat(seen.get(0).terms().steps().above(0)).isEqualTo(500);
+    }
+
+    @Test
     void shouldReloadAReplicaThatDiffersFromTheNodes() {
         quote();
         deliver(() -> {

@@ -10,6 +10,7 @@ import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidHistory;
 import org.gavel.desktop.screens.bidform.ItemSummary;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
+import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
@@ -61,10 +62,11 @@ final class AuctionDetail extends VBox {
     }
 
     /**
+     * @param single null until the auction's nodes have sent it
      * @param notice the protocol's own explanation of a delay, or an empty string
      * @param timeMs the auction time
      */
-    void show(AuctionRow row, AuctionBook book, String notice, long timeMs) {
+    void show(AuctionRow row, SaleModel single, BidLog book, String notice, long timeMs) {
         summary.show(AuctionViews.item(row, photos), !desk.preferences().get().reducedMotion());
         Visibility.show(!row.isOver(), form);
         release.show(row.isOver() ? "" : row.auctionId());
@@ -76,6 +78,6 @@ final class AuctionDetail extends VBox {
         Visibility.show(heightEm >= CHART_FROM_EM && steps.size() > 1, chart);
         chart.show(steps, timeMs, row.terms().money());
         history.show(AuctionViews.history(row, book), row.bids(), AuctionViews.noBids(row, book));
-        participants.setText(AuctionViews.participants(row, book));
+        participants.setText(AuctionViews.participants(row, single));
     }
 }

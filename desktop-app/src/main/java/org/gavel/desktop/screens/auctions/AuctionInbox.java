@@ -10,8 +10,8 @@ import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.SaleInfo;
 
 /**
- * Hears one auction on the client's thread and keeps what it heard until the screen takes it. Every event carries the whole standing, so where more
- * arrives than is kept the oldest give way, and the price shown is still right.
+ * Hears one auction on the client's thread and keeps what it heard until the screen takes it. If more events arrive than are kept, the
+ * oldest are dropped. The price comes from the newest state of the lots, so it is still right.
  */
 final class AuctionInbox implements AuctionListener {
     /** Events kept between two ticks: twenty ticks a second make this 80,000 a second. */
@@ -23,7 +23,7 @@ final class AuctionInbox implements AuctionListener {
      * @param events  in the auction's order
      * @param code    of the last notice: reconnecting, resumed, paused; empty if there was none
      * @param notice  its sentence
-     * @param sale    how all lots stand, if it has many and any has changed; else null
+     * @param sale    how all lots stand, if any has changed; else null
      * @param ended   nothing follows
      */
     record Mail(List<AuctionEvent> events, String code, String notice, SaleInfo sale, boolean ended) { }
@@ -33,6 +33,17 @@ final class AuctionInbox implements AuctionListener {
     private String notice = "";
     private SaleInfo sale;
     private boolean ended;
+    private final boolean single;
+
+    /** @param single whether the auction sells one item */
+    AuctionInbox(boolean single) {
+        this.single = single;
+    }
+
+    @Override
+    public boolean seesAuctionAsSale() {
+        return single;
+    }
 
     @Override
     public synchronized void onEvent(AuctionEvent event) {

@@ -7,6 +7,7 @@ import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
+import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.protocol.auction.Reason;
 
 /** Turns the board's rows and books into what the cards and the detail panels show. */
@@ -94,7 +95,7 @@ final class AuctionViews {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
-    static List<HistoryRow> history(AuctionRow row, AuctionBook book) {
+    static List<HistoryRow> history(AuctionRow row, BidLog book) {
         MoneyFormat money = row.terms().money();
         return HistoryRow.withOneHighBid(book.ladder().stream()
                 .map(bid -> new HistoryRow(
@@ -109,7 +110,7 @@ final class AuctionViews {
     }
 
     /** Explains an empty history: bids may exist that the app has not received. */
-    static String noBids(AuctionRow row, AuctionBook book) {
+    static String noBids(AuctionRow row, BidLog book) {
         if (row.bids() == 0) {
             return "No bids yet";
         }
@@ -119,12 +120,13 @@ final class AuctionViews {
         return book.isEmpty() ? "Loading bids…" : row.bids() + (row.bids() == 1 ? " earlier bid" : " earlier bids");
     }
 
-    static String participants(AuctionRow row, AuctionBook book) {
-        List<String> names = book.participants().values().stream().sorted().toList();
+    /** @param single null until the auction's nodes have sent it */
+    static String participants(AuctionRow row, SaleModel single) {
+        List<String> names = single == null ? List.of() : single.bidderNames();
         if (names.isEmpty()) {
             return row.isOver()
                     ? ""
-                    : book.isEmpty() && row.bids() > 0 ? "Loading participants…" : "No participants yet";
+                    : single == null && row.bids() > 0 ? "Loading participants…" : "No participants yet";
         }
         return names.size() + (names.size() == 1 ? " participant: " : " participants: ") + String.join(", ", names);
     }

@@ -43,7 +43,7 @@ final class AuctionsModel {
     private final BoardRows board;
     private final BiConsumer<String, AuctionListener> watch;
     private final Map<String, AuctionInbox> inboxes = new LinkedHashMap<>();
-    private final Map<String, AuctionBook> books = new LinkedHashMap<>();
+    private final Map<String, BidLog> books = new LinkedHashMap<>();
     /** The number of each auction's group: the same name under another number is another auction, of nodes that were started again. */
     private final Map<String, Long> groups = new LinkedHashMap<>();
     /** Whose following broke off, and the age of the INM's word at that time: with the next word it is tried again. */
@@ -63,7 +63,7 @@ final class AuctionsModel {
     /** Items whose start was asked for here and neither granted nor refused yet. */
     private final Set<String> startsAwaited = new HashSet<>();
     private final Set<String> lapsed = new HashSet<>();
-    /** Those that have many lots. */
+    /** The lots of each auction that was followed or looked up. */
     private final Map<String, SaleModel> sales = new LinkedHashMap<>();
     /** The user's bids in each auction as they were last read from or written to the preferences. */
     private final Map<String, List<OwnBid>> saved = new HashMap<>();
@@ -95,7 +95,7 @@ final class AuctionsModel {
         infos.putAll(fresh);
         infos.values().removeIf(this::neverBegan);
         follow(infos, market.atMs());
-        inboxes.forEach((id, inbox) -> absorb(id, inbox.take(), view.nowMs(), market.atMs()));
+        inboxes.forEach((id, inbox) -> absorb(id, inbox, view.nowMs(), market.atMs()));
         inboxes.keySet().removeAll(brokenOff.keySet());
         inboxes.keySet().removeIf(id -> books.get(id).isClosed());
         keepEnded(infos);
@@ -104,7 +104,7 @@ final class AuctionsModel {
         infos.forEach((id, info) -> itemIds.put(id, info.itemId()));
         itemIds.keySet().retainAll(infos.keySet());
         List<AuctionRow> next = new ArrayList<>();
-        infos.forEach((id, info) -> next.add(info.isSale() ? board.ofSale(info, sales.get(id), view) : board.row(info, books.get(id), items.get(info.itemId()), view)));
+        infos.forEach((id, info) -> next.add(info.isSale() ? board.ofSale(info, sales.get(id), view) : board.row(info, sales.get(id), book(id), items.get(info.itemId()), view)));
         next.sort((a, b) -> a.isOver() != b.isOver() ? Boolean.compare(a.isOver(), b.isOver()) : a.auctionId().compareTo(b.auctionId()));
         rows = List.copyOf(next);
         rows.stream().filter(row -> !infos.get(row.auctionId()).isSale()).forEach(this::compare);
@@ -168,11 +168,8 @@ final class AuctionsModel {
             if (involved) {
                 lookedUp.add(id);
             }
-            // Only a snapshot names the seller, the reserve and the increment, and one from before the opening has none of
-            // them. A sale learns its terms from the opening itself.
-            boolean opened = info.isSale() || hasOpened(info);
-            if ((open && opened || involved) && !inboxes.containsKey(id) && !brokenOff.containsKey(id) && inboxes.size() < FOLLOWED_MAX) {
-                AuctionInbox inbox = new AuctionInbox();
+            if ((open || involved) && !inboxes.containsKey(id) && !brokenOff.containsKey(id) && inboxes.size() < FOLLOWED_MAX) {
+                AuctionInbox inbox = new AuctionInbox(!info.isSale());
                 inboxes.put(id, inbox);
                 books.computeIfAbsent(id, this::newBook);
                 watch.accept(id, inbox);
@@ -186,8 +183,8 @@ final class AuctionsModel {
         }
     }
 
-    private AuctionBook newBook(String id) {
-        AuctionBook book = new AuctionBook(me);
+    private BidLog newBook(String id) {
+        BidLog book = new BidLog(me);
         book.restore(earlierBids(id), myName);
         saved.put(id, book.ownBids());
         return book;
@@ -214,11 +211,6 @@ final class AuctionsModel {
         return storedBids;
     }
 
-    /** An auction also elects after a failover; by then it has been reported. */
-    private static boolean hasOpened(AuctionInfo info) {
-        return !info.state().equals("pending") && (info.isReported() || !info.state().equals("electing"));
-    }
-
     private void forget(String id) {
         board.forget(id);
         saved.remove(id);
@@ -232,11 +224,12 @@ final class AuctionsModel {
         sales.remove(id);
     }
 
-    private void absorb(String id, AuctionInbox.Mail mail, long nowMs, long marketMs) {
-        AuctionBook book = books.get(id);
+    private void absorb(String id, AuctionInbox inbox, long nowMs, long marketMs) {
+        AuctionInbox.Mail mail = inbox.take();
+        BidLog book = books.get(id);
         mail.events().forEach(event -> book.absorb(event, nowMs));
         if (mail.sale() != null || sales.containsKey(id)) {
-            sales.computeIfAbsent(id, any -> new SaleModel(me)).update(mail.events(), mail.sale(), nowMs);
+            sales.computeIfAbsent(id, any -> inbox.seesAuctionAsSale() ? SaleModel.ofSingleAuction(me) : new SaleModel(me)).update(mail.events(), mail.sale(), nowMs);
             sales.get(id).ownBids(book.ownBids());
         }
         if (!mail.code().isEmpty()) {
@@ -278,12 +271,12 @@ final class AuctionsModel {
     /** '2 running, 5 over · you won 2 for 165.00'. */
     String summary() {
         long over = rows.stream().filter(AuctionRow::isOver).count();
-        List<AuctionRow> won = rows.stream().filter(row -> row.mine() == Mine.WON && !sales.containsKey(row.auctionId())).toList();
-        long things = won.size() + sales.values().stream().mapToLong(sale -> sale.mine().won()).sum();
+        List<AuctionRow> won = rows.stream().filter(row -> row.mine() == Mine.WON && !row.terms().sale()).toList();
+        long things = won.size() + sales().values().stream().mapToLong(sale -> sale.mine().won()).sum();
         // Amounts in different currencies are not added up.
         Map<MoneyFormat, Long> totals = new LinkedHashMap<>();
         won.forEach(row -> totals.merge(row.terms().money(), row.priceCents(), Long::sum));
-        sales.values().stream().filter(sale -> sale.mine().won() > 0).forEach(sale -> totals.merge(sale.money(), sale.mine().wonCents(), Long::sum));
+        sales().values().stream().filter(sale -> sale.mine().won() > 0).forEach(sale -> totals.merge(sale.money(), sale.mine().wonCents(), Long::sum));
         String all = (rows.size() - over) + " running, " + over + " ended";
         return things == 0 ? all
             : "You won " + things + " for " + totals.entrySet().stream().map(total -> total.getKey().format(total.getValue())).collect(Collectors.joining(" and ")) + " · " + all;
@@ -314,6 +307,7 @@ final class AuctionsModel {
     /** An own bid was answered: from now on no price is older than that. */
     void answered(String auctionId, BidResult result, long nowMs) {
         books.computeIfAbsent(auctionId, this::newBook).answered(result, timeMs(auctionId), nowMs);
+        single(auctionId).ifPresent(single -> single.answered(result));
     }
 
     /** Returns an auction's own time, which stops during a pause. */
@@ -349,13 +343,18 @@ final class AuctionsModel {
     }
 
     /** The ordered events of an auction; an empty book if it is not followed. */
-    AuctionBook book(String auctionId) {
-        return books.getOrDefault(auctionId, new AuctionBook(me));
+    BidLog book(String auctionId) {
+        return books.getOrDefault(auctionId, new BidLog(me));
     }
 
     /** By id: those that have many lots. */
     Map<String, SaleModel> sales() {
-        return Map.copyOf(sales);
+        return sales.entrySet().stream().filter(one -> !one.getValue().isSingleAuction()).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Returns an auction of one item as a sale of one lot, or nothing until its nodes have sent it. */
+    Optional<SaleModel> single(String auctionId) {
+        return Optional.ofNullable(sales.get(auctionId)).filter(SaleModel::isSingleAuction);
     }
 
     /** Sales that were over before this window looked on: only their nodes know what became of the lots. */
@@ -386,8 +385,7 @@ final class AuctionsModel {
 
     /** An increment of the item; one unit of money while it is not known. */
     long incrementCents(String auctionId) {
-        long known = book(auctionId).incrementCents();
         ItemInfo item = items.get(itemIds.getOrDefault(auctionId, ""));
-        return known > 0 ? known : item != null ? item.incrementCents() : 100;
+        return single(auctionId).map(single -> single.info().terms()).map(terms -> terms.steps().above(0)).orElse(item != null ? item.incrementCents() : 100);
     }
 }

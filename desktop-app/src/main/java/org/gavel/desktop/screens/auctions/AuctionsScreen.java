@@ -197,7 +197,7 @@ public final class AuctionsScreen implements Screen {
         boolean isSale = openSale.isSale(selected);
         board.showBeside(starting.isOpen() || row == null ? null : isSale ? openSale.card() : detail);
         if (row != null && !isSale) {
-            detail.show(row, model.book(selected), model.notice(selected), model.timeMs(selected));
+            detail.show(row, model.single(selected).orElse(null), model.book(selected), model.notice(selected), model.timeMs(selected));
         }
         if (inFront && (replaced || wasEmpty && board.isFilled() && !starting.isOpen())) {
             focus(); // The control that had the focus is gone, and the next one would be the search field.

@@ -3,30 +3,24 @@ package org.gavel.desktop.screens.auctions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidStanding;
-import org.gavel.desktop.screens.bidform.Offer;
+import org.gavel.desktop.screens.sale.BidSender;
+import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.Notice;
-import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.LotInfo;
 
-/** Follows a bid from the bid form to its answer, however late the answer arrives. */
+/** Connects the bid forms of single auctions to the selected auction. */
 final class BidController {
     private final Runnable changed;
     private final BidFormModel model = new BidFormModel();
-    private final AwaitedBids awaited = new AwaitedBids();
     private final List<BidForm> forms = new ArrayList<>();
     private Desk desk;
     private AuctionsModel auctions;
-    private OwnQuote quote;
+    private BidSender sender;
     private String chosen = "";
 
     /** @param changed called when the screen must be refreshed */
@@ -37,8 +31,8 @@ final class BidController {
     /** Creates a bid form. All forms show the same bid, so that a bid in flight locks each of them. */
     BidForm newForm() {
         int index = forms.size();
-        BidForm form = new BidForm(
-                model, () -> bid(offer -> send(forms.get(index), offer)), yes -> answer(forms.get(index), yes));
+        Runnable focus = () -> forms.get(index).focusAfterBid();
+        BidForm form = new BidForm(model, () -> sender.submit(this::target, focus), yes -> sender.answerQuestion(this::target, yes, focus));
         form.onOtherName(name -> desk.feeds().switchBidder(name));
         forms.add(form);
         return form;
@@ -48,19 +42,12 @@ final class BidController {
     void begin(Desk window, AuctionsModel fresh) {
         desk = window;
         auctions = fresh;
-        quote = new OwnQuote(id -> desk.house().quote(id), task -> desk.ui().execute(task));
+        sender = sender == null ? new BidSender(desk, changed) : sender;
     }
 
     /** Reports the outcome of unanswered bids once it appears in the auctions' events. */
     void tick() {
-        for (AwaitedBids.Resolution resolution : awaited.settled(auctions::book)) {
-            AwaitedBids.Bid bid = resolution.bid();
-            if (model.isFor(bid.auctionId(), bid.group()) && model.phase() == BidFormModel.Phase.UNANSWERED) {
-                model.settled(resolution.accepted(), resolution.sentence());
-            } else {
-                notifyUser(bid.title(), resolution.sentence(), !resolution.accepted());
-            }
-        }
+        sender.settle();
     }
 
     /** Points the bid forms at this auction, unless a bid on another auction is in flight. */
@@ -78,7 +65,7 @@ final class BidController {
         boolean selling = model.auctionId().equals(chosen)
                 && !desk.readOnly()
                 && row.filter(each -> !each.isOver()).isPresent()
-                && auctions.book(chosen).iSell();
+                && isSeller(chosen);
         for (BidForm form : forms) {
             form.offerOtherName(selling);
             form.showBidder(desk.settings().name(), 0);
@@ -101,7 +88,22 @@ final class BidController {
                         ? ""
                         : delayMessage(row, view),
                 row.terms().money(),
-                quote.options(row, auctions.book(id).lastSeq(), view.nowMs()));
+                options(row));
+    }
+
+    private BidStanding.Options options(AuctionRow row) {
+        if (row.isOver() || row.terms().sale()) {
+            return BidStanding.Options.NONE;
+        }
+        Optional<LotInfo> lot = auctions.single(row.auctionId()).map(single -> single.currentLot().lot());
+        return new BidStanding.Options(
+                true,
+                lot.filter(any -> row.iLead()).map(LotInfo::maximumCents).orElse(null),
+                lot.map(LotInfo::buyNowCents).orElse(null));
+    }
+
+    private boolean isSeller(String auctionId) {
+        return auctions.single(auctionId).filter(SaleModel::isClerk).isPresent();
     }
 
     private String closedWhy(AuctionRow row, ClusterView view) {
@@ -114,7 +116,7 @@ final class BidController {
         if (row.terms().sale()) {
             return "Open the sale to bid on its lots.";
         }
-        if (auctions.book(row.auctionId()).iSell()) {
+        if (isSeller(row.auctionId())) {
             return "You can't bid on your own item.";
         }
         if (!view.isStale()) {
@@ -143,82 +145,16 @@ final class BidController {
     void bidMinimum() {
         model.useMaximum(false);
         model.fillMinimum();
-        bid(this::send);
+        sender.submit(this::target, () -> {});
     }
 
-    /** A purchase is confirmed before the user has been asked for a name. */
-    private void answer(BidForm form, boolean yes) {
-        if (yes) {
-            desk.feeds().withName(() -> send(form, model.answerQuestion(true)));
-        } else {
-            send(form, model.answerQuestion(false));
-        }
-    }
-
-    private void bid(Consumer<Optional<Offer>> sender) {
-        // The minimum may rise while the user enters a name. Only the amount that the user saw is sent.
-        String seen = model.text();
-        desk.feeds().withName(() -> {
-            model.type(seen);
-            sender.accept(model.submit());
-        });
-    }
-
-    private void send(BidForm form, Optional<Offer> offer) {
-        form.focusAfterBid();
-        send(offer);
-    }
-
-    private void send(Optional<Offer> offer) {
-        offer.ifPresent(this::send);
-        changed.run();
-    }
-
-    private void send(Offer offer) {
+    private BidSender.Target target() {
         String id = model.auctionId();
-        AwaitedBids.Bid sent = new AwaitedBids.Bid(
-                id,
-                model.group(),
-                model.title(),
-                offer.cents(),
-                auctions.book(id).lastSeq(),
-                auctions.money(id));
-        request(id, offer)
-                .whenCompleteAsync(
-                        (result, failure) -> {
-                            quote.reload();
-                            if (failure == null) {
-                                auctions.answered(id, result, desk.view().get().nowMs());
-                                model.answered(result);
-                            } else if (Failures.cause(failure) instanceof NoAnswerException) {
-                                if (offer.kind() == BidKind.BID) {
-                                    awaited.add(sent);
-                                }
-                                model.unanswered();
-                            } else {
-                                model.failed(Failures.message(failure));
-                            }
-                            if (!model.isFor(chosen, auctions.group(chosen))) {
-                                // The user has selected another auction, which is about to replace this one in the
-                                // form.
-                                notifyUser(model.title(), model.message(), model.isError());
-                            }
-                            changed.run();
-                        },
-                        desk.ui());
-    }
-
-    private CompletableFuture<BidResult> request(String auctionId, Offer offer) {
-        return switch (offer.kind()) {
-            case BID -> desk.house().bid(auctionId, offer.cents(), null);
-            case MAXIMUM -> desk.house().bidMaximum(auctionId, offer.cents());
-            case BUY_NOW -> desk.house().buyNow(auctionId, offer.cents());
-        };
-    }
-
-    private void notifyUser(String title, String sentence, boolean trouble) {
-        String head = "Your bid on " + title;
-        desk.notify(trouble ? Notice.warning(head, sentence) : Notice.of(head, sentence));
+        long group = model.group();
+        return new BidSender.Target(model, id, "", model.title(),
+                () -> auctions.single(id).filter(any -> auctions.group(id) == group).orElse(null),
+                () -> id.equals(chosen) && group == auctions.group(chosen),
+                result -> auctions.answered(id, result, desk.view().get().nowMs()));
     }
 
     /** Fills in the minimum bid. Only the user can send it. */

@@ -51,8 +51,8 @@ final class BidsExport {
                                 + " missing because the app was not connected yet. The file lists the affected auctions.");
     }
 
-    private static BidsCsv.Auction auction(AuctionRow row, AuctionBook book) {
-        long missing = book.isEmpty() ? row.bids() : book.missing();
+    private static BidsCsv.Auction auction(AuctionRow row, BidLog book) {
+        long missing = book.missing(row.bids());
         return new BidsCsv.Auction(
                 row.title(),
                 row.auctionId(),

@@ -10,10 +10,12 @@ import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.SampleItems;
 import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
+import org.gavel.desktop.screens.sale.LotRow;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.text.PlainText;
 
@@ -31,7 +33,7 @@ final class BoardRows {
         this.me = me;
     }
 
-    static boolean isOver(AuctionInfo info, AuctionBook book) {
+    static boolean isOver(AuctionInfo info, BidLog book) {
         return OVER.contains(info.state()) || book != null && book.isClosed();
     }
 
@@ -43,25 +45,18 @@ final class BoardRows {
     /**
      * Builds the row for an auction of one item.
      *
-     * @param book the auction's own events, or null if the app never followed the auction
+     * @param single the auction as its own nodes report it, or null if the app never followed it
      * @param listed the item as the catalogue listed it, or null
      */
-    AuctionRow row(AuctionInfo info, AuctionBook book, ItemInfo listed, ClusterView view) {
+    AuctionRow row(AuctionInfo info, SaleModel single, BidLog book, ItemInfo listed, ClusterView view) {
         MoneyFormat money = SampleItems.money(info.itemId(), info.title());
-        boolean known = book != null && !book.isEmpty();
+        LotInfo lot = single == null ? null : single.currentLot().lot();
         boolean over = isOver(info, book);
-        boolean electing = view.group(info.auctionId()).map(GroupView::electing).orElse(info.active() == null);
-        String state = over
-                ? AuctionRow.OVER
-                : info.standsStill() ? AuctionRow.STANDS_STILL : electing ? "electing" : info.state();
-        boolean newer = known && book.priceCents() != Outcome.ABSENT && (book.isClosed() || book.bids() >= info.bids());
+        boolean newer = lot != null && (!lot.isOpen() || lot.bids() >= info.bids());
         // An auction that ended without events and without bids has no price.
-        long price = over && !known && info.bids() == 0
-                ? -1
-                : newer ? book.priceCents() : over || info.isReported() ? info.priceCents() : -1;
-        String leader = newer ? book.leaderName() : info.leader() == null ? "" : PlainText.line(info.leader());
-        boolean iLead = newer && book.iLead();
-        boolean belowReserve = known && newer && book.bids() > 0 && book.isBelowReserve(price);
+        long price = newer ? lot.priceCents() : (over ? info.bids() > 0 : info.isReported()) ? info.priceCents() : -1;
+        String leader = newer ? single.highBidder(lot) : info.leader() == null ? "" : PlainText.line(info.leader());
+        boolean belowReserve = newer && lot.bids() > 0 && Boolean.FALSE.equals(lot.reserveMet());
         long leftMs = over ? 0 : leftMs(info, book, view);
         // A clock that nobody has reported yet is about to start, unless the auction is known to be in trouble.
         boolean starting = leftMs == Countdown.UNKNOWN
@@ -71,22 +66,27 @@ final class BoardRows {
         return new AuctionRow(
                 info.auctionId(),
                 PlainText.line(info.title()),
-                state,
+                state(info, over, view),
                 price,
-                iLead ? "you" : leader,
-                newer ? book.bids() : info.bids(),
-                over ? -1 : newer ? book.minimumCents() : -1,
+                leader,
+                newer ? lot.bids() : info.bids(),
+                !over && newer && lot.isOpen() ? lot.minimumCents() : -1,
                 leftMs,
                 !over && !starting && clocks.get(info.auctionId()).isStopped(),
                 !over && belowReserve,
-                mine(info, book, newer, over),
-                over ? result(info, book, iLead, money) : "",
-                new AuctionRow.Terms(info.itemId(), description(info, book, listed), money, false, info.buyNowCents()));
+                single == null ? Mine.NOTHING : mine(info, single, book, newer, over),
+                over ? result(info, book, leader, money) : "",
+                new AuctionRow.Terms(info.itemId(), description(info, lot, listed), money, false, info.buyNowCents()));
     }
 
-    private static String description(AuctionInfo info, AuctionBook book, ItemInfo listed) {
-        if (book != null && !book.description().isEmpty()) {
-            return book.description();
+    private static String state(AuctionInfo info, boolean over, ClusterView view) {
+        boolean electing = view.group(info.auctionId()).map(GroupView::electing).orElse(info.active() == null);
+        return over ? AuctionRow.OVER : info.standsStill() ? AuctionRow.STANDS_STILL : electing ? "electing" : info.state();
+    }
+
+    private static String description(AuctionInfo info, LotInfo lot, ItemInfo listed) {
+        if (lot != null && lot.description() != null) {
+            return lot.description();
         }
         return Optional.ofNullable(listed)
                 .map(ItemInfo::description)
@@ -101,10 +101,6 @@ final class BoardRows {
      */
     AuctionRow ofSale(AuctionInfo info, SaleModel sale, ClusterView view) {
         boolean over = OVER.contains(info.state()) || sale != null && sale.isOver();
-        boolean electing = view.group(info.auctionId()).map(GroupView::electing).orElse(info.active() == null);
-        String state = over
-                ? AuctionRow.OVER
-                : info.standsStill() ? AuctionRow.STANDS_STILL : electing ? "electing" : info.state();
         Mine mine = Mine.NOTHING;
         if (sale != null) {
             SaleModel.MyLots own = sale.mine();
@@ -117,7 +113,7 @@ final class BoardRows {
         return new AuctionRow(
                 info.auctionId(),
                 PlainText.line(info.title()),
-                state,
+                state(info, over, view),
                 sale == null ? -1 : sale.boardPriceCents(),
                 "",
                 sale == null ? info.bids() : sale.bids(),
@@ -138,11 +134,10 @@ final class BoardRows {
     }
 
     /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */
-    private long leftMs(AuctionInfo info, AuctionBook book, ClusterView view) {
+    private long leftMs(AuctionInfo info, BidLog book, ClusterView view) {
         Countdown clock = clocks.computeIfAbsent(info.auctionId(), id -> new Countdown());
         long reportedAtMs = view.market().atMs();
-        boolean newer = book != null
-                && book.leftMs() != Outcome.ABSENT
+        boolean newer = book.leftMs() != Outcome.ABSENT
                 && (!info.isReported()
                         || book.heardMs() > reportedAtMs && (book.isCurrent() || book.leftMs() < info.endsInMs()));
         return newer
@@ -150,47 +145,43 @@ final class BoardRows {
                 : clock.update(info, info.isReported() ? info.endsInMs() : -1, reportedAtMs, view);
     }
 
-    private static boolean isCancelled(AuctionInfo info, AuctionBook book) {
+    private static boolean isCancelled(AuctionInfo info, BidLog book) {
         return info.state().equals("cancelled")
-                || book != null
-                        && book.closing() != null
+                || book.closing() != null
                         && book.closing().type().equals("cancelled");
     }
 
-    /** @param newer whether the book has every known bid; if it lacks one, the high bidder is unknown */
-    private Mine mine(AuctionInfo info, AuctionBook book, boolean newer, boolean over) {
-        if (book == null || book.isEmpty()) {
-            return Mine.NOTHING;
-        }
-        boolean sold = book.closing() == null
-                ? info.leader() != null && !info.leader().isEmpty()
-                : book.closing().sold();
+    /** @param newer whether the lot has every known bid; if it lacks one, the high bidder is unknown */
+    private Mine mine(AuctionInfo info, SaleModel single, BidLog book, boolean newer, boolean over) {
+        LotRow row = single.currentLot();
+        boolean leads = me.equals(row.lot().leader());
+        boolean hasBid = leads || !book.ownBids().isEmpty() || single.user().filter(user -> user.bids() > 0).isPresent();
+        boolean sold = row.lot().isOpen() ? info.leader() != null && !info.leader().isEmpty() : row.lot().isSold();
         if (over && isCancelled(info, book)) {
-            return book.iBid() || book.iSell() ? Mine.CANCELLED : Mine.NOTHING;
+            return hasBid || single.isClerk() ? Mine.CANCELLED : Mine.NOTHING;
         }
-        if (book.iSell()) {
+        if (single.isClerk()) {
             return !over ? Mine.SELLING : sold ? Mine.SOLD : Mine.UNSOLD;
         }
         if (over) {
-            return sold && newer && book.iLead()
-                    ? Mine.WON
-                    : !book.iBid() ? Mine.NOTHING : !sold ? Mine.NOBODYS : newer ? Mine.LOST : Mine.JOINED;
+            return sold && newer && leads ? Mine.WON : !hasBid ? Mine.NOTHING : !sold ? Mine.NOBODYS : newer ? Mine.LOST : Mine.JOINED;
         }
-        return book.iLead()
-                ? !newer ? Mine.JOINED : book.isBelowReserve(book.priceCents()) ? Mine.TOO_LOW : Mine.LEADING
-                : book.iBid() ? Mine.OUTBID : book.iJoined() ? Mine.JOINED : Mine.NOTHING;
+        if (leads) {
+            return !newer ? Mine.JOINED : row.mine() == LotRow.Mine.TOO_LOW ? Mine.TOO_LOW : Mine.LEADING;
+        }
+        return hasBid ? Mine.OUTBID : single.user().isPresent() ? Mine.JOINED : Mine.NOTHING;
     }
 
     /** Describes the result, for example "sold to you for 70.00", "not sold: no bids" or "cancelled: ...". */
-    private String result(AuctionInfo info, AuctionBook book, boolean iLead, MoneyFormat money) {
-        Outcome closing = book == null ? null : book.closing();
+    private String result(AuctionInfo info, BidLog book, String leader, MoneyFormat money) {
+        Outcome closing = book.closing();
         if (isCancelled(info, book)) {
             return withReason("cancelled", closing);
         }
         if (closing == null) {
             return info.leader() == null || info.leader().isEmpty()
                     ? "not sold"
-                    : "sold to " + (iLead ? "you" : PlainText.line(info.leader())) + " for "
+                    : "sold to " + leader + " for "
                             + money.format(info.priceCents());
         }
         if (closing.sold()) {

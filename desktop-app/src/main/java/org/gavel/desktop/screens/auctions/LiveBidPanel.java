@@ -121,7 +121,7 @@ final class LiveBidPanel implements BidPanel {
 
     @Override
     public boolean hasBid(String id) {
-        return auctions != null && auctions.book(id).iBid();
+        return auctions != null && !auctions.book(id).ownBids().isEmpty();
     }
 
     @Override

@@ -2,19 +2,11 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
-import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidStanding;
-import org.gavel.desktop.screens.bidform.Offer;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.Notice;
-import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
-import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.NoAnswerException;
 
 /**
  * Sends the user's bids on the lots of one sale. Each lot has its own bid form, so a bid in flight does not block bids
@@ -22,12 +14,8 @@ import org.gavel.protocol.client.NoAnswerException;
  */
 final class LotBids {
     private final Desk desk;
-    private final Runnable changed;
+    private final BidSender sender;
     private final Map<String, BidFormModel> forms = new HashMap<>();
-    /**
-     * The unanswered bids, each with the sequence number of the user's latest known bid on that lot when it was sent.
-     */
-    private final Map<BidFormModel, Long> unanswered = new HashMap<>();
 
     private SaleModel sale;
     private String chosen = "";
@@ -35,7 +23,7 @@ final class LotBids {
     /** @param changed called when the screen must be refreshed */
     LotBids(Desk desk, Runnable changed) {
         this.desk = desk;
-        this.changed = changed;
+        sender = new BidSender(desk, changed);
     }
 
     /** Sets the sale's model, which is replaced when the user first enters a name, for example. */
@@ -96,75 +84,20 @@ final class LotBids {
 
     /** Submits the amount in the lot's bid form. */
     void submit(LotRow row) {
-        // The minimum may rise while the user enters a name. Only the amount that the user saw is sent.
-        String seen = form(row).text();
-        desk.feeds().withName(() -> {
-            BidFormModel form = form(row);
-            form.type(seen);
-            send(row, form.submit());
-        });
+        sender.submit(() -> target(row), () -> {});
     }
 
     void answerQuestion(LotRow row, boolean yes) {
-        if (yes) {
-            // A purchase is confirmed before the user has been asked for a name.
-            desk.feeds().withName(() -> send(row, form(row).answerQuestion(true)));
-        } else {
-            send(row, form(row).answerQuestion(false));
-        }
+        sender.answerQuestion(() -> target(row), yes, () -> {});
     }
 
-    private void send(LotRow row, Optional<Offer> offer) {
-        offer.ifPresent(confirmed -> send(row, confirmed));
-        changed.run();
-    }
-
-    private void send(LotRow row, Offer offer) {
-        BidFormModel form = form(row);
-        AuctionEvent before = sale.ownBid(row.number());
-        desk.house()
-                .say(sale.info().saleId(), SaleWord.bid(offer.kind(), row.number(), offer.cents(), 0))
-                .whenCompleteAsync(
-                        (result, failure) -> {
-                            if (failure == null) {
-                                form.answered(result);
-                            } else if (Failures.cause(failure) instanceof NoAnswerException) {
-                                if (offer.kind() == BidKind.BID) {
-                                    unanswered.put(form, before == null ? 0 : before.seq());
-                                }
-                                form.unanswered();
-                            } else {
-                                form.failed(Failures.message(failure));
-                            }
-                            if (form.isError()
-                                    && (failure != null || !result.accepted())
-                                    && !chosen.equals(row.number())) {
-                                desk.notify(Notice.warning(
-                                        "Your " + offer.phrase(sale.money()) + " on " + row.name(), form.message()));
-                            }
-                            changed.run();
-                        },
-                        desk.ui());
+    private BidSender.Target target(LotRow row) {
+        return new BidSender.Target(form(row), sale.info().saleId(), row.number(), row.name(), () -> sale,
+                () -> chosen.equals(row.number()), result -> sale.answered(result));
     }
 
     /** Resolves unanswered bids from the sale's ordered events. */
     void settle() {
-        if (unanswered.isEmpty()) {
-            return;
-        }
-        for (LotRow row : sale.rows()) {
-            BidFormModel form = forms.get(row.number());
-            AuctionEvent ownBid = form == null ? null : sale.ownBid(row.number());
-            if (ownBid != null && unanswered.containsKey(form) && ownBid.seq() > unanswered.get(form)) {
-                boolean accepted = ownBid.outcome().result().equals("accepted");
-                form.settled(
-                        accepted,
-                        "Your bid of " + sale.money().format(ownBid.outcome().amountCents()) + " was "
-                                + (accepted
-                                        ? "accepted"
-                                        : "rejected: " + ownBid.outcome().reason()));
-                unanswered.remove(form);
-            }
-        }
+        sender.settle();
     }
 }

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -16,14 +17,17 @@ import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.desktop.screens.sale.LotRow.Mine;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.text.PlainText;
 
 /**
- * The state of one sale and of the user's bids in it. It uses no controls and is confined to one thread. An unchanged
+ * The state of one sale and of the user's bids in it. A single auction is a sale of one lot. It uses no controls and is confined to one thread. An unchanged
  * lot keeps its row object.
  */
 public final class SaleModel {
@@ -33,6 +37,7 @@ public final class SaleModel {
     static final int EVENTS_MAX = 60;
 
     private final String me;
+    private final boolean single;
     private final Set<String> starred = new HashSet<>();
     private final Set<String> announced = new HashSet<>();
     /** The user's last bid on each lot, accepted or not, from the sale's ordered events. */
@@ -45,6 +50,9 @@ public final class SaleModel {
     private final Deque<AuctionEvent> events = new ArrayDeque<>();
 
     private SaleInfo info;
+    /** The answer to the user's latest bid, or null. */
+    private BidResult answer;
+
     private long receivedMs;
     private List<LotRow> rows = List.of();
     private List<OwnBid> ownBids = List.of();
@@ -73,7 +81,21 @@ public final class SaleModel {
 
     /** @param me the user's bidder ID, as 16 hex digits */
     public SaleModel(String me) {
+        this(me, false);
+    }
+
+    private SaleModel(String me, boolean single) {
         this.me = me;
+        this.single = single;
+    }
+
+    /** Returns the model of a single auction. It has no notifications, because those of the board name the item. */
+    public static SaleModel ofSingleAuction(String me) {
+        return new SaleModel(me, true);
+    }
+
+    public boolean isSingleAuction() {
+        return single;
     }
 
     // ---------------------------------------------------------------- updates
@@ -92,6 +114,19 @@ public final class SaleModel {
         }
     }
 
+    /** Shows the answer to one of the user's bids until the sale's state has caught up, which a failover may delay. */
+    public void answered(BidResult result) {
+        if (info != null && result.seq() > info.seq() && result.outcome().isBid()) {
+            answer = result;
+            update(info, receivedMs);
+        }
+    }
+
+    private LotInfo withAnswer(LotInfo lot) {
+        boolean newer = answer != null && answer.seq() > info.seq() && lot.isOpen() && key(answer.outcome()).equals(key(lot));
+        return newer ? after(lot, answer.outcome()) : lot;
+    }
+
     private void update(SaleInfo now, long nowMs) {
         version++;
         boolean first = info == null;
@@ -100,12 +135,18 @@ public final class SaleModel {
         receivedMs = nowMs;
         List<LotRow> next = new ArrayList<>(now.lots().size());
         for (int i = 0; i < now.lots().size(); i++) {
-            next.add(row(now.lots().get(i), i < before.size() ? before.get(i) : null));
+            next.add(row(withAnswer(now.lots().get(i)), i < before.size() ? before.get(i) : null));
         }
         rows = List.copyOf(next);
-        if (!first) {
+        if (!first && !single) {
             addNotifications(before);
         }
+    }
+
+    private static LotInfo after(LotInfo lot, Outcome bid) {
+        boolean led = bid.bids() > 0;
+        return new LotInfo(lot.lot(), lot.title(), lot.description(), lot.state(), lot.reserveMet(), bid.priceCents(), bid.minimumCents(), bid.bids(),
+                led ? bid.leader() : null, led ? bid.leaderName() : null, lot.paddle(), lot.calls(), lot.endsAtMs(), lot.seller(), lot.photo(), lot.runnerUp(), 0, lot.buyNowCents(), lot.maximumCents());
     }
 
     private LotRow row(LotInfo lot, LotRow before) {
@@ -115,6 +156,10 @@ public final class SaleModel {
 
     private static String key(LotInfo lot) {
         return key(lot.lot());
+    }
+
+    private static String key(Outcome outcome) {
+        return key(outcome.lot().isEmpty() ? AuctionRelay.ONLY_LOT : outcome.lot());
     }
 
     private static String key(String number) {
@@ -147,10 +192,10 @@ public final class SaleModel {
         }
         if (event.type().equals("bid")
                 && event.outcome().by().equals(me)
-                && !event.outcome().lot().isEmpty()) {
-            lastOwnBids.put(key(event.outcome().lot()), event);
+                && (single || !event.outcome().lot().isEmpty())) {
+            lastOwnBids.put(key(event.outcome()), event);
             if (event.outcome().result().equals("accepted")) {
-                bidOn.add(key(event.outcome().lot()));
+                bidOn.add(key(event.outcome()));
             }
         }
     }
@@ -315,7 +360,7 @@ public final class SaleModel {
     }
 
     /** Returns the current lot of a live or timed sale, or null if no lot has been opened. */
-    LotRow currentLot() {
+    public LotRow currentLot() {
         return info.front() == null ? null : row(info.front());
     }
 
@@ -370,15 +415,22 @@ public final class SaleModel {
 
     /** Returns the user's paddle number, or 0 before the user's first bid. */
     int myPaddle() {
-        return info.bidders().stream()
-                .filter(one -> one.uid().equals(me))
-                .mapToInt(BidderInfo::paddle)
-                .findFirst()
+        return user().map(BidderInfo::paddle)
                 .orElse(0);
     }
 
     boolean isUser(String bidderId) {
         return me.equals(bidderId);
+    }
+
+    /** Returns the names of all bidders in alphabetical order, with "you" for the user. */
+    public List<String> bidderNames() {
+        return info.bidders().stream().map(one -> isUser(one.uid()) ? "you" : PlainText.line(one.name())).sorted().toList();
+    }
+
+    /** Returns the user's entry among the bidders, or nothing if the user has not joined or has left. */
+    public Optional<BidderInfo> user() {
+        return info.bidders().stream().filter(one -> one.uid().equals(me)).findFirst();
     }
 
     public boolean isClerk() {
@@ -474,7 +526,7 @@ public final class SaleModel {
     }
 
     /** Returns the high bidder's name, or "paddle 17" for a bidder without a name. */
-    String highBidder(LotInfo lot) {
+    public String highBidder(LotInfo lot) {
         if (lot.leader() == null || me.equals(lot.leader())) {
             return lot.leader() == null ? "" : "you";
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class AuctionsModelTest {
     private final Map<String, AuctionListener> listeners = new LinkedHashMap<>();
-    private final AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", listeners::put);
+    private final AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
 
     private AuctionRow row() {
         return model.rows().get(0);
@@ -121,11 +121,11 @@ class AuctionsModelTest {
             + "\",\"name\":\"mika\",\"amountCents\":5000,\"priceCents\":5000,\"leader\":\"" + Auctions.NOA + "\",\"leaderName\":\"noa\",\"minimumCents\":5500,\"bids\":1,"
             + "\"endsAtMs\":60000,\"reason\":\"bid at least 55.00\"}"));
         tick(2_000);
-        AuctionBook book = model.book("lamp-1");
+        BidLog book = model.book("lamp-1");
         assertThat(book.ladder()).containsExactly(new BidLine(4, 1_100, 2_000, "mika", true, 5_000, false, Reason.ofText("bid at least 55.00"), ""),
             new BidLine(3, 1_000, 2_000, "noa", false, 5_000, true, Reason.NONE, ""));
         assertThat(book.steps()).containsExactly(new PriceStep(1_000, 5_000));
-        assertThat(book.participants()).containsExactly(Map.entry(Auctions.NOA, "noa"));
+        assertThat(model.single("lamp-1").orElseThrow().bidderNames()).containsExactly("noa");
     }
 
     @Test
@@ -150,7 +150,7 @@ class AuctionsModelTest {
         assertThat(row().mine()).isEqualTo(Mine.SELLING);
         assertThat(row().leftMs()).isEqualTo(40_000);
         assertThat(model.incrementCents("lamp-1")).isEqualTo(700);
-        assertThat(model.book("lamp-1").participants()).containsEntry(Auctions.NOA, "noa");
+        assertThat(model.single("lamp-1").orElseThrow().bidderNames()).containsExactly("noa");
     }
 
     @Test
@@ -284,7 +284,7 @@ class AuctionsModelTest {
         assertThat(row().mine()).isEqualTo(Mine.NOTHING);
         lamp.onEvent(Auctions.event("lamp-1", 9, 300, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{},\"participants\":[]}"));
         tick(4_000);
-        assertThat(model.book("lamp-1").participants()).as("left while nothing was heard").isEmpty();
+        assertThat(model.single("lamp-1").orElseThrow().bidderNames()).as("left while nothing was heard").isEmpty();
     }
 
     @Test
@@ -314,7 +314,7 @@ class AuctionsModelTest {
         }
         tick(2_000);
         assertThat(row().priceCents()).isEqualTo(5_000 + AuctionInbox.EVENTS_MAX + 10);
-        assertThat(model.book("lamp-1").lines()).hasSize(AuctionBook.LINES_MAX);
+        assertThat(model.book("lamp-1").lines()).hasSize(BidLog.LINES_MAX);
     }
 
     /** The manager knows its auction no more, as after all nodes were started again; the client has not given it up yet. */

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import org.gavel.desktop.model.MoneyFormat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AutomaticBidsTest {
-    private final AuctionBook book = new AuctionBook(Auctions.ME);
+    private final BidLog book = new BidLog(Auctions.ME);
 
     /** Adds the event in which the user's maximum answers a guest's bid, which a web node has relayed. */
     private void defend(long seq, long guestCents, long priceCents) {
@@ -35,10 +34,8 @@ class AutomaticBidsTest {
         assertThat(book.ladder())
                 .extracting(line -> line.bidder() + " " + line.amountCents() + " " + line.own() + " " + line.origin())
                 .containsExactly("mika 700 true AUTOMATIC", "noa 600 false DIRECT", "mika 500 true DIRECT");
-        assertThat(book.missing()).isZero();
-        assertThat(book.iLead()).isTrue();
+        assertThat(book.missing(3)).isZero();
         assertThat(book.steps()).extracting(PriceStep::priceCents).containsExactly(500L, 700L);
-        assertThat(book.participants()).containsEntry(Auctions.NOA, "noa");
     }
 
     @Test
@@ -46,19 +43,8 @@ class AutomaticBidsTest {
         defend(4, 1_000, 1_000);
 
         String csv = new BidsCsv(Locale.UK, ZoneOffset.UTC)
-                .of(List.of(new BidsCsv.Auction("Lamp", "lamp-1", book.lines(), book.missing(), true)));
+                .of(List.of(new BidsCsv.Auction("Lamp", "lamp-1", book.lines(), book.missing(3), true)));
 
         assertThat(csv).containsSubsequence("\"noa\",10.00,\"accepted\"", "\"mika\",10.00,\"won\"");
-    }
-
-    @Test
-    void shouldNotMistakeAnAutomaticBidForAnUnansweredOne() {
-        AwaitedBids awaited = new AwaitedBids();
-        awaited.add(new AwaitedBids.Bid("lamp-1", 2, "Lamp", 700, 3, MoneyFormat.PLAIN));
-
-        defend(4, 600, 700);
-        defend(5, 800, 900);
-
-        assertThat(awaited.settled(id -> book)).isEmpty();
     }
 }

@@ -108,7 +108,7 @@ class BidsCsvTest {
     @Test
     void shouldExportAllAuctionsToOneFileAndReportMissingBids(@TempDir Path dir) throws IOException {
         Map<String, AuctionListener> listeners = new TreeMap<>();
-        AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", listeners::put);
+        AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
         model.tick(Auctions.view(
                 1_000,
                 Auctions.market(

@@ -62,7 +62,7 @@ final class FakeHouse implements AuctionHouse {
 
     @Override
     public void watch(String auctionId, AuctionListener listener) {
-        listeners.put(auctionId, listener);
+        listeners.put(auctionId, ScriptedAuction.around(listener));
     }
 
     @Override

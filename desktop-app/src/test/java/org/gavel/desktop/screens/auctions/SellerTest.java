@@ -12,7 +12,6 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
@@ -28,23 +27,11 @@ class SellerTest extends AuctionsWindow {
         open(false, Auctions.info("lamp-1", "lamp", "electing", 0, null, 0, 0));
         TestWindow.await(
                 "the auction is listed", () -> !window.window().board().get().isEmpty());
-        AuctionListener early = house.listeners.get("lamp-1");
-        if (early != null) {
-            // A client that attaches before the auction opens gets these two events, and neither names the seller.
-            early.onEvent(snapshot(0, "{\"state\":\"pending\"}"));
-            early.onEvent(
-                    Auctions.event(
-                            "lamp-1",
-                            1,
-                            0,
-                            "{\"type\":\"open\",\"result\":\"accepted\",\"priceCents\":4000,\"minimumCents\":4000,\"bids\":0}"));
-        }
+        TestWindow.await("the auction is followed before it opens", () -> house.listeners.containsKey("lamp-1"));
+        house.listeners.get("lamp-1").onEvent(snapshot(0, "{\"state\":\"pending\"}"));
         feed.pass(100);
         feed.market(Auctions.market(feed.nowMs(), Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000)));
-        TestWindow.await("the auction is followed", () -> house.listeners.containsKey("lamp-1"));
-        if (early == null) {
             house.listeners.get("lamp-1").onEvent(openedByMe());
-        }
 
         TestWindow.await(
                 "the minimum is known",

@@ -58,7 +58,9 @@ record AuctionEventRouter(
     void onResult(Outcome result) {
         String record = SaleRecord.of(result.json());
         boolean hasSeenEnd = replica.isCurrent() && replica.state().phase().isOver();
-        if (!record.isEmpty() && !hasSeenEnd) {
+        if (!hasSeenEnd && record.isEmpty()) {
+            views.onResult(result);
+        } else if (!hasSeenEnd) {
             restore(Math.max(0, result.number("seq")), record);
         }
         if (audience.closing() == null) {

@@ -12,7 +12,7 @@ import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.LotInfoCache;
-import org.gavel.protocol.client.view.SingleLot;
+import org.gavel.protocol.client.view.SingleSale;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 
@@ -51,6 +51,14 @@ final class ReplicaViews {
         onAuctionTime(state.timeMs());
         answerQuotes();
         changed();
+    }
+
+    /** Shows the end of a single auction from its stored result, which is all that remains of it. */
+    void onResult(Outcome result) {
+        if (!state.isSale() && audience.wantsSale(false)) {
+            notificationScheduled = false;
+            audience.tell(SingleSale.ended(auctionId, state, result, timeMs, bidder), false);
+        }
     }
 
     /** Records the auctioneer's clock, which arrives with entries and heartbeats. */
@@ -135,7 +143,7 @@ final class ReplicaViews {
         long seq = replica.commandIndex();
         long nowMs = timeMs + (state.phase().isOver() ? 0 : Math.max(0, host.nowMs() - receivedAtMs));
         if (last == null || last.seq() != seq || last.timeMs() != nowMs) {
-            last = state.isSale() ? SaleInfo.of(state.snapshot(), seq, nowMs, bidder, lots) : SingleLot.asSale(state, seq, nowMs, bidder);
+            last = state.isSale() ? SaleInfo.of(state.snapshot(), seq, nowMs, bidder, lots) : SingleSale.of(state, seq, nowMs, bidder);
         }
         return last;
     }

@@ -1,8 +1,6 @@
 package org.gavel.protocol.client.view;
 
-import java.util.List;
 import org.gavel.protocol.auction.AuctionState;
-import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotPhase;
@@ -10,13 +8,10 @@ import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.ReasonCode;
-import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.client.AuctionRelay;
-import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
-import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 
 /** Shows the item of a single auction as a lot, without its reserve or anybody else's maximum. */
@@ -28,28 +23,8 @@ public final class SingleLot {
         return of(auction, 0);
     }
 
-    /** Returns an auction that has been opened as a timed sale of one lot, with the reader's own maximum. */
-    public static SaleInfo asSale(AuctionState auction, long seq, long timeMs, Uid reader) {
-        AuctionTerms terms = auction.terms();
-        return new SaleInfo(
-                terms.auctionId(),
-                terms.item().title(),
-                SaleWay.TIMED.word(),
-                auction.phase().isOver() ? "finished" : "running",
-                seq,
-                timeMs,
-                AuctionRelay.ONLY_LOT,
-                0,
-                "",
-                List.of(terms.seller().toString()),
-                reader.toString(),
-                List.of(of(auction, auction.maximumOf(reader, ""))),
-                auction.participants().stream()
-                        .map(one -> new BidderInfo(one.paddle(), one.uid().toString(), one.name(), one.bids()))
-                        .toList());
-    }
-
-    private static LotInfo of(AuctionState auction, long maximumCents) {
+    /** Returns the item with the maximum of the bidder who reads it. */
+    static LotInfo of(AuctionState auction, long maximumCents) {
         LotPhase ended = auction.sold() ? LotPhase.SOLD : LotPhase.PASSED;
         return lot(auction, auction.phase().isOver() ? ended : LotPhase.OPEN, auction.standing(), null, maximumCents);
     }

@@ -1,0 +1,99 @@
+package org.gavel.desktop.screens.auctions;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.BidderInfo;
+import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.SaleInfo;
+
+/**
+ * Stands for the client's replica where a test scripts the events of a single auction. After each event, it tells the
+ * listener the sale of one lot that the events describe.
+ */
+final class ScriptedAuction implements AuctionListener {
+    private final AuctionListener listener;
+    private final Map<String, BidderInfo> bidders = new LinkedHashMap<>();
+    private JsonObject item = new JsonObject();
+    private String seller = "";
+    private Outcome standing;
+
+    private ScriptedAuction(AuctionListener listener) {
+        this.listener = listener;
+    }
+
+    /** Returns the listener itself if it follows a sale, whose state a test gives directly. */
+    static AuctionListener around(AuctionListener listener) {
+        return listener.seesAuctionAsSale() ? new ScriptedAuction(listener) : listener;
+    }
+
+    @Override
+    public void onEvent(AuctionEvent event) {
+        Outcome outcome = event.outcome();
+        boolean accepted = outcome.result().equals("accepted");
+        if (event.type().equals("snapshot")) {
+            restore(outcome);
+        } else if (event.type().equals("left")) {
+            bidders.remove(outcome.by());
+        } else if (accepted && !outcome.by().isEmpty()) {
+            bidders.put(outcome.by(), new BidderInfo(0, outcome.by(), outcome.name(), outcome.isBid() ? 1 : 0));
+        }
+        boolean closed = event.type().equals("closed");
+        standing = closed || event.type().equals("joined") && standing == null || outcome.priceCents() != Outcome.ABSENT ? outcome : standing;
+        SaleInfo sale = standing == null ? null : sale(event, closed);
+        synchronized (listener) { // A real client tells both within one pass, and a test must not see half of it.
+            listener.onEvent(event);
+            if (sale != null) {
+                listener.onSale(sale);
+            }
+        }
+    }
+
+    private void restore(Outcome snapshot) {
+        item = JsonParser.parseString(snapshot.text("item", "{}")).getAsJsonObject();
+        seller = snapshot.text("seller", "");
+        bidders.clear();
+        for (JsonElement one : JsonParser.parseString(snapshot.text("participants", "[]")).getAsJsonArray()) {
+            JsonObject bidder = one.getAsJsonObject();
+            String id = bidder.get("uid").getAsString();
+            bidders.put(id, new BidderInfo(0, id, bidder.get("name").getAsString(), bidder.get("bids").getAsLong()));
+        }
+    }
+
+    private SaleInfo sale(AuctionEvent event, boolean closed) {
+        String leader = standing.sold() ? standing.winner() : standing.leader();
+        boolean led = !leader.isEmpty();
+        Boolean reserveMet = item.has("reserveCents") ? led && standing.priceCents() >= item.get("reserveCents").getAsLong() : null;
+        LotInfo lot = new LotInfo("1", "", null, !closed ? "open" : standing.sold() ? "sold" : "passed", reserveMet, standing.priceCents(), standing.minimumCents(),
+                Math.max(0, standing.bids()), led ? leader : null, led ? standing.leaderName() : null, 0, 0, 0, null, null);
+        SaleTerms terms = !item.has("incrementCents") ? null
+                : new SaleTerms(SaleWay.TIMED, 0, 0, 0, 0, "", new Steps(List.of(new Steps.Step(0, item.get("incrementCents").getAsLong()))));
+        return new SaleInfo(event.auctionId(), "", "timed", closed ? "finished" : "running", event.seq(), event.timeMs(), "1", 0, "", List.of(seller), Auctions.ME, List.of(lot),
+                List.copyOf(bidders.values()), true, Map.of(), terms);
+    }
+
+    @Override
+    public void onSale(SaleInfo sale) {
+        listener.onSale(sale);
+    }
+
+    @Override
+    public void onNotice(String code, String sentence) {
+        listener.onNotice(code, sentence);
+    }
+
+    @Override
+    public void onEnd(ClientException failure) {
+        listener.onEnd(failure);
+    }
+}
