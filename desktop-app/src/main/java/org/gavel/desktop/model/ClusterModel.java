@@ -107,7 +107,7 @@ public final class ClusterModel {
         givenUp.keySet().removeAll(acquitted);
         Map<String, Health> health = health(reports, givenUp, now);
         acquitted.forEach(uid -> health.put(uid, Health.ALIVE));
-        List<NodeView> nodes = nodes(reports, health, givenUp, now);
+        List<NodeView> nodes = nodes(reports, names, health, givenUp, now);
         int alive = (int) nodes.stream().filter(node -> node.health().isLiving()).count();
         List<NodeView> living = nodes.stream().filter(node -> node.health().isLiving()).toList();
         List<GroupView> groups = groups(nodes, frame);
@@ -140,6 +140,9 @@ public final class ClusterModel {
     private static Map<Uid, String> names(Map<String, NodeReport> reports) {
         Map<Uid, String> names = new LinkedHashMap<>();
         reports.forEach((uid, report) -> names.put(Uid.parseHex(uid), PlainText.line(report.status().name())));
+        // Nodes draw their names independently, so two may have the same one.
+        Map<String, Long> uses = names.values().stream().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+        names.replaceAll((uid, name) -> uses.get(name) > 1 ? name + " (" + uid.shortForm() + ")" : name);
         return names;
     }
 
@@ -209,7 +212,7 @@ public final class ClusterModel {
 
     // ---------------------------------------------------------------- nodes
 
-    private List<NodeView> nodes(Map<String, NodeReport> reports, Map<String, Health> health, Map<String, Verdicts.Verdict> givenUp, long now) {
+    private List<NodeView> nodes(Map<String, NodeReport> reports, Map<Uid, String> names, Map<String, Health> health, Map<String, Verdicts.Verdict> givenUp, long now) {
         Map<String, NodeStatus> known = new LinkedHashMap<>();
         Map<String, NodeStatus> living = new LinkedHashMap<>();
         reports.forEach((uid, report) -> {
@@ -227,7 +230,7 @@ public final class ClusterModel {
             NodeReport report = reports.get(uid);
             boolean old = report.heardMs() + TOLD_MS < newestWordMs.get(Served.by(report.status()));
             Role role = actives.isSucceeded(report.status()) && health.get(uid).isLiving() ? Role.FORMER : Role.of(report.status().role());
-            nodes.add(node(report, role, health.get(uid), givenUp.get(uid), logs, old, now));
+            nodes.add(node(report, names.get(Uid.parseHex(uid)), role, health.get(uid), givenUp.get(uid), logs, old, now));
         }
         return nodes;
     }
@@ -241,7 +244,7 @@ public final class ClusterModel {
         return report.isLost() && !knowsMore ? report.lostWhy() : verdict.why();
     }
 
-    private NodeView node(NodeReport report, Role role, Health health, Verdicts.Verdict verdict, Map<Served, LogCells> logs, boolean old, long now) {
+    private NodeView node(NodeReport report, String name, Role role, Health health, Verdicts.Verdict verdict, Map<Served, LogCells> logs, boolean old, long now) {
         NodeStatus status = report.status();
         long age = Math.max(0, now - report.heardMs());
         Uid uid = Uid.parseHex(status.uid());
@@ -249,7 +252,7 @@ public final class ClusterModel {
         boolean electing = health.isLiving() && status.election() != null && !status.election().isEmpty() && !status.election().equals("IDLE");
         double beat = health.isLiving() ? Math.max(0, 1 - age / (double) heartbeatMs(status)) : 0;
         long downSinceMs = Math.min(report.isLost() ? report.lostMs() : now, verdict == null || health.isLiving() ? now : verdict.sinceMs());
-        return new NodeView(uid, PlainText.line(status.name()), role, status.auctionId(), health, electing, beat, age, Math.max(0, now - downSinceMs),
+        return new NodeView(uid, name, role, status.auctionId(), health, electing, beat, age, Math.max(0, now - downSinceMs),
             why(report, verdict), cells, status.caretaker(), status);
     }
 

@@ -78,6 +78,16 @@ class RingWordsTest {
     }
 
     @Test
+    void shouldTellApartTwoNodesThatDrewTheSameName() {
+        feed.say(Statuses.named(Statuses.member(1, NODES), "violet"));
+        feed.say(Statuses.named(Statuses.member(2, NODES), "violet"));
+        assertThat(view().nodes())
+                .extracting(NodeView::name)
+                .doesNotHaveDuplicates()
+                .contains("violet (" + Statuses.uid(1).shortForm() + ")");
+    }
+
+    @Test
     void shouldSayThatALeaderHasNoQuorum() {
         NodeStatus.LogStatus log = new NodeStatus.LogStatus("leader", 1, 3, 2, List.of(), "paused: 1 of 3 acceptors");
         feed.say(Statuses.of(1, NODES, "active", "lamp-3", log));
