@@ -14,6 +14,7 @@ import org.gavel.node.client.GavelClient;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.host.Host;
@@ -127,7 +128,7 @@ public final class RivalBidder {
 
     private static boolean isLedByAnother(AuctionInfo auction) {
         return !auction.isSale()
-                && auction.state().equals("running")
+                && auction.status() == AuctionStatus.RUNNING
                 && auction.endsInMs() > LAST_BID_MS
                 && auction.bids() > 0
                 && !NAME.equals(auction.leader());

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.host.Host;
@@ -45,7 +47,7 @@ final class SimulatedBidders {
     /** Joins every sale that the bidders have not seen yet. */
     void joinNewSales(AuctionList list) {
         for (AuctionInfo auction : list.auctions()) {
-            if (auction.isSale() && !auction.state().equals("finished") && !sales.containsKey(auction.auctionId())) {
+            if (auction.isSale() && auction.status() != AuctionStatus.FINISHED && !sales.containsKey(auction.auctionId())) {
                 sales.put(auction.auctionId(), null);
                 if (bidders.isEmpty()) {
                     NAMES.forEach(name -> bidders.add(world.newClient(name).client()));
@@ -58,10 +60,10 @@ final class SimulatedBidders {
 
     private void bid(String saleId) {
         SaleInfo sale = sales.get(saleId);
-        if (sale != null && sale.state().equals("finished")) {
+        if (sale != null && sale.phase() == SalePhase.FINISHED) {
             return;
         }
-        List<LotInfo> open = sale == null || !sale.state().equals("running")
+        List<LotInfo> open = sale == null || sale.phase() != SalePhase.RUNNING
                 ? List.of()
                 : sale.lots().stream().filter(LotInfo::isOpen).toList();
         if (!open.isEmpty()) {

@@ -70,8 +70,8 @@ final class AuctionDetail extends VBox {
         summary.show(AuctionViews.item(row, photos), !desk.preferences().get().reducedMotion());
         Visibility.show(!row.isOver(), form);
         release.show(row.isOver() ? "" : row.auctionId());
-        state.setText(row.isOver() ? "ended" : row.state());
-        Visibility.show(!row.isOver() && !row.state().equals("running"), state);
+        state.setText(row.isOver() ? "ended" : row.state().word());
+        Visibility.show(!row.isOver() && row.state() != AuctionRow.State.RUNNING, state);
         protocol.setText(notice);
         state.setTooltip(notice.isEmpty() ? null : protocol);
         List<PriceStep> steps = book.steps();

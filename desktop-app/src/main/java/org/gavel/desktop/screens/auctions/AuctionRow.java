@@ -9,7 +9,7 @@ import org.gavel.node.text.Durations;
  *
  * @param auctionId    such as lamp-3
  * @param title        of the item
- * @param state        electing, running, paused, stands still, finished
+ * @param state        whether it takes bids, and if not, why
  * @param priceCents   highest accepted bid or start price; -1 while unknown
  * @param leader       'you', a name, or empty
  * @param bids         accepted so far
@@ -21,7 +21,7 @@ import org.gavel.node.text.Durations;
  * @param result       when it is over: 'sold to zed for 70.00'; else empty
  * @param terms        what does not change while it runs
  */
-public record AuctionRow(String auctionId, String title, String state, long priceCents, String leader, long bids, long minimumCents, long leftMs,
+public record AuctionRow(String auctionId, String title, State state, long priceCents, String leader, long bids, long minimumCents, long leftMs,
                          boolean paused, boolean belowReserve, Mine mine, String result, Terms terms) {
     /**
      * The fixed facts of an auction.
@@ -32,9 +32,14 @@ public record AuctionRow(String auctionId, String title, String state, long pric
      */
     public record Terms(String itemId, String description, MoneyFormat money, boolean sale, Long buyNowCents) { }
 
-    static final String OVER = "finished";
-    /** It waits for machines. */
-    static final String STANDS_STILL = "no quorum";
+    /** The state that the board shows. */
+    public enum State {
+        PENDING, ELECTING, RUNNING, PAUSED, NO_QUORUM, CLOSED, FINISHED;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
 
     /** What the person at the window has to do with an auction. */
     public enum Mine {
@@ -57,7 +62,7 @@ public record AuctionRow(String auctionId, String title, String state, long pric
     }
 
     public boolean isOver() {
-        return state.equals(OVER);
+        return state == State.FINISHED;
     }
 
     /** The highest bid is the person's own. */
@@ -83,7 +88,7 @@ public record AuctionRow(String auctionId, String title, String state, long pric
 
     /** Returns whether the search text occurs in what the board shows of this auction. */
     boolean matches(String search) {
-        return String.join(" ", auctionId, title, terms.description(), leader, state, mine.words()).toLowerCase(Locale.ROOT)
+        return String.join(" ", auctionId, title, terms.description(), leader, state.word(), mine.words()).toLowerCase(Locale.ROOT)
             .contains(search.strip().toLowerCase(Locale.ROOT));
     }
 }

@@ -21,6 +21,7 @@ import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -108,7 +109,7 @@ final class AuctionsModel {
         next.sort((a, b) -> a.isOver() != b.isOver() ? Boolean.compare(a.isOver(), b.isOver()) : a.auctionId().compareTo(b.auctionId()));
         rows = List.copyOf(next);
         rows.stream().filter(row -> !infos.get(row.auctionId()).isSale()).forEach(this::compare);
-        rows.stream().filter(row -> sales.containsKey(row.auctionId())).forEach(row -> sales.get(row.auctionId()).clockStopped(!row.state().equals("running") || row.paused()));
+        rows.stream().filter(row -> sales.containsKey(row.auctionId())).forEach(row -> sales.get(row.auctionId()).clockStopped(row.state() != AuctionRow.State.RUNNING || row.paused()));
     }
 
     /** Keeps an item's details for the time when it is on auction and the catalogue does not list it. */
@@ -129,7 +130,7 @@ final class AuctionsModel {
 
     /** It sells nothing and never will: nothing for a board. */
     private boolean neverBegan(AuctionInfo info) {
-        boolean never = info.state().equals("lapsed");
+        boolean never = info.status() == AuctionStatus.LAPSED;
         if (never && lapsed.add(info.auctionId()) && startsAwaited.remove(info.itemId())) {
             happenings.add(new Happening(info.auctionId(), "Your auction of " + info.title() + " did not start", "No bids were accepted and the item is available. Start the auction again.", false));
         }
@@ -291,10 +292,10 @@ final class AuctionsModel {
         BoardLine.Tone tone = row.isOver() ? BoardLine.Tone.OVER : row.mine() == Mine.LEADING ? BoardLine.Tone.GOOD
             : row.mine() == Mine.OUTBID || row.mine() == Mine.TOO_LOW ? BoardLine.Tone.BAD : BoardLine.Tone.PLAIN;
         String waits = row.isOver() || stale ? "" : switch (row.state()) {
-            case AuctionRow.STANDS_STILL -> standstill(row.auctionId());
-            case "electing" -> row.auctionId() + " is electing a new auctioneer. Pending bids are resent in order.";
-            case "paused" -> row.auctionId() + " is paused" + (notice(row.auctionId()).isEmpty() ? "." : ": " + notice(row.auctionId()));
-            default -> "";
+            case NO_QUORUM -> standstill(row.auctionId());
+            case ELECTING -> row.auctionId() + " is electing a new auctioneer. Pending bids are resent in order.";
+            case PAUSED -> row.auctionId() + " is paused" + (notice(row.auctionId()).isEmpty() ? "." : ": " + notice(row.auctionId()));
+            case PENDING, RUNNING, CLOSED, FINISHED -> "";
         };
         return new BoardLine(row.auctionId(), row.title(), row.price(), bids(row), row.leader(), row.isOver() ? "" : row.terms().money().format(row.minimumCents()),
             row.remaining(), row.mine().words(), tone, waits, row.paused(), row.terms().money());

@@ -83,7 +83,7 @@ final class BidController {
                 row.belowReserve(),
                 closedWhy(row, view),
                 row.isOver()
-                                || row.state().equals("running")
+                                || row.state() == AuctionRow.State.RUNNING
                                         && auctions.notice(id).isEmpty()
                         ? ""
                         : delayMessage(row, view),
@@ -127,15 +127,15 @@ final class BidController {
 
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
     private String delayMessage(AuctionRow row, ClusterView view) {
-        if (row.state().equals(AuctionRow.STANDS_STILL)) {
+        if (row.state() == AuctionRow.State.NO_QUORUM) {
             return auctions.standstill(row.auctionId()) + ".";
         }
-        if (row.state().equals("pending")
+        if (row.state() == AuctionRow.State.PENDING
                 || row.bids() == 0 && auctions.book(row.auctionId()).isEmpty()) {
             return "The auction is about to start.";
         }
         boolean noQuorum =
-                row.state().equals("paused") || view.alive() * 2 <= view.nodes().size();
+                row.state() == AuctionRow.State.PAUSED || view.alive() * 2 <= view.nodes().size();
         return noQuorum
                 ? "The auction is paused because too few of its computers are responding."
                 : "Another computer is taking over the auction.";

@@ -9,6 +9,7 @@ import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.Outcome;
 
 /**
@@ -49,8 +50,8 @@ final class BidLog {
     void absorb(AuctionEvent event, long nowMs) {
         timeMs = Math.max(timeMs, event.timeMs());
         heardMs = nowMs;
-        current = !event.type().equals("snapshot");
-        if (event.type().equals("closed")) {
+        current = event.kind() != EventKind.SNAPSHOT;
+        if (event.kind() == EventKind.CLOSED) {
             closing = event.outcome();
         }
         record(event, nowMs);
@@ -68,7 +69,7 @@ final class BidLog {
     }
 
     private void record(AuctionEvent event, long nowMs) {
-        if (event.type().equals("bid")) {
+        if (event.kind() == EventKind.BID) {
             addLines(event, nowMs);
             steps.computeIfPresent(event.seq(), (seq, step) -> new PriceStep(event.timeMs(), step.priceCents()));
         }

@@ -3,17 +3,19 @@ package org.gavel.desktop.screens.auctions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.SampleItems;
 import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
+import org.gavel.desktop.screens.auctions.AuctionRow.State;
 import org.gavel.desktop.screens.sale.LotRow;
 import org.gavel.desktop.screens.sale.SaleModel;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
@@ -23,8 +25,6 @@ import org.gavel.protocol.text.PlainText;
  * Builds the board's row for an auction from the manager's report, or from the auction's own events if they are newer.
  */
 final class BoardRows {
-    private static final Set<String> OVER = Set.of("finished", "cancelled");
-
     private final String me;
     private final Map<String, Countdown> clocks = new HashMap<>();
 
@@ -34,7 +34,7 @@ final class BoardRows {
     }
 
     static boolean isOver(AuctionInfo info, BidLog book) {
-        return OVER.contains(info.state()) || book != null && book.isClosed();
+        return info.status().isOver() || book != null && book.isClosed();
     }
 
     /** Drops what is kept for an auction that has left the board. */
@@ -61,7 +61,7 @@ final class BoardRows {
         // A clock that nobody has reported yet is about to start, unless the auction is known to be in trouble.
         boolean starting = leftMs == Countdown.UNKNOWN
                 && !info.standsStill()
-                && !info.state().equals("paused")
+                && info.status() != AuctionStatus.PAUSED
                 && !view.isStale();
         return new AuctionRow(
                 info.auctionId(),
@@ -79,9 +79,21 @@ final class BoardRows {
                 new AuctionRow.Terms(info.itemId(), description(info, lot, listed), money, false, info.buyNowCents()));
     }
 
-    private static String state(AuctionInfo info, boolean over, ClusterView view) {
-        boolean electing = view.group(info.auctionId()).map(GroupView::electing).orElse(info.active() == null);
-        return over ? AuctionRow.OVER : info.standsStill() ? AuctionRow.STANDS_STILL : electing ? "electing" : info.state();
+    private static State state(AuctionInfo info, boolean over, ClusterView view) {
+        if (over || info.standsStill()) {
+            return over ? State.FINISHED : State.NO_QUORUM;
+        }
+        if (view.group(info.auctionId()).map(GroupView::electing).orElse(info.active() == null)) {
+            return State.ELECTING;
+        }
+        return switch (info.status()) {
+            case PENDING -> State.PENDING;
+            case ELECTING, UNKNOWN -> State.ELECTING;
+            case RUNNING -> State.RUNNING;
+            case PAUSED -> State.PAUSED;
+            case CLOSED -> State.CLOSED;
+            case FINISHED, CANCELLED, LAPSED -> State.FINISHED;
+        };
     }
 
     private static String description(AuctionInfo info, LotInfo lot, ItemInfo listed) {
@@ -100,7 +112,7 @@ final class BoardRows {
      * @param sale null until the sale's lots are known
      */
     AuctionRow ofSale(AuctionInfo info, SaleModel sale, ClusterView view) {
-        boolean over = OVER.contains(info.state()) || sale != null && sale.isOver();
+        boolean over = info.status().isOver() || sale != null && sale.isOver();
         Mine mine = Mine.NOTHING;
         if (sale != null) {
             SaleModel.MyLots own = sale.mine();
@@ -146,9 +158,9 @@ final class BoardRows {
     }
 
     private static boolean isCancelled(AuctionInfo info, BidLog book) {
-        return info.state().equals("cancelled")
+        return info.status() == AuctionStatus.CANCELLED
                 || book.closing() != null
-                        && book.closing().type().equals("cancelled");
+                        && book.closing().kind() == EntryKind.CANCELLED;
     }
 
     /** @param newer whether the lot has every known bid; if it lacks one, the high bidder is unknown */

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.LotInfo;
 
@@ -67,18 +68,18 @@ final class LotBids {
     private String closedWhy(LotRow row) {
         LotInfo lot = row.lot();
         String name = "Lot " + lot.lot();
-        return switch (lot.state()) {
-            case "open" ->
-                sale.info().state().equals("paused") ? "The sale is paused. You can bid again when it resumes." : "";
-            case "waiting" ->
+        return switch (lot.phase()) {
+            case OPEN ->
+                sale.info().phase() == SalePhase.PAUSED ? "The sale is paused. You can bid again when it resumes." : "";
+            case WAITING ->
                 name + " is not open yet. "
                         + (row.starred()
                                 ? "You will be notified when it opens."
                                 : "Star it to be notified when it opens.");
-            case "sold" ->
+            case SOLD ->
                 name + " was sold to " + sale.highBidder(lot) + " for "
                         + sale.money().format(lot.priceCents());
-            default -> name + " was " + lot.state() + ".";
+            case PASSED, WITHDRAWN -> name + " was " + lot.state() + ".";
         };
     }
 

@@ -16,10 +16,15 @@ import java.util.stream.Stream;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.desktop.screens.sale.LotRow.Mine;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.BidderInfo;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SaleInfo;
@@ -145,8 +150,8 @@ public final class SaleModel {
 
     private static LotInfo after(LotInfo lot, Outcome bid) {
         boolean led = bid.bids() > 0;
-        return new LotInfo(lot.lot(), lot.title(), lot.description(), lot.state(), lot.reserveMet(), bid.priceCents(), bid.minimumCents(), bid.bids(),
-                led ? bid.leader() : null, led ? bid.leaderName() : null, lot.paddle(), lot.calls(), lot.endsAtMs(), lot.seller(), lot.photo(), lot.runnerUp(), 0, lot.buyNowCents(), lot.maximumCents());
+        return new LotInfo(lot.lot(), lot.texts(), lot.state(), lot.reserveMet(), bid.priceCents(), bid.minimumCents(), bid.bids(),
+                led ? bid.leader() : null, led ? bid.leaderName() : null, lot.paddle(), lot.calls(), lot.endsAtMs(), lot.runnerUp(), 0, lot.buyNowCents(), lot.maximumCents());
     }
 
     private LotRow row(LotInfo lot, LotRow before) {
@@ -176,7 +181,7 @@ public final class SaleModel {
                 ? lead
                         ? Boolean.FALSE.equals(lot.reserveMet()) ? Mine.TOO_LOW : Mine.LEADING
                         : bid ? Mine.OUTBID : Mine.NOTHING
-                : lot.isSold() && lead ? Mine.WON : bid && !lot.state().equals("waiting") ? Mine.LOST : Mine.NOTHING;
+                : lot.isSold() && lead ? Mine.WON : bid && lot.phase() != LotPhase.WAITING ? Mine.LOST : Mine.NOTHING;
     }
 
     /**
@@ -184,13 +189,13 @@ public final class SaleModel {
      * between two updates.
      */
     private void update(AuctionEvent event) {
-        if (event.outcome().result().equals("accepted") && !event.type().equals("snapshot")) {
+        if (event.outcome().result().equals("accepted") && event.kind() != EventKind.SNAPSHOT) {
             events.addFirst(event);
             if (events.size() > EVENTS_MAX) {
                 events.removeLast();
             }
         }
-        if (event.type().equals("bid")
+        if (event.kind() == EventKind.BID
                 && event.outcome().by().equals(me)
                 && (single || !event.outcome().lot().isEmpty())) {
             lastOwnBids.put(key(event.outcome()), event);
@@ -242,7 +247,7 @@ public final class SaleModel {
             } else if (row.mine() != was.mine()) {
                 changed.computeIfAbsent(row.mine(), mine -> new ArrayList<>()).add(row);
             }
-            if (row.starred() && row.lot().isOpen() && was.lot().state().equals("waiting") && !row.isHighBidder()) {
+            if (row.starred() && row.lot().isOpen() && was.lot().phase() == LotPhase.WAITING && !row.isHighBidder()) {
                 notifications.add(new SaleNotification(
                         row.number(),
                         "Lot " + row.number() + " is open",
@@ -279,7 +284,7 @@ public final class SaleModel {
     /** Notifies the user that a win or a high bid was undone. */
     private void notifyUndone(LotRow row, LotRow was) {
         String why = events.stream()
-                .filter(event -> event.type().equals("undo")
+                .filter(event -> event.action() == SaleAction.UNDO
                         && key(event.outcome().lot()).equals(key(row.lot())))
                 .findFirst()
                 .map(event -> event.outcome().reason())
@@ -315,11 +320,11 @@ public final class SaleModel {
     }
 
     private void notifyUpcoming() {
-        if (info.front() == null || info.way().equals("silent")) {
+        if (info.front() == null || info.saleWay() == SaleWay.SILENT) {
             return;
         }
         rows.stream()
-                .filter(row -> row.lot().state().equals("waiting"))
+                .filter(row -> row.lot().phase() == LotPhase.WAITING)
                 .limit(SOON_LOTS + 1L)
                 .skip(SOON_LOTS)
                 .filter(LotRow::starred)
@@ -384,7 +389,7 @@ public final class SaleModel {
 
     /** Returns the lots that have not been opened yet, in order. */
     List<LotRow> upcomingLots() {
-        return rows.stream().filter(row -> row.lot().state().equals("waiting")).toList();
+        return rows.stream().filter(row -> row.lot().phase() == LotPhase.WAITING).toList();
     }
 
     /** Returns the bidder with this paddle, or null. */
@@ -438,12 +443,12 @@ public final class SaleModel {
     }
 
     public boolean isOver() {
-        return info.state().equals("finished");
+        return info.phase() == SalePhase.FINISHED;
     }
 
     /** Returns a lot's remaining time, or -1 if it has no closing time. */
     long leftMs(LotInfo lot, long nowMs) {
-        boolean runs = info.state().equals("running") && !clockStopped;
+        boolean runs = info.phase() == SalePhase.RUNNING && !clockStopped;
         return !lot.isOpen() || lot.endsAtMs() == 0
                 ? -1
                 : Math.max(0, info.leftMs(lot) - (runs ? Math.max(0, nowMs - receivedMs) : 0));
@@ -487,7 +492,7 @@ public final class SaleModel {
     }
 
     boolean isClockStopped() {
-        return clockStopped || !info.state().equals("running");
+        return clockStopped || info.phase() != SalePhase.RUNNING;
     }
 
     /** Returns the number of bids on lots that are open or sold. */
@@ -510,7 +515,7 @@ public final class SaleModel {
                     .sum();
         }
         return info.lots().stream()
-                .filter(lot -> lot.isOpen() || lot.state().equals("waiting"))
+                .filter(lot -> lot.isOpen() || lot.phase() == LotPhase.WAITING)
                 .mapToLong(LotInfo::priceCents)
                 .filter(cents -> cents > 0)
                 .min()

@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.FirstAnswer;
 import org.gavel.protocol.auction.GuestMemory;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -69,7 +71,7 @@ public final class RelayedLots {
             return;
         }
         over = state.phase().isOver();
-        boolean isBid = outcome.type().equals("bid") || outcome.type().equals("maximum");
+        boolean isBid = outcome.kind() == EntryKind.BID || outcome.kind() == EntryKind.MAXIMUM;
         if (isBid) {
             listener.onBid(lotNumber(outcome.lot()), outcome.by(), outcome.placedBids());
         }
@@ -186,10 +188,7 @@ public final class RelayedLots {
     }
 
     public String state() {
-        if (isOver()) {
-            return "finished";
-        }
-        return sale != null && !sale.begun() ? "prepared" : pausedAtMs() >= 0 ? "paused" : "running";
+        return SalePhase.of(isOver(), sale == null || sale.begun(), pausedAtMs() >= 0).word();
     }
 
     public Optional<SaleTerms> saleTerms() {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
@@ -65,8 +66,8 @@ final class Audience {
             return;
         }
         timeMs = event.timeMs();
-        untold &= !event.type().equals("snapshot");
-        if (event.type().equals("closed")) {
+        untold &= event.kind() != EventKind.SNAPSHOT;
+        if (event.kind() == EventKind.CLOSED) {
             closing = event;
         }
         each(event);
@@ -78,7 +79,7 @@ final class Audience {
     /** An accepted bid may move the end (protocol.md section 12): told as an event of its own, under the bid's number. */
     private void tellExtension(AuctionEvent event) {
         long end = event.outcome().lot().isEmpty() ? event.outcome().endsAtMs() : Outcome.ABSENT; // a lot's end is not the sale's
-        boolean moved = endsAtMs != Outcome.ABSENT && end > endsAtMs && event.type().equals("bid");
+        boolean moved = endsAtMs != Outcome.ABSENT && end > endsAtMs && event.kind() == EventKind.BID;
         if (end != Outcome.ABSENT) {
             endsAtMs = end;
         }

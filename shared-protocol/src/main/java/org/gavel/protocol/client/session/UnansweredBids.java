@@ -2,6 +2,7 @@ package org.gavel.protocol.client.session;
 
 import org.gavel.protocol.auction.BidDetails;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.Outcome;
@@ -44,7 +45,7 @@ final class UnansweredBids {
      * @return the bid's outcome; null if nobody can tell, as of one that was outbid in any case, or in an auction that was cancelled
      */
     Outcome judge(long sequence, BidKind kind, long amountCents, AuctionEvent closing) {
-        if (kind == null || closing == null || !closing.outcome().type().equals("closed")) {
+        if (kind == null || closing == null || closing.outcome().kind() != EntryKind.CLOSED) {
             return null;
         }
         Outcome result = closing.outcome();

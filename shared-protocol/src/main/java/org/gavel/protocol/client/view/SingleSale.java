@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Steps;
@@ -34,7 +35,7 @@ public final class SingleSale {
                 auctionId,
                 lot.title(),
                 SaleWay.TIMED.word(),
-                lot.isOpen() ? "running" : "finished",
+                SalePhase.of(!lot.isOpen(), true, false).word(),
                 seq,
                 timeMs,
                 lot.lot(),
