@@ -1,6 +1,7 @@
 package org.gavel.desktop.model;
 
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -94,11 +95,11 @@ public final class Countdown {
             if (Served.by(node.status()).isThatOf(info)) {
                 anyMember = true;
                 if (isServing(node)) {
-                    return info.state().equals("paused");
+                    return info.status() == AuctionStatus.PAUSED;
                 }
             }
         }
-        return anyMember || !info.state().equals("running");
+        return anyMember || info.status() != AuctionStatus.RUNNING;
     }
 
     private static boolean isServing(NodeView node) {

@@ -34,10 +34,12 @@ public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outc
             case OPEN -> outcome.isAccepted() ? EventKind.OPENED.word() : "";
             case JOIN -> EventKind.JOINED.word();
             case LEAVE -> EventKind.LEFT.word();
-            case CLOSED, CANCELLED -> EventKind.CLOSED.word();
+            // A sale rejects an unknown command under the name that its sender chose, which may be that of an event.
+            case CLOSED, CANCELLED -> outcome.isRejected() ? "" : EventKind.CLOSED.word();
+            case OTHER -> outcome.isRejected() && SaleAction.of(outcome.type()) == SaleAction.UNKNOWN ? "" : outcome.type();
             // An attempt to close before the end, or twice, is void.
             case CLOSE, CANCEL, UNKNOWN -> "";
-            case MAXIMUM, BUY_NOW, GO_ON, END_MAXIMUMS, RELAY, CONFIG, EMPTY, UNREADABLE, OTHER -> outcome.type();
+            case MAXIMUM, BUY_NOW, GO_ON, END_MAXIMUMS, RELAY, CONFIG, EMPTY, UNREADABLE -> outcome.type();
         };
     }
 

@@ -154,8 +154,9 @@ final class Projection {
         boolean candidate = cast.candidates().contains(uid) && node.health().isLiving();
         boolean inGroup = script.isOfRing() || node.auctionId().equals(script.auctionId());
         if (isDecided() && uid.equals(script.leader()) && inGroup) {
-            // Its status may lag behind its events.
-            return node.with(leaderRole(), node.auctionId(), node.health(), false);
+            // The statuses may lag behind the events. A quorum has just answered it, so any suspicion is over.
+            Health health = node.health() == Health.SUSPECTED ? Health.ALIVE : node.health();
+            return node.with(leaderRole(), node.auctionId(), health, false);
         } else if (uid.equals(script.former()) && isBeforeTokens() && !caughtUp) {
             return former(node);
         } else if (isWinnerTooEarly(node)) {

@@ -119,7 +119,7 @@ public final class SaleModel {
         }
     }
 
-    /** Shows the answer to one of the user's bids until the sale's state has caught up, which a failover may delay. */
+    /** Shows the answer to the user's bid in a single auction until its state has caught up, which a failover may delay. */
     public void answered(BidResult result) {
         if (info != null && result.seq() > info.seq() && result.outcome().isBid()) {
             answer = result;
@@ -128,7 +128,7 @@ public final class SaleModel {
     }
 
     private LotInfo withAnswer(LotInfo lot) {
-        boolean newer = answer != null && answer.seq() > info.seq() && lot.isOpen() && key(answer.outcome()).equals(key(lot));
+        boolean newer = answer != null && answer.seq() > info.seq() && lot.isOpen();
         return newer ? after(lot, answer.outcome()) : lot;
     }
 

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -10,11 +11,22 @@ import javafx.scene.input.KeyCode;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.wire.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BidFormTest extends AuctionsWindow {
+    private static final String TOO_LOW = "Bid rejected: €60 is not enough: the price is €70 and the increment is €5; bid at least €75";
+
+    private static BidResult tooLow() {
+        JsonObject outcome = Json.object("type", "bid", "result", "rejected", "priceCents", 7_000, "minimumCents", 7_500);
+        return new BidResult(9, Outcome.of(ReasonCode.BID_TOO_LOW.with(6_000, 7_000, 500, 7_500).addTo(outcome).toString()));
+    }
+
     @Tag("full")
     @Test
     void shouldNotTypeTheShortcutKeyIntoTheAmount() {
@@ -56,10 +68,10 @@ class BidFormTest extends AuctionsWindow {
         robot.clickOn("#" + Ids.Auctions.BID);
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         TestWindow.run(() -> window.window().selectedAuction().set("vase-2"));
-        house.bids.get(0).answer().complete(answer(9, "rejected", 7_000, "bid at least 75.00"));
+        house.bids.get(0).answer().complete(tooLow());
         TestWindow.await(
                 "a notice shows the answer",
-                () -> robot.lookup("Bid rejected: bid at least €75").tryQuery().isPresent());
+                () -> robot.lookup(TOO_LOW).tryQuery().isPresent());
     }
 
     /** All nodes were restarted, so a new auction has the same ID. */
@@ -228,8 +240,8 @@ class BidFormTest extends AuctionsWindow {
         TestWindow.await(
                 "it waits", () -> message().startsWith("Sending… Another computer is taking over the auction."));
         house.listeners.get("lamp-1").onNotice("resumed", "going on");
-        house.bids.get(0).answer().complete(answer(9, "rejected", 7_000, "bid at least 75.00"));
-        TestWindow.await("the reason", () -> message().equals("Bid rejected: bid at least €75"));
+        house.bids.get(0).answer().complete(tooLow());
+        TestWindow.await("the reason", () -> message().equals(TOO_LOW));
     }
 
     @Test

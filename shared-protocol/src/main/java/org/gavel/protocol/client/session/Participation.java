@@ -63,10 +63,10 @@ final class Participation {
      * @param ofThisOne of the same bidder, perhaps from another session
      */
     void note(AuctionEvent event, boolean own, boolean ofThisOne) {
-        switch (event.type()) {
-            case "closed" -> over = true;
-            case "joined" -> joined |= own && !event.outcome().isRejected();
-            case "left" -> {
+        switch (event.kind()) {
+            case CLOSED -> over = true;
+            case JOINED -> joined |= own && !event.outcome().isRejected();
+            case LEFT -> {
                 if (!event.outcome().isRejected() && ofThisOne && (joined || leaveAsked)) {
                     leave();
                 }
