@@ -47,7 +47,8 @@ class LaunchTest {
         for (String name : List.of("passphrase-file", "class-file")) {
             OptionSpec option =
                     new CommandLine(new DesktopOptions()).getCommandSpec().findOption("--" + name);
-            assertThat(SharedOptions.setting(settings(name, passphrase), option)).isEqualTo(passphrase.toString());
+            assertThat(SharedOptions.setting(settings(name, passphrase), option))
+                    .isEqualTo(passphrase.toString());
             assertThat(SharedOptions.setting(settings(name, folder.resolve("missing")), option))
                     .isNull();
         }

@@ -75,7 +75,8 @@ final class RenamableClient {
         if (method.getDeclaringClass() == Object.class) {
             return name.equals("equals") ? proxy == arguments[0] : method.invoke(this, arguments);
         }
-        AuctionHouse client = QUERIES.contains(name) ? queryClient : WATCHES.contains(name) ? watchClient : commandClient;
+        AuctionHouse client =
+                QUERIES.contains(name) ? queryClient : WATCHES.contains(name) ? watchClient : commandClient;
         try {
             return method.invoke(client, arguments);
         } catch (InvocationTargetException e) {

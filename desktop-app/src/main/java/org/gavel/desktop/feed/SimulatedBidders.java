@@ -47,7 +47,9 @@ final class SimulatedBidders {
     /** Joins every sale that the bidders have not seen yet. */
     void joinNewSales(AuctionList list) {
         for (AuctionInfo auction : list.auctions()) {
-            if (auction.isSale() && auction.status() != AuctionStatus.FINISHED && !sales.containsKey(auction.auctionId())) {
+            if (auction.isSale()
+                    && auction.status() != AuctionStatus.FINISHED
+                    && !sales.containsKey(auction.auctionId())) {
                 sales.put(auction.auctionId(), null);
                 if (bidders.isEmpty()) {
                     NAMES.forEach(name -> bidders.add(world.newClient(name).client()));

@@ -28,7 +28,8 @@ public record MachineView(String address, String tag, List<NodeView> nodes) {
         }
         int shared = sharedLength(hosts.keySet());
         return hosts.entrySet().stream()
-                .map(host -> new MachineView(host.getKey(), host.getKey().substring(shared), List.copyOf(host.getValue())))
+                .map(host ->
+                        new MachineView(host.getKey(), host.getKey().substring(shared), List.copyOf(host.getValue())))
                 .toList();
     }
 

@@ -9,8 +9,10 @@ import org.junit.jupiter.api.Test;
 class MoneyFormatTest {
     @Test
     void shouldWriteOnlyTheAmountsOfAReasonInTheCurrency() {
-        assertThat(ReasonCode.LOT_NOT_OPEN.with("1.10").sentence(SampleItems.MONEY::format)).contains("lot 1.10");
-        assertThat(ReasonCode.MAXIMUM_BELOW_PRICE.with(125_000).sentence(SampleItems.MONEY::format)).endsWith("€1,250");
+        assertThat(ReasonCode.LOT_NOT_OPEN.with("1.10").sentence(SampleItems.MONEY::format))
+                .contains("lot 1.10");
+        assertThat(ReasonCode.MAXIMUM_BELOW_PRICE.with(125_000).sentence(SampleItems.MONEY::format))
+                .endsWith("€1,250");
     }
 
     @Test

@@ -31,7 +31,8 @@ public final class SharedOptions {
         Mistakes.nameNumbersPlainly(line);
         Mistakes.nameFiles(line);
         try {
-            Settings settings = new Settings(SystemText.environment(), System.getProperty("os.name"), SystemText.home());
+            Settings settings =
+                    new Settings(SystemText.environment(), System.getProperty("os.name"), SystemText.home());
             line.setDefaultValueProvider(option -> setting(settings, option));
             if (CommandLine.printHelpIfRequested(line.parseArgs(args))) {
                 return OptionalInt.of(0);
@@ -50,7 +51,8 @@ public final class SharedOptions {
     /** Ignores a passphrase file that only the machine's service may read, so that the app asks for the passphrase. */
     public static String setting(Settings settings, ArgSpec argument) {
         String value = settings.defaultValue(argument);
-        boolean passphrase = argument instanceof OptionSpec option && List.of(option.names()).contains("--passphrase-file");
+        boolean passphrase =
+                argument instanceof OptionSpec option && List.of(option.names()).contains("--passphrase-file");
         return value != null && passphrase && !Files.isReadable(SystemText.path(value)) ? null : value;
     }
 

@@ -36,7 +36,8 @@ final class WebServerLink implements AutoCloseable {
                 network.peers(),
                 config.protocol().heartbeatMs());
         try {
-            return new WebServerLink(host, WebNode.open(settings, host.address(), output::onWebAddress, output::onNotice));
+            return new WebServerLink(
+                    host, WebNode.open(settings, host.address(), output::onWebAddress, output::onNotice));
         } catch (IOException e) {
             throw new NodeStartException(e);
         }

@@ -64,7 +64,8 @@ class WebModelInClusterTest {
     }
 
     private BidAnswer maximum(GuestView guest, String saleId, String lot, long cents) {
-        return evening.await(web.bid(guest, saleId, lot, new GuestOffer(GuestOffer.Kind.MAXIMUM, cents), "max-" + cents));
+        return evening.await(
+                web.bid(guest, saleId, lot, new GuestOffer(GuestOffer.Kind.MAXIMUM, cents), "max-" + cents));
     }
 
     private void assertRefused(GuestRefusal.Kind kind, CompletableFuture<?> answer) {
@@ -334,7 +335,9 @@ class WebModelInClusterTest {
         assertThat(evening.bid(web, blocked, "1", 10_00, "a"))
                 .extracting(BidAnswer::result, BidAnswer::seq, BidAnswer::repeated)
                 .containsExactly("accepted", first.seq(), true);
-        assertRefused(GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new GuestOffer(GuestOffer.Kind.AMOUNT, 20_00), "b"));
+        assertRefused(
+                GuestRefusal.Kind.BLOCKED,
+                web.bid(blocked, SALE, "1", new GuestOffer(GuestOffer.Kind.AMOUNT, 20_00), "b"));
     }
 
     /** Phones repeat their requests for as long as the sale's nodes are missing, and none may pile up. */

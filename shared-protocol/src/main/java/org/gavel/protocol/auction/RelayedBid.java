@@ -28,7 +28,8 @@ public record RelayedBid(Uid guest, String name, int paddle, long key, BidKind k
 
     /** Returns the hash by which an auction remembers an idempotency key. */
     public static long hashOf(String idempotencyKey) {
-        return ByteBuffer.wrap(Sha256.of(idempotencyKey.getBytes(StandardCharsets.UTF_8))).getLong();
+        return ByteBuffer.wrap(Sha256.of(idempotencyKey.getBytes(StandardCharsets.UTF_8)))
+                .getLong();
     }
 
     /** Returns true if the command that begins at {@code start} is a relayed bid or the refusal of one. */

@@ -69,7 +69,9 @@ public final class Money {
                 : billedNumber(cents, currency) + " " + symbol;
     }
 
-    /** Writes a bill's amount without its currency. A fraction is never hidden, even if the currency has no decimals. */
+    /**
+     * Writes a bill's amount without its currency. A fraction is never hidden, even if the currency has no decimals.
+     */
     public static String billedNumber(long cents, String currency) {
         return decimals(currency) == 0 && cents % HUNDRED == 0 ? Long.toString(cents / HUNDRED) : format(cents);
     }

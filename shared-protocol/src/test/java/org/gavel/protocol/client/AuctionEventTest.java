@@ -25,10 +25,12 @@ class AuctionEventTest {
     void shouldHideARejectedCommandThatIsNamedLikeAnEvent(String name) {
         AuctionState state = new AuctionState();
         Item sale = Item.ofSale("fair", "Fair", new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL));
-        state.apply(0, CommandId.NONE, AuctionCommand.open(new AuctionTerms("fair-1", sale, CLERK, "Clara", 100_000, 0)));
+        state.apply(
+                0, CommandId.NONE, AuctionCommand.open(new AuctionTerms("fair-1", sale, CLERK, "Clara", 100_000, 0)));
 
         byte[] command = new SaleWord(name, "", 0, 0, "", List.of()).toBytes();
-        Outcome outcome = Outcome.of(state.apply(1, new CommandId(new Uid(2), 1, 1), command).toJson());
+        Outcome outcome = Outcome.of(
+                state.apply(1, new CommandId(new Uid(2), 1, 1), command).toJson());
         AuctionEvent event = AuctionEvent.of("fair-1", 2, 1, outcome, false);
 
         assertThat(outcome.isRejected()).isTrue();

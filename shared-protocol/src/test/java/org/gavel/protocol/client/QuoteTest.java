@@ -31,7 +31,10 @@ class QuoteTest {
     @BeforeEach
     void open() {
         Item lamp = new Item("lamp", "Lamp", null, 1_000, 500, null);
-        house.append(state, Uid.NOBODY, AuctionCommand.open(new AuctionTerms(FakeHouse.AUCTION, lamp, SELLER, "sam", 1_000, 0)));
+        house.append(
+                state,
+                Uid.NOBODY,
+                AuctionCommand.open(new AuctionTerms(FakeHouse.AUCTION, lamp, SELLER, "sam", 1_000, 0)));
         house.snapshot = () -> state.snapshot().toJson();
     }
 

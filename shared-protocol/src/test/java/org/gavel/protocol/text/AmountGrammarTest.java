@@ -189,9 +189,7 @@ class AmountGrammarTest {
         try {
             for (Locale locale : Locale.getAvailableLocales()) {
                 Locale.setDefault(locale);
-                assertThat(Money.format(parse("CHF 1'250.50")))
-                        .as("%s", locale)
-                        .isEqualTo("1250.50");
+                assertThat(Money.format(parse("CHF 1'250.50"))).as("%s", locale).isEqualTo("1250.50");
                 assertThat(TimeSpans.parse("1 MIN 30", 1, MAX)).as("%s", locale).isEqualTo(90_000);
                 assertThat(Names.key("IRIS")).as("%s", locale).isEqualTo("iris");
             }

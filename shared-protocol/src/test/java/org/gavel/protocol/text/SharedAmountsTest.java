@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 /** Runs the examples in amounts.json, which the bidding page's tests run as well. */
 class SharedAmountsTest {
     private static JsonArray examples(String name) throws IOException {
-        try (Reader file = new InputStreamReader(SharedAmountsTest.class.getResourceAsStream("amounts.json"), StandardCharsets.UTF_8)) {
+        try (Reader file = new InputStreamReader(
+                SharedAmountsTest.class.getResourceAsStream("amounts.json"), StandardCharsets.UTF_8)) {
             JsonArray examples = JsonParser.parseReader(file).getAsJsonObject().getAsJsonArray(name);
             assertThat(examples).isNotEmpty();
             return examples;
@@ -26,21 +27,25 @@ class SharedAmountsTest {
     void shouldReadAmountsAsPeopleTypeThem() throws IOException {
         for (JsonElement example : examples("read")) {
             JsonArray row = example.getAsJsonArray();
-            assertThat(Money.parse(row.get(0).getAsString())).as("%s", row).isEqualTo(row.get(1).getAsLong());
+            assertThat(Money.parse(row.get(0).getAsString()))
+                    .as("%s", row)
+                    .isEqualTo(row.get(1).getAsLong());
         }
     }
 
     @Test
     void shouldNameBothReadingsOfAnAmbiguousAmount() throws IOException {
         for (JsonElement typed : examples("ambiguous")) {
-            assertThatThrownBy(() -> Money.parse(typed.getAsString()), "%s", typed).hasMessageContaining("can mean");
+            assertThatThrownBy(() -> Money.parse(typed.getAsString()), "%s", typed)
+                    .hasMessageContaining("can mean");
         }
     }
 
     @Test
     void shouldRefuseTextThatMayMeanAnotherAmount() throws IOException {
         for (JsonElement typed : examples("refused")) {
-            assertThatThrownBy(() -> Money.parse(typed.getAsString()), "%s", typed).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> Money.parse(typed.getAsString()), "%s", typed)
+                    .isInstanceOf(IllegalArgumentException.class);
         }
     }
 
@@ -49,8 +54,10 @@ class SharedAmountsTest {
         for (JsonElement example : examples("displayed")) {
             JsonArray row = example.getAsJsonArray();
             String currency = row.get(0).getAsString();
-            assertThat(Money.display(row.get(1).getAsLong(), currency)).isEqualTo(row.get(2).getAsString());
-            assertThat(Money.parse(row.get(2).getAsString(), currency)).isEqualTo(row.get(1).getAsLong());
+            assertThat(Money.display(row.get(1).getAsLong(), currency))
+                    .isEqualTo(row.get(2).getAsString());
+            assertThat(Money.parse(row.get(2).getAsString(), currency))
+                    .isEqualTo(row.get(1).getAsLong());
         }
     }
 

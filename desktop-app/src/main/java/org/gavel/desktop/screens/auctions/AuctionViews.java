@@ -104,7 +104,11 @@ final class AuctionViews {
                         bid.own() ? HistoryRow.YOU : bid.bidder(),
                         money.format(bid.amountCents()),
                         bid.accepted() && bid.amountCents() == row.priceCents(),
-                        bid.accepted() ? "" : bid.reason().equals(Reason.NONE) ? "no reason given" : bid.reason().sentence(money::format),
+                        bid.accepted()
+                                ? ""
+                                : bid.reason().equals(Reason.NONE)
+                                        ? "no reason given"
+                                        : bid.reason().sentence(money::format),
                         bid.origin()))
                 .toList());
     }

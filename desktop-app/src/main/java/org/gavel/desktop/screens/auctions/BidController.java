@@ -32,7 +32,10 @@ final class BidController {
     BidForm newForm() {
         int index = forms.size();
         Runnable focus = () -> forms.get(index).focusAfterBid();
-        BidForm form = new BidForm(model, () -> sender.submit(this::target, focus), yes -> sender.answerQuestion(this::target, yes, focus));
+        BidForm form = new BidForm(
+                model,
+                () -> sender.submit(this::target, focus),
+                yes -> sender.answerQuestion(this::target, yes, focus));
         form.onOtherName(name -> desk.feeds().switchBidder(name));
         forms.add(form);
         return form;
@@ -95,7 +98,8 @@ final class BidController {
         if (row.isOver() || row.terms().sale()) {
             return BidStanding.Options.NONE;
         }
-        Optional<LotInfo> lot = auctions.single(row.auctionId()).map(single -> single.currentLot().lot());
+        Optional<LotInfo> lot = auctions.single(row.auctionId())
+                .map(single -> single.currentLot().lot());
         return new BidStanding.Options(
                 true,
                 lot.filter(any -> row.iLead()).map(LotInfo::maximumCents).orElse(null),
@@ -134,8 +138,8 @@ final class BidController {
                 || row.bids() == 0 && auctions.book(row.auctionId()).isEmpty()) {
             return "The auction is about to start.";
         }
-        boolean noQuorum =
-                row.state() == AuctionRow.State.PAUSED || view.alive() * 2 <= view.nodes().size();
+        boolean noQuorum = row.state() == AuctionRow.State.PAUSED
+                || view.alive() * 2 <= view.nodes().size();
         return noQuorum
                 ? "The auction is paused because too few of its computers are responding."
                 : "Another computer is taking over the auction.";
@@ -151,8 +155,14 @@ final class BidController {
     private BidSender.Target target() {
         String id = model.auctionId();
         long group = model.group();
-        return new BidSender.Target(model, id, "", model.title(),
-                () -> auctions.single(id).filter(any -> auctions.group(id) == group).orElse(null),
+        return new BidSender.Target(
+                model,
+                id,
+                "",
+                model.title(),
+                () -> auctions.single(id)
+                        .filter(any -> auctions.group(id) == group)
+                        .orElse(null),
                 () -> id.equals(chosen) && group == auctions.group(chosen),
                 result -> auctions.answered(id, result, desk.view().get().nowMs()));
     }

@@ -100,7 +100,12 @@ final class BidLog {
         put(lines, event.seq(), placed, LINES_MAX);
         for (BidLine line : placed) {
             if (line.own() && line.accepted()) {
-                keep(new OwnBid(event.seq(), event.timeMs(), nowMs, line.amountCents(), event.outcome().lot()));
+                keep(new OwnBid(
+                        event.seq(),
+                        event.timeMs(),
+                        nowMs,
+                        line.amountCents(),
+                        event.outcome().lot()));
             }
         }
     }
@@ -120,7 +125,16 @@ final class BidLog {
     void restore(List<OwnBid> earlier, String myName) {
         for (OwnBid bid : earlier) {
             keep(bid);
-            BidLine line = new BidLine(bid.seq(), bid.timeMs(), bid.receivedMs(), myName, true, bid.amountCents(), true, Reason.NONE, bid.lot());
+            BidLine line = new BidLine(
+                    bid.seq(),
+                    bid.timeMs(),
+                    bid.receivedMs(),
+                    myName,
+                    true,
+                    bid.amountCents(),
+                    true,
+                    Reason.NONE,
+                    bid.lot());
             lines.putIfAbsent(bid.seq(), List.of(line));
         }
     }

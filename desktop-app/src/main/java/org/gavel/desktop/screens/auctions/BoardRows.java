@@ -159,16 +159,19 @@ final class BoardRows {
 
     private static boolean isCancelled(AuctionInfo info, BidLog book) {
         return info.status() == AuctionStatus.CANCELLED
-                || book.closing() != null
-                        && book.closing().kind() == EntryKind.CANCELLED;
+                || book.closing() != null && book.closing().kind() == EntryKind.CANCELLED;
     }
 
     /** @param newer whether the lot has every known bid; if it lacks one, the high bidder is unknown */
     private Mine mine(AuctionInfo info, SaleModel single, BidLog book, boolean newer, boolean over) {
         LotRow row = single.currentLot();
         boolean leads = me.equals(row.lot().leader());
-        boolean hasBid = leads || !book.ownBids().isEmpty() || single.user().filter(user -> user.bids() > 0).isPresent();
-        boolean sold = row.lot().isOpen() ? info.leader() != null && !info.leader().isEmpty() : row.lot().isSold();
+        boolean hasBid = leads
+                || !book.ownBids().isEmpty()
+                || single.user().filter(user -> user.bids() > 0).isPresent();
+        boolean sold = row.lot().isOpen()
+                ? info.leader() != null && !info.leader().isEmpty()
+                : row.lot().isSold();
         if (over && isCancelled(info, book)) {
             return hasBid || single.isClerk() ? Mine.CANCELLED : Mine.NOTHING;
         }
@@ -176,7 +179,9 @@ final class BoardRows {
             return !over ? Mine.SELLING : sold ? Mine.SOLD : Mine.UNSOLD;
         }
         if (over) {
-            return sold && newer && leads ? Mine.WON : !hasBid ? Mine.NOTHING : !sold ? Mine.NOBODYS : newer ? Mine.LOST : Mine.JOINED;
+            return sold && newer && leads
+                    ? Mine.WON
+                    : !hasBid ? Mine.NOTHING : !sold ? Mine.NOBODYS : newer ? Mine.LOST : Mine.JOINED;
         }
         if (leads) {
             return !newer ? Mine.JOINED : row.mine() == LotRow.Mine.TOO_LOW ? Mine.TOO_LOW : Mine.LEADING;
@@ -193,8 +198,7 @@ final class BoardRows {
         if (closing == null) {
             return info.leader() == null || info.leader().isEmpty()
                     ? "not sold"
-                    : "sold to " + leader + " for "
-                            + money.format(info.priceCents());
+                    : "sold to " + leader + " for " + money.format(info.priceCents());
         }
         if (closing.sold()) {
             return "sold to " + (closing.winner().equals(me) ? "you" : PlainText.line(closing.winnerName())) + " for "

@@ -2,9 +2,9 @@
  * The Auctions screen and the bid card beside the ring. The cards and the bid control are in {@code bidform}, and sales
  * of many lots are in {@code sale}.
  *
- * <p>{@code AuctionsModel}, {@code BoardRows}, {@code AuctionBook}, {@code AuctionViews},
- * {@code StoredBids} and {@code StartModel} use no controls. {@code BidController} and {@code StartController} follow a
- * bid and a new auction from the user to the answer.
+ * <p>{@code AuctionsModel}, {@code BoardRows}, {@code AuctionBook}, {@code AuctionViews}, {@code StoredBids} and
+ * {@code StartModel} use no controls. {@code BidController} and {@code StartController} follow a bid and a new auction
+ * from the user to the answer.
  *
  * <p>No price is older than the user's last bid, and the reserve is shown nowhere.
  *

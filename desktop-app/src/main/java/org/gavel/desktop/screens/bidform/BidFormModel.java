@@ -280,7 +280,8 @@ public final class BidFormModel {
 
     private Optional<Offer> propose(Offer next) {
         offer = next;
-        Optional<BidConfirmation> needed = BidConfirmation.before(next.kind(), next.cents(), standing.quote(), standing.money()::format);
+        Optional<BidConfirmation> needed =
+                BidConfirmation.before(next.kind(), next.cents(), standing.quote(), standing.money()::format);
         if (needed.isPresent()) {
             become(Phase.ASKING, "");
             confirmation = needed.get();

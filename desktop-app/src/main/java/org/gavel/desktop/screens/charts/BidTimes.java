@@ -18,7 +18,6 @@ final class BidTimes {
     /** The trace of a bid and its arrival on the board are at most this far apart. */
     private static final long SAME_BID_MS = 200;
 
-
     private final NavigableSet<Long> timesMs = new TreeSet<>();
     private Map<String, Long> counts = Map.of();
 

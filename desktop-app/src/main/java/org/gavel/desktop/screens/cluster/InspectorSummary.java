@@ -71,7 +71,8 @@ record InspectorSummary(NodeView node, ClusterView view) {
             return rows;
         }
         if (!node.health().isLiving()) {
-            rows.add(new InspectorRow("Reason", ClusterPhrases.capitalised(node.why()), "Why the node counts as down."));
+            rows.add(
+                    new InspectorRow("Reason", ClusterPhrases.capitalised(node.why()), "Why the node counts as down."));
             rows.add(new InspectorRow(
                     "Values below", "From its last report", "A node that is down reports nothing new."));
             return rows;

@@ -71,7 +71,8 @@ final class KillForecast {
         } else if (idle.size() == 1) {
             election = ClusterPhrases.names(idle) + " is the only idle node, so it is the only candidate for manager.";
         } else {
-            election = "The idle nodes (" + ClusterPhrases.names(idle) + ") elect the one with the highest ID as manager.";
+            election =
+                    "The idle nodes (" + ClusterPhrases.names(idle) + ") elect the one with the highest ID as manager.";
         }
         boolean busy = survivors.stream().anyMatch(node -> !node.auctionId().isEmpty());
         return election
@@ -88,10 +89,12 @@ final class KillForecast {
             return "No follower can take over, so the auction stops until this node returns with its data.";
         }
         if (candidates.size() < 2 || candidates.size() * 2 <= holders(true).size()) {
-            return "Only " + ClusterPhrases.names(candidates) + " can take over, and a new auctioneer needs promises from a"
+            return "Only " + ClusterPhrases.names(candidates)
+                    + " can take over, and a new auctioneer needs promises from a"
                     + " majority of the replicas. The auction may stay paused until a stopped node returns.";
         }
-        return "Its followers (" + ClusterPhrases.names(candidates) + ") elect the one with the highest ID. Other nodes are"
+        return "Its followers (" + ClusterPhrases.names(candidates)
+                + ") elect the one with the highest ID. Other nodes are"
                 + " not candidates. The auction's clock stops until the winner takes over, and accepted bids are kept.";
     }
 
@@ -111,7 +114,8 @@ final class KillForecast {
 
     private String follower() {
         if (group.size() < 2) {
-            return "The auction is left with " + ClusterPhrases.count(group.size(), "node") + ". Bids need a majority of its"
+            return "The auction is left with " + ClusterPhrases.count(group.size(), "node")
+                    + ". Bids need a majority of its"
                     + " replicas, so it may stay paused until a stopped node returns.";
         }
         return "A follower's crash causes no election, and bidding continues while a majority of the replicas"

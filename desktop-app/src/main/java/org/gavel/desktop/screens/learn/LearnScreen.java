@@ -229,9 +229,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
         stage.showRing(model.tick(), model.partition(), model.auction().stream().toList());
         model.update(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), stage.isPresentingElection());
         stage.showCards(model.playback());
-        if (page.show()
-                && root.getScene() != null
-                && !(root.getScene().getFocusOwner() instanceof Button)) {
+        if (page.show() && root.getScene() != null && !(root.getScene().getFocusOwner() instanceof Button)) {
             page.focusPage();
         }
     }

@@ -140,9 +140,7 @@ final class PageCard {
         }
     }
 
-    /**
-     * Updates the card and returns whether its content changed.
-     */
+    /** Updates the card and returns whether its content changed. */
     boolean show() {
         LessonView now = model.view();
         boolean last = model.isOver() && !model.canAdvance() && actions.hasNextLesson();

@@ -23,7 +23,6 @@ final class BidJourneys {
     /** The most log entries whose events are kept. A busy auction traces four entries a second. */
     private static final int KEPT_MAX = 64;
 
-
     /** The parts of a journey, in order. */
     enum Leg {
         BID,

@@ -59,10 +59,11 @@ public final class BidSender {
     public void submit(Supplier<Target> target, Runnable submitted) {
         // The minimum may rise while the user enters a name. Only the amount that the user saw is sent.
         String seen = target.get().form.text();
-        desk.feeds().withName(() -> send(target.get(), submitted, form -> {
-            form.type(seen);
-            return form.submit();
-        }));
+        desk.feeds()
+                .withName(() -> send(target.get(), submitted, form -> {
+                    form.type(seen);
+                    return form.submit();
+                }));
     }
 
     public void answerQuestion(Supplier<Target> target, boolean yes, Runnable submitted) {
@@ -84,24 +85,32 @@ public final class BidSender {
     private void send(Target target, Offer offer) {
         BidFormModel form = target.form();
         String lot = target.lot().isEmpty() ? AuctionRelay.ONLY_LOT : target.lot();
-        Awaited sent = new Awaited(target, form.auctionId(), form.group(), UnansweredBid.of(target.sale.get(), lot, offer.cents(), form.standing().money()));
-        request(target, offer).whenCompleteAsync((result, failure) -> {
-            if (failure == null) {
-                target.onAnswer.accept(result);
-                form.answered(result);
-            } else if (Failures.cause(failure) instanceof NoAnswerException) {
-                if (offer.kind() == BidKind.BID) {
-                    awaited.add(sent);
-                }
-                form.unanswered();
-            } else {
-                form.failed(Failures.message(failure));
-            }
-            if (!target.shown.getAsBoolean()) {
-                notifyUser(target, form.message(), form.isError());
-            }
-            changed.run();
-        }, desk.ui());
+        Awaited sent = new Awaited(
+                target,
+                form.auctionId(),
+                form.group(),
+                UnansweredBid.of(
+                        target.sale.get(), lot, offer.cents(), form.standing().money()));
+        request(target, offer)
+                .whenCompleteAsync(
+                        (result, failure) -> {
+                            if (failure == null) {
+                                target.onAnswer.accept(result);
+                                form.answered(result);
+                            } else if (Failures.cause(failure) instanceof NoAnswerException) {
+                                if (offer.kind() == BidKind.BID) {
+                                    awaited.add(sent);
+                                }
+                                form.unanswered();
+                            } else {
+                                form.failed(Failures.message(failure));
+                            }
+                            if (!target.shown.getAsBoolean()) {
+                                notifyUser(target, form.message(), form.isError());
+                            }
+                            changed.run();
+                        },
+                        desk.ui());
     }
 
     private CompletableFuture<BidResult> request(Target target, Offer offer) {

@@ -81,7 +81,12 @@ final class ClerkController {
     Optional<ClerkQuestion> question() {
         return held == null
                 ? Optional.empty()
-                : ClerkQuestion.before(held, doubt, sale.info().withGuestNames(sale.guestNames()), sale.guestNames(), sale.money()::format);
+                : ClerkQuestion.before(
+                        held,
+                        doubt,
+                        sale.info().withGuestNames(sale.guestNames()),
+                        sale.guestNames(),
+                        sale.money()::format);
     }
 
     /** Returns the answer to the last command, or an empty string if there is nothing to report. */

@@ -93,8 +93,14 @@ final class LotBids {
     }
 
     private BidSender.Target target(LotRow row) {
-        return new BidSender.Target(form(row), sale.info().saleId(), row.number(), row.name(), () -> sale,
-                () -> chosen.equals(row.number()), result -> {});
+        return new BidSender.Target(
+                form(row),
+                sale.info().saleId(),
+                row.number(),
+                row.name(),
+                () -> sale,
+                () -> chosen.equals(row.number()),
+                result -> {});
     }
 
     /** Resolves unanswered bids from the sale's ordered events. */

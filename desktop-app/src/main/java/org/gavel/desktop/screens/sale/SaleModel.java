@@ -32,8 +32,8 @@ import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.text.PlainText;
 
 /**
- * The state of one sale and of the user's bids in it. A single auction is a sale of one lot. It uses no controls and is confined to one thread. An unchanged
- * lot keeps its row object.
+ * The state of one sale and of the user's bids in it. A single auction is a sale of one lot. It uses no controls and is
+ * confined to one thread. An unchanged lot keeps its row object.
  */
 public final class SaleModel {
     /** The user is notified when this many lots remain before a starred lot. */
@@ -119,7 +119,9 @@ public final class SaleModel {
         }
     }
 
-    /** Shows the answer to the user's bid in a single auction until its state has caught up, which a failover may delay. */
+    /**
+     * Shows the answer to the user's bid in a single auction until its state has caught up, which a failover may delay.
+     */
     public void answered(BidResult result) {
         if (info != null && result.seq() > info.seq() && result.outcome().isBid()) {
             answer = result;
@@ -150,8 +152,23 @@ public final class SaleModel {
 
     private static LotInfo after(LotInfo lot, Outcome bid) {
         boolean led = bid.bids() > 0;
-        return new LotInfo(lot.lot(), lot.texts(), lot.state(), lot.reserveMet(), bid.priceCents(), bid.minimumCents(), bid.bids(),
-                led ? bid.leader() : null, led ? bid.leaderName() : null, lot.paddle(), lot.calls(), lot.endsAtMs(), lot.runnerUp(), 0, lot.buyNowCents(), lot.maximumCents());
+        return new LotInfo(
+                lot.lot(),
+                lot.texts(),
+                lot.state(),
+                lot.reserveMet(),
+                bid.priceCents(),
+                bid.minimumCents(),
+                bid.bids(),
+                led ? bid.leader() : null,
+                led ? bid.leaderName() : null,
+                lot.paddle(),
+                lot.calls(),
+                lot.endsAtMs(),
+                lot.runnerUp(),
+                0,
+                lot.buyNowCents(),
+                lot.maximumCents());
     }
 
     private LotRow row(LotInfo lot, LotRow before) {
@@ -389,7 +406,9 @@ public final class SaleModel {
 
     /** Returns the lots that have not been opened yet, in order. */
     List<LotRow> upcomingLots() {
-        return rows.stream().filter(row -> row.lot().phase() == LotPhase.WAITING).toList();
+        return rows.stream()
+                .filter(row -> row.lot().phase() == LotPhase.WAITING)
+                .toList();
     }
 
     /** Returns the bidder with this paddle, or null. */
@@ -420,8 +439,7 @@ public final class SaleModel {
 
     /** Returns the user's paddle number, or 0 before the user's first bid. */
     int myPaddle() {
-        return user().map(BidderInfo::paddle)
-                .orElse(0);
+        return user().map(BidderInfo::paddle).orElse(0);
     }
 
     boolean isUser(String bidderId) {
@@ -430,7 +448,10 @@ public final class SaleModel {
 
     /** Returns the names of all bidders in alphabetical order, with "you" for the user. */
     public List<String> bidderNames() {
-        return info.bidders().stream().map(one -> isUser(one.uid()) ? "you" : PlainText.line(one.name())).sorted().toList();
+        return info.bidders().stream()
+                .map(one -> isUser(one.uid()) ? "you" : PlainText.line(one.name()))
+                .sorted()
+                .toList();
     }
 
     /** Returns the user's entry among the bidders, or nothing if the user has not joined or has left. */

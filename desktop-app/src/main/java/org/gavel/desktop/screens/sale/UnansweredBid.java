@@ -28,7 +28,8 @@ record UnansweredBid(String lot, long amountCents, long afterSeq, MoneyFormat mo
         if (own != null && own.seq() > afterSeq && own.outcome().amountCents() == amountCents) {
             boolean accepted = own.outcome().result().equals("accepted");
             String reason = own.outcome().why().sentence(money::format);
-            return Optional.of(new Resolution(accepted, bid + (accepted ? " was accepted" : " was rejected: " + reason)));
+            return Optional.of(
+                    new Resolution(accepted, bid + (accepted ? " was accepted" : " was rejected: " + reason)));
         }
         LotRow row = sale.row(lot);
         if (row == null) {

@@ -58,8 +58,7 @@ final class BidEpisodes {
         }
 
         boolean isBid() {
-            return committed != null
-                    && committed.event().bid() != null;
+            return committed != null && committed.event().bid() != null;
         }
 
         Episode episode(String title, String detail, String answer) {

@@ -179,7 +179,8 @@ final class DiagramLayout {
         List<SpaceTimeDiagram.Lane> lanes = new ArrayList<>();
         clients.forEach(name -> lanes.add(new SpaceTimeDiagram.Lane(name, name, false)));
         nodes.stream()
-                .map(node -> new SpaceTimeDiagram.Lane(node, wording.name(node), busy.size() > 1 && !busy.contains(node)))
+                .map(node ->
+                        new SpaceTimeDiagram.Lane(node, wording.name(node), busy.size() > 1 && !busy.contains(node)))
                 .sorted(Comparator.comparing(SpaceTimeDiagram.Lane::isMinor))
                 .forEach(lanes::add);
         lanes.forEach(lane -> laneOf.put(lane.key(), laneOf.size()));

@@ -40,7 +40,8 @@ final class DiagramPainter {
     private final List<Rectangle2D> occupied = new ArrayList<>();
 
     /** Creates a painter that dims the events outside {@code lit}, unless that set is empty. */
-    DiagramPainter(GraphicsContext graphics, Palette palette, SpaceTimeDiagram diagram, CanvasScale plot, Set<Long> lit) {
+    DiagramPainter(
+            GraphicsContext graphics, Palette palette, SpaceTimeDiagram diagram, CanvasScale plot, Set<Long> lit) {
         g = graphics;
         this.palette = palette;
         this.diagram = diagram;
@@ -225,7 +226,12 @@ final class DiagramPainter {
                 .filter(instant -> plot.shows(instant.fromX(), instant.toX()))
                 .toList();
         for (TimeAxis.Instant instant : instants) {
-            stretch(plot.x(instant.fromX()), plot.x(instant.toX()), CanvasScale.AXIS_HEIGHT - 3, 2, Palette.Ink.LIFELINE);
+            stretch(
+                    plot.x(instant.fromX()),
+                    plot.x(instant.toX()),
+                    CanvasScale.AXIS_HEIGHT - 3,
+                    2,
+                    Palette.Ink.LIFELINE);
         }
         double freeX = 0;
         TimeAxis.Instant origin = null;
@@ -236,8 +242,19 @@ final class DiagramPainter {
             double tickX = Math.round(plot.x(instant.fromX()));
             double x = Math.max(6, tickX - 12);
             if (x >= freeX && x + width <= plot.width()) {
-                pen.text(text, x, CanvasScale.AXIS_HEIGHT / 2 - 2, isOrigin ? Palette.Ink.TEXT : Palette.Ink.MUTED, isOrigin);
-                pen.line(tickX + 0.5, CanvasScale.AXIS_HEIGHT - 8, tickX + 0.5, CanvasScale.AXIS_HEIGHT - 1, Palette.Ink.MUTED, 1);
+                pen.text(
+                        text,
+                        x,
+                        CanvasScale.AXIS_HEIGHT / 2 - 2,
+                        isOrigin ? Palette.Ink.TEXT : Palette.Ink.MUTED,
+                        isOrigin);
+                pen.line(
+                        tickX + 0.5,
+                        CanvasScale.AXIS_HEIGHT - 8,
+                        tickX + 0.5,
+                        CanvasScale.AXIS_HEIGHT - 1,
+                        Palette.Ink.MUTED,
+                        1);
                 freeX = x + width + 14;
                 origin = isOrigin ? instant : origin;
             }

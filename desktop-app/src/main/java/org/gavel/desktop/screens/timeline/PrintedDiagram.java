@@ -42,8 +42,10 @@ public record PrintedDiagram(Region picture, int leftOut) {
         model.update();
         SpaceTimeDiagram diagram = election == null ? model.diagram() : model.diagramOf(election);
         int lanes = diagram.lanes().size();
-        double height =
-                UNIT * (CanvasScale.LANES_TOP + CanvasScale.BOTTOM + lanes * (lanes <= FEW_LANES ? LANE_HEIGHT : DENSE_LANE_HEIGHT));
+        double height = UNIT
+                * (CanvasScale.LANES_TOP
+                        + CanvasScale.BOTTOM
+                        + lanes * (lanes <= FEW_LANES ? LANE_HEIGHT : DENSE_LANE_HEIGHT));
         double plotWidth = (width - 2) / UNIT - SpaceTimePane.HEADERS_WIDTH;
         int rowsMax = (int) Math.max(1, Math.min(ROWS_MAX, HEIGHT_MAX / height));
         int rows = (int) Math.max(1, Math.min(rowsMax, Math.ceil(diagram.width() * ZOOM_MIN / plotWidth)));

@@ -20,7 +20,8 @@ record SpaceTimeDiagram(
         List<Span> spans,
         TimeAxis axis,
         double width) {
-    static final SpaceTimeDiagram EMPTY = new SpaceTimeDiagram(List.of(), List.of(), List.of(), List.of(), List.of(), new TimeAxis(), 0);
+    static final SpaceTimeDiagram EMPTY =
+            new SpaceTimeDiagram(List.of(), List.of(), List.of(), List.of(), List.of(), new TimeAxis(), 0);
 
     /**
      * The row of one node or client.

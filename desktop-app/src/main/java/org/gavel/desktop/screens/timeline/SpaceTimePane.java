@@ -147,7 +147,8 @@ final class SpaceTimePane extends Pane {
         headers.resizeRelocate(0, 0, left, getHeight());
         headers.arrange(plot, unit);
         empty.setVisible(diagram.marks().isEmpty() && onReplay != null);
-        empty.resizeRelocate(left, CanvasScale.BOX_TOP * unit, width * unit, (CanvasScale.LANES_TOP - CanvasScale.BOX_TOP) * unit);
+        empty.resizeRelocate(
+                left, CanvasScale.BOX_TOP * unit, width * unit, (CanvasScale.LANES_TOP - CanvasScale.BOX_TOP) * unit);
         paint(left, unit, placeReplayButtons(left, unit));
     }
 
@@ -171,7 +172,8 @@ final class SpaceTimePane extends Pane {
         graphics.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
         graphics.save();
         graphics.scale(unit * scale, unit * scale);
-        SpaceTimeDiagram.Mark mark = selected == null ? null : diagram.place(selected).orElse(null);
+        SpaceTimeDiagram.Mark mark =
+                selected == null ? null : diagram.place(selected).orElse(null);
         new DiagramPainter(graphics, palette, diagram, plot, lit).paint(mark, covered);
         graphics.restore();
     }

@@ -20,11 +20,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BidFormTest extends AuctionsWindow {
-    private static final String TOO_LOW = "Bid rejected: €60 is not enough: the price is €70 and the increment is €5; bid at least €75";
+    private static final String TOO_LOW =
+            "Bid rejected: €60 is not enough: the price is €70 and the increment is €5; bid at least €75";
 
     private static BidResult tooLow() {
-        JsonObject outcome = Json.object("type", "bid", "result", "rejected", "priceCents", 7_000, "minimumCents", 7_500);
-        return new BidResult(9, Outcome.of(ReasonCode.BID_TOO_LOW.with(6_000, 7_000, 500, 7_500).addTo(outcome).toString()));
+        JsonObject outcome =
+                Json.object("type", "bid", "result", "rejected", "priceCents", 7_000, "minimumCents", 7_500);
+        return new BidResult(
+                9,
+                Outcome.of(ReasonCode.BID_TOO_LOW
+                        .with(6_000, 7_000, 500, 7_500)
+                        .addTo(outcome)
+                        .toString()));
     }
 
     @Tag("full")

@@ -58,7 +58,8 @@ class BidPanelTest extends AuctionsWindow {
         AuctionInfo info = Auctions.info("lamp-1", "lamp", "electing", 0, null, 0, 0);
         open(false, info);
 
-        AuctionRow row = new BoardRows("").row(info, null, new BidLog(""), null, Auctions.view(0, Auctions.market(0, info)));
+        AuctionRow row =
+                new BoardRows("").row(info, null, new BidLog(""), null, Auctions.view(0, Auctions.market(0, info)));
 
         assertThat(row.paused()).isFalse();
     }

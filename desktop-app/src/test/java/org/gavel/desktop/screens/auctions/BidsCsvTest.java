@@ -21,7 +21,16 @@ class BidsCsvTest {
     private static final long EVENING_MS = 1_797_879_600_000L;
 
     private static BidLine bid(long seq, long timeMs, long receivedMs, String bidder, long cents, String reason) {
-        return new BidLine(seq, timeMs, EVENING_MS + receivedMs, bidder, false, cents, reason.isEmpty(), Reason.ofText(reason), "");
+        return new BidLine(
+                seq,
+                timeMs,
+                EVENING_MS + receivedMs,
+                bidder,
+                false,
+                cents,
+                reason.isEmpty(),
+                Reason.ofText(reason),
+                "");
     }
 
     private static String csv(Locale region, BidsCsv.Auction... auctions) {
@@ -108,7 +117,8 @@ class BidsCsvTest {
     @Test
     void shouldExportAllAuctionsToOneFileAndReportMissingBids(@TempDir Path dir) throws IOException {
         Map<String, AuctionListener> listeners = new TreeMap<>();
-        AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
+        AuctionsModel model = new AuctionsModel(
+                Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
         model.tick(Auctions.view(
                 1_000,
                 Auctions.market(

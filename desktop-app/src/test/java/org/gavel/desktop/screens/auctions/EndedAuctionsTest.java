@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Tests how the board shows auctions that have ended. */
 class EndedAuctionsTest {
     private final Map<String, AuctionListener> listeners = new LinkedHashMap<>();
-    private final AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
+    private final AuctionsModel model = new AuctionsModel(
+            Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
 
     private AuctionRow row() {
         return model.rows().get(0);
@@ -41,7 +42,8 @@ class EndedAuctionsTest {
 
     /** Lets the user bid, delivers the outcome, and returns the row's status and result, such as "won, sold to you". */
     private String ended(String outcome) {
-        AuctionsModel fresh = new AuctionsModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
+        AuctionsModel fresh = new AuctionsModel(
+                Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
         Market market = Auctions.market(1_000, Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000));
         fresh.tick(Auctions.view(1_000, market));
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 5_000));

@@ -18,7 +18,8 @@ class LateStartTest {
     private static final long END_MS = 600_000;
 
     private final Map<String, AuctionListener> listeners = new HashMap<>();
-    private final AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
+    private final AuctionsModel model = new AuctionsModel(
+            Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
 
     /** Returns a snapshot of an auction whose last entry was noa's bid of 60.00 at 0:38. */
     static AuctionEvent snapshot() {

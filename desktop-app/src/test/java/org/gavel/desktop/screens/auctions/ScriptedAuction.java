@@ -49,7 +49,9 @@ final class ScriptedAuction implements AuctionListener {
             bidders.put(outcome.by(), new BidderInfo(0, outcome.by(), outcome.name(), outcome.isBid() ? 1 : 0));
         }
         boolean closed = event.type().equals("closed");
-        standing = closed || event.type().equals("joined") && standing == null || outcome.priceCents() != Outcome.ABSENT ? outcome : standing;
+        standing = closed || event.type().equals("joined") && standing == null || outcome.priceCents() != Outcome.ABSENT
+                ? outcome
+                : standing;
         SaleInfo sale = standing == null ? null : sale(event, closed);
         synchronized (listener) { // A real client tells both within one pass, and a test must not see half of it.
             listener.onEvent(event);
@@ -63,23 +65,70 @@ final class ScriptedAuction implements AuctionListener {
         item = JsonParser.parseString(snapshot.text("item", "{}")).getAsJsonObject();
         seller = snapshot.text("seller", "");
         bidders.clear();
-        for (JsonElement one : JsonParser.parseString(snapshot.text("participants", "[]")).getAsJsonArray()) {
+        for (JsonElement one :
+                JsonParser.parseString(snapshot.text("participants", "[]")).getAsJsonArray()) {
             JsonObject bidder = one.getAsJsonObject();
             String id = bidder.get("uid").getAsString();
-            bidders.put(id, new BidderInfo(0, id, bidder.get("name").getAsString(), bidder.get("bids").getAsLong()));
+            bidders.put(
+                    id,
+                    new BidderInfo(
+                            0,
+                            id,
+                            bidder.get("name").getAsString(),
+                            bidder.get("bids").getAsLong()));
         }
     }
 
     private SaleInfo sale(AuctionEvent event, boolean closed) {
         String leader = standing.sold() ? standing.winner() : standing.leader();
         boolean led = !leader.isEmpty();
-        Boolean reserveMet = item.has("reserveCents") ? led && standing.priceCents() >= item.get("reserveCents").getAsLong() : null;
-        LotInfo lot = new LotInfo("1", "", null, !closed ? "open" : standing.sold() ? "sold" : "passed", reserveMet, standing.priceCents(), standing.minimumCents(),
-                Math.max(0, standing.bids()), led ? leader : null, led ? standing.leaderName() : null, 0, 0, 0, null, null);
-        SaleTerms terms = !item.has("incrementCents") ? null
-                : new SaleTerms(SaleWay.TIMED, 0, 0, 0, 0, "", new Steps(List.of(new Steps.Step(0, item.get("incrementCents").getAsLong()))));
-        return new SaleInfo(event.auctionId(), "", "timed", closed ? "finished" : "running", event.seq(), event.timeMs(), "1", 0, "", List.of(seller), Auctions.ME, List.of(lot),
-                List.copyOf(bidders.values()), true, Map.of(), terms);
+        Boolean reserveMet = item.has("reserveCents")
+                ? led && standing.priceCents() >= item.get("reserveCents").getAsLong()
+                : null;
+        LotInfo lot = new LotInfo(
+                "1",
+                "",
+                null,
+                !closed ? "open" : standing.sold() ? "sold" : "passed",
+                reserveMet,
+                standing.priceCents(),
+                standing.minimumCents(),
+                Math.max(0, standing.bids()),
+                led ? leader : null,
+                led ? standing.leaderName() : null,
+                0,
+                0,
+                0,
+                null,
+                null);
+        SaleTerms terms = !item.has("incrementCents")
+                ? null
+                : new SaleTerms(
+                        SaleWay.TIMED,
+                        0,
+                        0,
+                        0,
+                        0,
+                        "",
+                        new Steps(List.of(
+                                new Steps.Step(0, item.get("incrementCents").getAsLong()))));
+        return new SaleInfo(
+                event.auctionId(),
+                "",
+                "timed",
+                closed ? "finished" : "running",
+                event.seq(),
+                event.timeMs(),
+                "1",
+                0,
+                "",
+                List.of(seller),
+                Auctions.ME,
+                List.of(lot),
+                List.copyOf(bidders.values()),
+                true,
+                Map.of(),
+                terms);
     }
 
     @Override

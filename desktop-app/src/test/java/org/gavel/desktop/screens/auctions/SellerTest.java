@@ -31,7 +31,7 @@ class SellerTest extends AuctionsWindow {
         house.listeners.get("lamp-1").onEvent(snapshot(0, "{\"state\":\"pending\"}"));
         feed.pass(100);
         feed.market(Auctions.market(feed.nowMs(), Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000)));
-            house.listeners.get("lamp-1").onEvent(openedByMe());
+        house.listeners.get("lamp-1").onEvent(openedByMe());
 
         TestWindow.await(
                 "the minimum is known",

@@ -46,7 +46,8 @@ class MarkersTest {
     }
 
     private static TraceEvent committed(long atMs, Entry.Bid bid) {
-        return new TraceEvent(atMs, Statuses.uid(1), "replication", "committed", 2, Uid.NOBODY, "").about(new Entry(9, bid, null));
+        return new TraceEvent(atMs, Statuses.uid(1), "replication", "committed", 2, Uid.NOBODY, "")
+                .about(new Entry(9, bid, null));
     }
 
     @Test

@@ -26,13 +26,15 @@ class UnansweredBidTest {
     }
 
     private static AuctionEvent bid(long seq, String by, String result) {
-        String json = "{\"type\":\"bid\",\"result\":\"" + result + "\",\"by\":\"" + by + "\",\"amountCents\":6000,\"reason\":\"too low\"}";
+        String json = "{\"type\":\"bid\",\"result\":\"" + result + "\",\"by\":\"" + by
+                + "\",\"amountCents\":6000,\"reason\":\"too low\"}";
         return AuctionEvent.of("lamp-1", seq, 0, Outcome.of(json), false);
     }
 
     private static SaleInfo lot(String state, String leader, long cents) {
         LotInfo lot = new LotInfo("1", "Lamp", null, state, null, cents, 0, 1, leader, "name", 0, 0, 0, null, null);
-        return new SaleInfo("lamp-1", "Lamp", "timed", "running", 1, 0, "1", 0, "", List.of(), ME, List.of(lot), List.of());
+        return new SaleInfo(
+                "lamp-1", "Lamp", "timed", "running", 1, 0, "1", 0, "", List.of(), ME, List.of(lot), List.of());
     }
 
     private Optional<UnansweredBid.Resolution> after(SaleInfo now, AuctionEvent... events) {
@@ -42,7 +44,9 @@ class UnansweredBidTest {
 
     @Test
     void shouldLeaveABidUnresolvedUntilItsEventArrives() {
-        assertThat(after(lot("open", NOA, 6_000), bid(4, NOA, "accepted"))).as("an earlier bid of the same amount is a different bid").isEmpty();
+        assertThat(after(lot("open", NOA, 6_000), bid(4, NOA, "accepted")))
+                .as("an earlier bid of the same amount is a different bid")
+                .isEmpty();
     }
 
     @Test
@@ -52,17 +56,21 @@ class UnansweredBidTest {
 
     @Test
     void shouldLearnTheOutcomeFromTheEventsAfterAFailover() {
-        assertThat(after(null, bid(5, ME, "rejected"))).contains(new UnansweredBid.Resolution(false, "Your bid of 60.00 was rejected: too low"));
-        assertThat(after(null, bid(6, ME, "accepted"))).contains(new UnansweredBid.Resolution(true, "Your bid of 60.00 was accepted"));
+        assertThat(after(null, bid(5, ME, "rejected")))
+                .contains(new UnansweredBid.Resolution(false, "Your bid of 60.00 was rejected: too low"));
+        assertThat(after(null, bid(6, ME, "accepted")))
+                .contains(new UnansweredBid.Resolution(true, "Your bid of 60.00 was accepted"));
     }
 
     @Test
     void shouldLearnFromASnapshotThatItWasAccepted() {
-        assertThat(after(lot("open", ME, 6_000))).contains(new UnansweredBid.Resolution(true, "Your bid of 60.00 was accepted"));
+        assertThat(after(lot("open", ME, 6_000)))
+                .contains(new UnansweredBid.Resolution(true, "Your bid of 60.00 was accepted"));
     }
 
     @Test
     void shouldLearnFromTheResultThatItDidNotWin() {
-        assertThat(after(lot("sold", NOA, 7_000))).contains(new UnansweredBid.Resolution(false, "Your bid of 60.00 did not win"));
+        assertThat(after(lot("sold", NOA, 7_000)))
+                .contains(new UnansweredBid.Resolution(false, "Your bid of 60.00 did not win"));
     }
 }

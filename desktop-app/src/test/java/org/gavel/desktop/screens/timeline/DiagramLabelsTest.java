@@ -63,7 +63,8 @@ class DiagramLabelsTest {
     }
 
     private void add(Uid node, String protocol, String kind, String text, Uid peer, long message, String client) {
-        TraceEvent event = EarlierEvents.completed(new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, text, peer, message, client));
+        TraceEvent event = EarlierEvents.completed(
+                new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, text, peer, message, client));
         for (TraceEvent end : ClientEnds.with(event)) {
             entries.add(new TimelineEntry(entries.size(), end, end.node().equals(node) ? "" : client));
         }

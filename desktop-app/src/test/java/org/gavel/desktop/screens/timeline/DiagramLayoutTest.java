@@ -196,7 +196,8 @@ class DiagramLayoutTest {
                 .allMatch(arrow -> arrow.to().x() - arrow.from().x() > 20);
         assertThat(model.diagram().marks()).isSortedAccordingTo(Comparator.comparingLong(mark -> mark.entry()
                 .atMs()));
-        List<SpaceTimeDiagram.Mark> fromLeftToRight = new ArrayList<>(model.diagram().marks());
+        List<SpaceTimeDiagram.Mark> fromLeftToRight =
+                new ArrayList<>(model.diagram().marks());
         fromLeftToRight.sort(Comparator.comparingDouble(SpaceTimeDiagram.Mark::x));
         assertThat(fromLeftToRight).extracting(mark -> mark.entry().atMs()).isSorted();
     }

@@ -83,9 +83,29 @@ class TimelineScreenTest {
         SpaceTimePane diagram = open();
         feed.happen(
                 new TraceEvent(
-                        1_000, first, "replication", "submit-received", 2, first, "entry 5", new Uid(71), 1, "tove").about(5),
+                                1_000,
+                                first,
+                                "replication",
+                                "submit-received",
+                                2,
+                                first,
+                                "entry 5",
+                                new Uid(71),
+                                1,
+                                "tove")
+                        .about(5),
                 new TraceEvent(
-                        1_001, first, "replication", "submit-received", 2, first, "entry 6", new Uid(72), 1, "tove").about(6),
+                                1_001,
+                                first,
+                                "replication",
+                                "submit-received",
+                                2,
+                                first,
+                                "entry 6",
+                                new Uid(72),
+                                1,
+                                "tove")
+                        .about(6),
                 event(first, "token-sent", second, 3),
                 event(second, "token-passed", first, 3));
         TestWindow.await("three messages", () -> diagram.diagram().arrows().size() == 3);

@@ -256,7 +256,8 @@ final class Columns {
                                 row.filled() > 1 && row.cell(column.index()).isEmpty())
                         .allMatch(row ->
                                 Layout.isTotalLabel(in(row, Meaning.TITLE).text()));
-                boolean meant = column == all.get(0) && column.match().whole() || TableHeader.isSame(column.header(), "id");
+                boolean meant =
+                        column == all.get(0) && column.match().whole() || TableHeader.isSame(column.header(), "id");
                 if (meant && complete && column.content().isIdentifiers()) {
                     assigned.put(Meaning.LOT, column);
                     return;
@@ -374,8 +375,8 @@ final class Columns {
     }
 
     private void ask(String doubt, String advice, List<Column> about) {
-        questions.add(
-                new ListQuestion(doubt, advice, about.stream().map(Column::letter).toList()));
+        questions.add(new ListQuestion(
+                doubt, advice, about.stream().map(Column::letter).toList()));
     }
 
     private String option(Column column, Meaning meaning) {

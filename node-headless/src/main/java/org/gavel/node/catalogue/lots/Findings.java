@@ -37,7 +37,8 @@ final class Findings {
         int width = header.firstRow() == 0 ? usualWidth : header.names().size();
         SurplusCells surplus = new SurplusCells(columns, width, usualWidth);
         for (Row row : columns.rows()) {
-            Optional<TableHeader> repeated = TableHeader.within(row, columns.kind().vocabulary());
+            Optional<TableHeader> repeated =
+                    TableHeader.within(row, columns.kind().vocabulary());
             if (columns.table().isText() && hasUnclosedQuote(row, width)) {
                 broken(row, "has a quote (\") that is never closed; close it or remove it");
             } else if (repeated.isPresent() && !columns.agreesWith(repeated.get())) {

@@ -48,9 +48,9 @@ public final class PictureClient {
         if (large.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                StoredPicture.verify(id, StoredPicture.of(small.get(), large.get()).bytes())
-                        .orElseThrow(() -> new IOException("the picture does not match its ID")));
+        return Optional.of(StoredPicture.verify(
+                        id, StoredPicture.of(small.get(), large.get()).bytes())
+                .orElseThrow(() -> new IOException("the picture does not match its ID")));
     }
 
     /** Returns whether the server has stored the picture. */

@@ -128,7 +128,8 @@ public final class CatalogueCommand extends BoundedCommand {
             rows.add(List.of(claim.itemId(), claim.auctionId(), claim.clusterId(), since));
         }
         if (!json) {
-            (rows.size() == 1 ? List.of("no item is claimed") : TerminalColumns.aligned(rows)).forEach(context.lines()::out);
+            (rows.size() == 1 ? List.of("no item is claimed") : TerminalColumns.aligned(rows))
+                    .forEach(context.lines()::out);
         }
     }
 

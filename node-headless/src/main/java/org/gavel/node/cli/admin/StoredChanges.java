@@ -47,7 +47,8 @@ record StoredChanges(Path file, Consumer<JsonObject> out) {
         if (Files.exists(facts)) {
             try (JournalReader reader = JournalReader.open(facts)) {
                 for (JournalChange change = reader.next(); change != null; change = reader.next()) {
-                    if (change.kind() == JournalChange.Kind.FACT && change.parts().size() > 1) {
+                    if (change.kind() == JournalChange.Kind.FACT
+                            && change.parts().size() > 1) {
                         PersistentState.auctionIn(change.text(0), change.text(1))
                                 .ifPresent(auction -> auctions.put(auction.getKey(), auction.getValue()));
                     }

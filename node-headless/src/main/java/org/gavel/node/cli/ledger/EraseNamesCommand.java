@@ -30,6 +30,7 @@ public final class EraseNamesCommand extends ClientCommand {
             "paddles, bidder IDs, amounts and times",
             "the lots with their donors' names, and the texts of extra charges",
             "the names of operators and nodes",
+            "the winners' names in the PostgreSQL table gavel_results, if the cluster uses a database",
             "all names on any node that is not listed as erased; it erases them when it rejoins this cluster",
             "backups, console logs, recordings, guest lists, and saved results, bills and cards",
             "whatever is stored on each bidder's and clerk's own computer",

@@ -29,7 +29,8 @@ public final class DatabaseOptions {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }
         String variable = environment.getOrDefault("PGPASSWORD", "");
-        return new PostgresConnector(checked, passwordFile != null ? readPassword() : variable.isEmpty() ? null : variable);
+        return new PostgresConnector(
+                checked, passwordFile != null ? readPassword() : variable.isEmpty() ? null : variable);
     }
 
     private String readPassword() {

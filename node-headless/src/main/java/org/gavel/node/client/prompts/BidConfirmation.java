@@ -32,7 +32,8 @@ public record BidConfirmation(String risk, String question) {
      * Returns the question before a bid of any kind, or nothing if the bid is ordinary or will be rejected anyway. A
      * buy-now always has a question, because it cannot be undone.
      */
-    public static Optional<BidConfirmation> before(BidKind kind, long amountCents, Quote quote, LongFunction<String> money) {
+    public static Optional<BidConfirmation> before(
+            BidKind kind, long amountCents, Quote quote, LongFunction<String> money) {
         String amount = money.apply(amountCents);
         if (kind == BidKind.BUY_NOW) {
             return Optional.of(new BidConfirmation(
@@ -41,7 +42,8 @@ public record BidConfirmation(String risk, String question) {
         if (quote.minimumCents() < 0 || amountCents < quote.minimumCents()) {
             return Optional.empty();
         }
-        String risk = kind == BidKind.BID ? riskOfBid(amountCents, quote, money) : riskOfMaximum(amountCents, quote, money);
+        String risk =
+                kind == BidKind.BID ? riskOfBid(amountCents, quote, money) : riskOfMaximum(amountCents, quote, money);
         String question = (kind == BidKind.BID ? "Bid " : "Bid up to ") + amount + " anyway?";
         return risk.isEmpty() ? Optional.empty() : Optional.of(new BidConfirmation(risk, question));
     }
@@ -56,7 +58,9 @@ public record BidConfirmation(String risk, String question) {
 
     /** A high bidder's new maximum does not bid against its owner, and lowering one is never a risk. */
     private static String riskOfMaximum(long amountCents, Quote quote, LongFunction<String> money) {
-        return quote.maximumCents() != null && amountCents <= quote.maximumCents() ? "" : typo(amountCents, quote, money);
+        return quote.maximumCents() != null && amountCents <= quote.maximumCents()
+                ? ""
+                : typo(amountCents, quote, money);
     }
 
     private static String typo(long amountCents, Quote quote, LongFunction<String> money) {

@@ -169,7 +169,8 @@ public final class ExternalCatalogue implements Catalogue {
         database.call(
                 call,
                 future::complete,
-                reason -> future.completeExceptionally(CatalogueException.unavailable(DatabaseAccess.unavailable(reason))));
+                reason -> future.completeExceptionally(
+                        CatalogueException.unavailable(DatabaseAccess.unavailable(reason))));
         return future;
     }
 

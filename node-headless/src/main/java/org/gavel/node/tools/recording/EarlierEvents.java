@@ -34,8 +34,14 @@ public final class EarlierEvents {
     private static TraceEvent.Entry entry(Matcher commit) {
         return new TraceEvent.Entry(
                 Long.parseLong(commit.group("index")),
-                commit.group("bid") == null ? null : new TraceEvent.Entry.Bid(cents(commit.group("bid")), commit.group("result").equals("accepted")),
-                commit.group("name") == null ? null : new TraceEvent.Entry.HighBid(commit.group("name"), cents(commit.group("price"))));
+                commit.group("bid") == null
+                        ? null
+                        : new TraceEvent.Entry.Bid(
+                                cents(commit.group("bid")),
+                                commit.group("result").equals("accepted")),
+                commit.group("name") == null
+                        ? null
+                        : new TraceEvent.Entry.HighBid(commit.group("name"), cents(commit.group("price"))));
     }
 
     private static long cents(String amount) {

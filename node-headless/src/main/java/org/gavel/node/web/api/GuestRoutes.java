@@ -20,7 +20,12 @@ import org.gavel.protocol.wire.Json;
 final class GuestRoutes {
     private static final List<String> CHECK_IN_FIELDS = List.of("name", "token", "joinCode", "onlyNewName");
     private static final Map<String, GuestOffer.Kind> OFFERS = Map.of(
-            "amountCents", GuestOffer.Kind.AMOUNT, "maximumCents", GuestOffer.Kind.MAXIMUM, "buyNowCents", GuestOffer.Kind.BUY_NOW);
+            "amountCents",
+            GuestOffer.Kind.AMOUNT,
+            "maximumCents",
+            GuestOffer.Kind.MAXIMUM,
+            "buyNowCents",
+            GuestOffer.Kind.BUY_NOW);
     private static final List<String> OFFER_FIELDS =
             OFFERS.keySet().stream().sorted().toList();
     private static final int KEY_CHARS_MAX = 255;

@@ -27,7 +27,8 @@ final class EventResponse implements EventSink {
     /** Ends a stream whose client is gone or too slow, which is not worth a line in the log. */
     private static final class Abandoned extends EOFException implements QuietException {}
 
-    EventResponse(Response response, Callback completion, OpenConnections.Client client, SendBudget budget, boolean gzip) {
+    EventResponse(
+            Response response, Callback completion, OpenConnections.Client client, SendBudget budget, boolean gzip) {
         this.response = response;
         this.completion = completion;
         this.client = client;

@@ -13,7 +13,8 @@ final class GuestBids {
     private GuestBids() {}
 
     /** Places a bid in a sale that has a view. It throws a {@link GuestRefusal}, or fails with one. */
-    static CompletableFuture<BidAnswer> place(FollowedSale sale, GuestView guest, String lot, GuestOffer offer, String key) {
+    static CompletableFuture<BidAnswer> place(
+            FollowedSale sale, GuestView guest, String lot, GuestOffer offer, String key) {
         LotView known = sale.view()
                 .lots()
                 .find(lot)

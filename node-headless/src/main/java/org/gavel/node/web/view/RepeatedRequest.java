@@ -10,7 +10,8 @@ import org.gavel.protocol.client.AuctionClient;
  *
  * @param <T> the type of the answer
  */
-record RepeatedRequest<T>(AuctionClient client, long pauseMs, Supplier<CompletableFuture<T>> request, Consumer<T> onAnswer) {
+record RepeatedRequest<T>(
+        AuctionClient client, long pauseMs, Supplier<CompletableFuture<T>> request, Consumer<T> onAnswer) {
     /** Sends the first request. A failure is not reported, because the next request makes up for it. */
     void start() {
         if (client.isClosed()) {

@@ -13,14 +13,16 @@ class BidConfirmationTest {
     @ParameterizedTest
     @CsvSource({"50000,45000,50000", "500000,45000,50000", "49999,45000,50000", "1000,0,1", "900000,45000,-1"})
     void shouldNotAskBeforeAnOrdinaryBid(long amountCents, long priceCents, long minimumCents) {
-        assertThat(BidConfirmation.before(BidKind.BID, amountCents, new Quote(priceCents, minimumCents, false), Money::format))
+        assertThat(BidConfirmation.before(
+                        BidKind.BID, amountCents, new Quote(priceCents, minimumCents, false), Money::format))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"500001,45000,50000", "9999999900,45000,50000", "1001,0,1", Money.AMOUNT_CENTS_MAX + ",0,1"})
     void shouldAskBeforeMoreThanTenTimesTheAskingPrice(long amountCents, long priceCents, long minimumCents) {
-        BidConfirmation caution = BidConfirmation.before(BidKind.BID, amountCents, new Quote(priceCents, minimumCents, false), Money::format)
+        BidConfirmation caution = BidConfirmation.before(
+                        BidKind.BID, amountCents, new Quote(priceCents, minimumCents, false), Money::format)
                 .orElseThrow();
         assertThat(caution.risk())
                 .startsWith(Money.format(amountCents))
@@ -34,7 +36,8 @@ class BidConfirmationTest {
         Quote winning = new Quote(12_500, 13_000, true, 20_000L, null);
         long limitCents = BidConfirmation.confirmAboveCents(13_000);
 
-        assertThat(BidConfirmation.before(BidKind.MAXIMUM, limitCents, winning, Money::format)).isEmpty();
+        assertThat(BidConfirmation.before(BidKind.MAXIMUM, limitCents, winning, Money::format))
+                .isEmpty();
         assertThat(BidConfirmation.before(BidKind.MAXIMUM, limitCents + 1, winning, Money::format))
                 .contains(new BidConfirmation(
                         "1300.01 is more than ten times the asking price of 130.00.", "Bid up to 1300.01 anyway?"));
@@ -42,7 +45,8 @@ class BidConfirmationTest {
 
     @Test
     void shouldNotAskBeforeAMaximumIsLowered() {
-        assertThat(BidConfirmation.before(BidKind.MAXIMUM, 50_000, new Quote(100, 200, true, 90_000L, null), Money::format))
+        assertThat(BidConfirmation.before(
+                        BidKind.MAXIMUM, 50_000, new Quote(100, 200, true, 90_000L, null), Money::format))
                 .isEmpty();
     }
 

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 class EarlierEventsTest {
     private static Entry replayed(String kind, String sentence) throws MalformedException {
         TraceEvent event = new TraceEvent(1, new Uid(1), "replication", kind, 2, Uid.NOBODY, sentence);
-        List<String> lines = List.of(RecordingLines.head("lab").toString(), RecordingLines.of(1, event).toString());
+        List<String> lines = List.of(
+                RecordingLines.head("lab").toString(),
+                RecordingLines.of(1, event).toString());
         return TraceFile.of(lines).moments().get(0).event().entry();
     }
 
@@ -28,7 +30,10 @@ class EarlierEventsTest {
 
     @Test
     void shouldNotTakeAnEntryFromABiddersName() throws MalformedException {
-        assertThat(replayed("submit-received", "appends command 1 from entry 1 as entry 8").index()).isEqualTo(8);
-        assertThat(replayed("delivered-sent", "delivers entry 8 to entry 1").index()).isEqualTo(8);
+        assertThat(replayed("submit-received", "appends command 1 from entry 1 as entry 8")
+                        .index())
+                .isEqualTo(8);
+        assertThat(replayed("delivered-sent", "delivers entry 8 to entry 1").index())
+                .isEqualTo(8);
     }
 }

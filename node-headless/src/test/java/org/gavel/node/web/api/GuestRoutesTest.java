@@ -71,7 +71,8 @@ class GuestRoutesTest {
                 .bid(SALE, "1", "{\"amountCents\":null,\"maximumCents\":9000000000000000}")
                 .ok();
 
-        assertThat(server.model.offers).containsExactly(new GuestOffer(GuestOffer.Kind.MAXIMUM, 9_000_000_000_000_000L));
+        assertThat(server.model.offers)
+                .containsExactly(new GuestOffer(GuestOffer.Kind.MAXIMUM, 9_000_000_000_000_000L));
     }
 
     @Test

@@ -39,7 +39,8 @@ class HttpPortTest {
         port.start(List.of(
                 new HttpRoute("GET", "/text", call -> completedFuture(Reply.of(200, "text/plain", text))),
                 new HttpRoute("GET", "/events", call -> completedFuture(Reply.events(stream::complete))),
-                new HttpRoute("GET", "/bug", call -> CompletableFuture.failedFuture(new IllegalStateException("secret"))),
+                new HttpRoute(
+                        "GET", "/bug", call -> CompletableFuture.failedFuture(new IllegalStateException("secret"))),
                 new HttpRoute("POST", "/echo", call -> call.body(10).thenApply(body -> Reply.bytes(200, null, body)))));
     }
 

@@ -26,7 +26,19 @@ class LiveModelTest {
             });
             SaleView.Clock clock = new SaleView.Clock(0, true, waitingSinceMs.get(30, TimeUnit.SECONDS));
             SaleView sale = new SaleView(
-                    "fair-1", "Fair", "silent", "running", 1, clock, true, 0, "", 2, true, 1, LotVersions.of(List.of()));
+                    "fair-1",
+                    "Fair",
+                    "silent",
+                    "running",
+                    1,
+                    clock,
+                    true,
+                    0,
+                    "",
+                    2,
+                    true,
+                    1,
+                    LotVersions.of(List.of()));
             long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2);
             while (System.nanoTime() < untilNs) {
                 Thread.onSpinWait();

@@ -188,7 +188,8 @@ public final class RelayedLots {
     }
 
     public String state() {
-        return SalePhase.of(isOver(), sale == null || sale.begun(), pausedAtMs() >= 0).word();
+        return SalePhase.of(isOver(), sale == null || sale.begun(), pausedAtMs() >= 0)
+                .word();
     }
 
     public Optional<SaleTerms> saleTerms() {

@@ -7,8 +7,8 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 
 /**
- * Passes the events of one auction to everything in the client that needs them: the listeners, the replica
- * and the client's participation state.
+ * Passes the events of one auction to everything in the client that needs them: the listeners, the replica and the
+ * client's participation state.
  */
 record AuctionEventRouter(
         String auctionId, Uid bidder, Audience audience, LogReplica replica, ReplicaViews views, Participation part) {

@@ -118,7 +118,8 @@ final class ReplicaViews {
             if (state.isSale()) {
                 asked.complete(info());
             } else {
-                asked.completeExceptionally(new RefusedException(auctionId + " is an auction of one item, not a sale of many lots"));
+                asked.completeExceptionally(
+                        new RefusedException(auctionId + " is an auction of one item, not a sale of many lots"));
             }
         }
     }
@@ -143,7 +144,9 @@ final class ReplicaViews {
         long seq = replica.commandIndex();
         long nowMs = timeMs + (state.phase().isOver() ? 0 : Math.max(0, host.nowMs() - receivedAtMs));
         if (last == null || last.seq() != seq || last.timeMs() != nowMs) {
-            last = state.isSale() ? SaleInfo.of(state.snapshot(), seq, nowMs, bidder, lots) : SingleSale.of(state, seq, nowMs, bidder);
+            last = state.isSale()
+                    ? SaleInfo.of(state.snapshot(), seq, nowMs, bidder, lots)
+                    : SingleSale.of(state, seq, nowMs, bidder);
         }
         return last;
     }
@@ -180,8 +183,11 @@ final class ReplicaViews {
             tellListeners(); // The listeners will be gone by the end of this iteration.
         }
         answerSales();
-        drain(salesAsked).forEach(asked -> asked.completeExceptionally(
-                failure != null ? failure : new NoAnswerException(auctionId + " is over, and no node sent its lots")));
+        drain(salesAsked)
+                .forEach(asked -> asked.completeExceptionally(
+                        failure != null
+                                ? failure
+                                : new NoAnswerException(auctionId + " is over, and no node sent its lots")));
     }
 
     private static <T> List<T> drain(List<T> asked) {

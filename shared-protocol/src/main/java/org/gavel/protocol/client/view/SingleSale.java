@@ -26,10 +26,12 @@ public final class SingleSale {
 
     /** Returns an auction as its stored result shows it. The state may be older than the result, or empty. */
     public static SaleInfo ended(String auctionId, AuctionState auction, Outcome result, long timeMs, Uid reader) {
-        return sale(auctionId, auction, SingleLot.of(auction, result), Math.max(0, result.number("seq")), timeMs, reader);
+        return sale(
+                auctionId, auction, SingleLot.of(auction, result), Math.max(0, result.number("seq")), timeMs, reader);
     }
 
-    private static SaleInfo sale(String auctionId, AuctionState auction, LotInfo lot, long seq, long timeMs, Uid reader) {
+    private static SaleInfo sale(
+            String auctionId, AuctionState auction, LotInfo lot, long seq, long timeMs, Uid reader) {
         AuctionTerms terms = auction.terms();
         return new SaleInfo(
                 auctionId,

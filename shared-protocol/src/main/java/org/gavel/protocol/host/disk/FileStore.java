@@ -57,7 +57,12 @@ public final class FileStore implements Store, AutoCloseable {
 
     /** A queued write, which may wait {@code delayMs} for others. If {@code changes} is null, the file is deleted. */
     private record Write(
-            long group, boolean whole, List<JournalChange> changes, Runnable onStored, long delayMs, FollowUp followUp) {
+            long group,
+            boolean whole,
+            List<JournalChange> changes,
+            Runnable onStored,
+            long delayMs,
+            FollowUp followUp) {
         Write(long group, boolean whole, List<JournalChange> changes, Runnable onStored, long delayMs) {
             this(group, whole, changes, onStored, delayMs, FollowUp.NONE);
         }

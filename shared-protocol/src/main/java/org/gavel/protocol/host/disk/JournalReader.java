@@ -90,7 +90,8 @@ public final class JournalReader implements AutoCloseable {
         }
         int at = (int) (offset - windowAt);
         int next = checksum(checksum, window, at + PREFIX_BYTES, at + PREFIX_BYTES + length);
-        JournalChange change = next == window.getInt(at + 4) ? JournalChange.read(window.slice(at + PREFIX_BYTES, length)) : null;
+        JournalChange change =
+                next == window.getInt(at + 4) ? JournalChange.read(window.slice(at + PREFIX_BYTES, length)) : null;
         if (change != null) {
             checksum = next;
             offset += PREFIX_BYTES + length;
@@ -135,8 +136,8 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Returns whether a complete {@link JournalChange.Kind#FORCED} record starts at this position, after the last readable
-     * record.
+     * Returns whether a complete {@link JournalChange.Kind#FORCED} record starts at this position, after the last
+     * readable record.
      */
     private boolean isMark(int i) {
         int mark = i + BEFORE_MARK;

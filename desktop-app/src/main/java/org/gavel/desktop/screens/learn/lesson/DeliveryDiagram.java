@@ -135,7 +135,11 @@ final class DeliveryDiagram implements DiagramSource {
         }
         for (LoggedBid bid : LoggedBid.in(cluster.world(), auctioneer)) {
             if (bid.index() > arrived && cluster.deliveries().clients().contains(bid.bidder())) {
-                arrows.add(bid.bidder(), sequencer, bid.bidder() + " bids " + SampleItems.MONEY.format(bid.cents()), false);
+                arrows.add(
+                        bid.bidder(),
+                        sequencer,
+                        bid.bidder() + " bids " + SampleItems.MONEY.format(bid.cents()),
+                        false);
                 caption = bid.phrase() + " reaches the auctioneer and gets the number #" + bid.index()
                         + ". Not even its sender delivers it yet.";
             }

@@ -421,6 +421,7 @@ final class LessonActions {
         long cents = Money.parse(amount);
         String bidder = Optional.ofNullable(name).orElse(BIDDER);
         return once(
-                bidder + " bid " + SampleItems.MONEY.format(cents) + ".", cluster -> cluster.bid(cluster.bidder(bidder), cents));
+                bidder + " bid " + SampleItems.MONEY.format(cents) + ".",
+                cluster -> cluster.bid(cluster.bidder(bidder), cents));
     }
 }

@@ -18,7 +18,8 @@ final class Placeholder {
             "the auction", LessonCluster::auctionId,
             "the price",
                     cluster -> cluster.auction()
-                            .map(state -> SampleItems.MONEY.format(state.standing().priceCents()))
+                            .map(state ->
+                                    SampleItems.MONEY.format(state.standing().priceCents()))
                             .orElse("unknown"),
             "the highest bidder",
                     cluster -> cluster.auction()

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.identity.Uid;
 
-/** The participants in the {@link ReferenceSale}: bidders with their own client, and bidders in the room with a paddle. */
+/**
+ * The participants in the {@link ReferenceSale}: bidders with their own client, and bidders in the room with a paddle.
+ */
 final class SaleParticipants {
     private static final int FIRST_OWN_PADDLE = 501;
     private static final int FIRST_SPARE_PADDLE = 9_001;

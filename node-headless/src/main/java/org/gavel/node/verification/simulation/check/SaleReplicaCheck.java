@@ -83,7 +83,8 @@ final class SaleReplicaCheck implements OperationObserver {
     /** Checks a node that has applied more of its auction's log. */
     void look(SimulatedNode node, long committedIndex) {
         AuctionState state = node.inside().auctionState();
-        ReferenceSale model = state != null && state.isSale() ? model(node.inside().auctionId()) : null;
+        ReferenceSale model =
+                state != null && state.isSale() ? model(node.inside().auctionId()) : null;
         String expected = model == null ? null : model.digestAt(committedIndex);
         if (expected != null && !expected.equals(SaleDigest.of(state.snapshot()))) {
             throw new Violation(
