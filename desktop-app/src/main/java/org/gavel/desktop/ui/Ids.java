@@ -7,7 +7,6 @@ import org.gavel.protocol.identity.Uid;
 public final class Ids {
     public static final String RAIL = "rail";
     public static final String TOP_BAR = "top-bar";
-    public static final String CLUSTER_NAME = "cluster-name";
     public static final String CLUSTER_PLACE = "cluster-place";
     public static final String MODE_CHIP = "mode-chip";
     public static final String LEADER_BADGE = "leader-badge";
@@ -113,17 +112,12 @@ public final class Ids {
         public static final String EMPTY_START = "auctions-empty-start";
         public static final String TROUBLE = "auctions-trouble";
         public static final String FILTER = "auctions-filter";
-        public static final String SUMMARY = "auctions-summary";
         public static final String NEW = "new-auction";
         public static final String DETAIL = "auction-detail";
         public static final String DETAIL_TITLE = "auction-title";
         public static final String DETAIL_STATE = "auction-state";
-        public static final String DETAIL_PRICE = "auction-price";
-        public static final String COUNTDOWN = "auction-countdown";
         public static final String LADDER = "bid-ladder";
         public static final String PRICE_CHART = "price-chart";
-        public static final String PARTICIPANTS = "participants";
-        public static final String EXPORT_BIDS = "export-bids";
         public static final String TICKET = "bid-ticket";
         public static final String AMOUNT = "bid-amount";
         public static final String BID = "bid-button";
@@ -159,23 +153,14 @@ public final class Ids {
         public static final String SEARCH = "lots-search";
         public static final String LOTS = "lots";
         public static final String LOT_TITLE = "lot-title";
-        public static final String LOT_PRICE = "lot-price";
 
         public static final String NEW = "new-sale";
         public static final String EMPTY_NEW = "sales-empty-new";
         public static final String FORM = "sale-form";
         public static final String FORM_LIST = "sale-form-list";
-        public static final String FORM_EXAMPLE = "sale-form-example";
         public static final String FORM_LOTS = "sale-form-lots";
         public static final String FORM_UNDERSTOOD = "sale-form-understood";
         public static final String FORM_MESSAGE = "sale-form-message";
-        public static final String FORM_TITLE = "sale-form-title";
-        public static final String FORM_EACH = "sale-form-each";
-        public static final String FORM_STAGGER = "sale-form-stagger";
-        public static final String FORM_SOFT = "sale-form-soft-close";
-        public static final String FORM_PREMIUM = "sale-form-premium";
-        public static final String FORM_CURRENCY = "sale-form-currency";
-        public static final String FORM_CANCEL = "sale-form-cancel";
         public static final String FORM_OPEN = "sale-form-open";
         public static final String MORE = "sale-more";
         public static final String LIST_QUESTION = "sale-list-question";
@@ -230,9 +215,7 @@ public final class Ids {
 
     /** The Charts screen. */
     public static final class Charts {
-        public static final String GRID = "charts-grid";
         public static final String MINUTE = "charts-minute";
-        public static final String FIVE_MINUTES = "charts-five-minutes";
         public static final String ALL = "charts-all";
         public static final String EXPORT = "charts-export";
 
@@ -244,10 +227,7 @@ public final class Ids {
         public static final String LIGHT = "theme-light";
         public static final String DARK = "theme-dark";
         public static final String FONT = "font-size";
-        public static final String MOTION = "reduced-motion";
-        public static final String SOUND = "notification-sound";
         public static final String NAME = "my-name";
-        public static final String BIND = "network-card";
         public static final String PORT = "discovery-port";
         public static final String APPLY = "apply-network";
 
@@ -256,13 +236,10 @@ public final class Ids {
 
     /** The Learn screen. */
     public static final class Learn {
-        public static final String LESSONS = "lessons";
         public static final String OPEN = "lesson-open";
         public static final String COMPLAINT = "lesson-complaint";
         public static final String PAGE = "lesson-page";
-        public static final String CHOICES = "lesson-choices";
         public static final String LEAVE = "lesson-leave";
-        public static final String AGAIN = "lesson-again";
         public static final String BACK = "lesson-back";
         public static final String NEXT = "lesson-next";
         public static final String RULES = "rules";

@@ -209,6 +209,11 @@ public record ElectionAccount(
         return name.equals(node.shortForm()) ? name : name + " (" + node.shortForm() + ")";
     }
 
+    /** Returns false if a candidate with a higher ID lost, because its token did not return. */
+    public boolean isWonByHighestId() {
+        return candidates.stream().allMatch(uid -> uid.compareTo(leader) <= 0);
+    }
+
     /** Returns why this candidate won, or an empty string if there was no election. */
     public String why(Names names) {
         if (candidates.isEmpty()) {

@@ -43,7 +43,7 @@ final class FakeHouse {
     String auctionState = "running";
     /** The first index that is still kept as an entry. */
     long firstKept = 1;
-    /** The snapshot that a client gets if it cannot go on from its last entry. */
+    /** The snapshot that a client gets if it cannot resume from its last entry. */
     Supplier<String> snapshot = () -> "{\"state\":\"running\",\"priceCents\":1000,\"bids\":0}";
 
     FakeHouse(SimulatedNetwork network) {

@@ -69,7 +69,7 @@ final class BoardRows {
                 state(info, over, view),
                 price,
                 leader,
-                newer ? lot.bids() : info.bids(),
+                newer ? Math.max(lot.bids(), info.bids()) : info.bids(),
                 !over && newer && lot.isOpen() ? lot.minimumCents() : -1,
                 leftMs,
                 !over && !starting && clocks.get(info.auctionId()).isStopped(),

@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.cluster;
 
 /** The node IDs of the Cluster screen's parts that tests look up. The FXML files assign most of them. */
 public final class ClusterIds {
-    public static final String SLOT = "cluster-slot";
     public static final String GUIDE = "guide";
     public static final String GUIDE_PROGRESS = "guide-progress";
     public static final String GUIDE_START = "guide-start";
@@ -10,12 +9,10 @@ public final class ClusterIds {
     public static final String GUIDE_KILL = "guide-kill";
     public static final String HIDE_GUIDE = "hide-guide";
     public static final String SHOW_GUIDE = "show-guide";
-    public static final String REPLAY_LAST = "replay-last-election";
     public static final String SIDE = "cluster-side";
     public static final String AUCTION_CHOOSER = "auction-chooser";
     public static final String MACHINES = "machines";
     public static final String ACTIVITY = "activity";
-    public static final String OPEN_TIMELINE = "open-timeline";
     public static final String CLOSE_INSPECTOR = "close-inspector";
 
     private ClusterIds() {}

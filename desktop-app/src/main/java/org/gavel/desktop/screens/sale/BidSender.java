@@ -105,7 +105,8 @@ public final class BidSender {
                             } else {
                                 form.failed(Failures.message(failure));
                             }
-                            if (!target.shown.getAsBoolean()) {
+                            // The list of lots shows an accepted bid by itself.
+                            if (!target.shown.getAsBoolean() && (target.lot.isEmpty() || form.isError())) {
                                 notifyUser(target, form.message(), form.isError());
                             }
                             changed.run();
@@ -125,10 +126,11 @@ public final class BidSender {
             Optional.ofNullable(one.target.sale.get()).flatMap(one.bid::resolve).ifPresent(outcome -> {
                 awaited.remove(one);
                 BidFormModel form = one.target.form;
-                if (form.isFor(one.key, one.group) && form.phase() == BidFormModel.Phase.UNANSWERED) {
+                boolean waiting = form.isFor(one.key, one.group) && form.phase() == BidFormModel.Phase.UNANSWERED;
+                if (waiting) {
                     form.settled(outcome.accepted(), outcome.sentence());
                 }
-                if (!one.target.shown.getAsBoolean()) {
+                if (!waiting || !one.target.shown.getAsBoolean()) {
                     notifyUser(one.target, outcome.sentence(), !outcome.accepted());
                 }
             });

@@ -45,8 +45,8 @@ public final class SaleModel {
     private final boolean single;
     private final Set<String> starred = new HashSet<>();
     private final Set<String> announced = new HashSet<>();
-    /** The user's last bid on each lot, accepted or not, from the sale's ordered events. */
-    private final Map<String, AuctionEvent> lastOwnBids = new HashMap<>();
+    /** The user's latest bids, accepted or not, newest first, from the sale's ordered events. */
+    private final Deque<AuctionEvent> ownEvents = new ArrayDeque<>();
     /** The lots on which a bid of the user was accepted. */
     private final Set<String> bidOn = new HashSet<>();
 
@@ -206,7 +206,7 @@ public final class SaleModel {
      * between two updates.
      */
     private void update(AuctionEvent event) {
-        if (event.outcome().result().equals("accepted") && event.kind() != EventKind.SNAPSHOT) {
+        if (event.outcome().isAccepted() && event.kind() != EventKind.SNAPSHOT) {
             events.addFirst(event);
             if (events.size() > EVENTS_MAX) {
                 events.removeLast();
@@ -215,8 +215,11 @@ public final class SaleModel {
         if (event.kind() == EventKind.BID
                 && event.outcome().by().equals(me)
                 && (single || !event.outcome().lot().isEmpty())) {
-            lastOwnBids.put(key(event.outcome()), event);
-            if (event.outcome().result().equals("accepted")) {
+            ownEvents.addFirst(event);
+            if (ownEvents.size() > EVENTS_MAX) {
+                ownEvents.removeLast();
+            }
+            if (event.outcome().isAccepted()) {
                 bidOn.add(key(event.outcome()));
             }
         }
@@ -394,9 +397,9 @@ public final class SaleModel {
         rows = rows.stream().map(row -> row(row.lot(), row)).toList();
     }
 
-    /** Returns the user's last known bid on a lot, or null. */
-    AuctionEvent ownBid(String number) {
-        return lastOwnBids.get(key(number));
+    /** Returns the events of the user's latest bids on a lot, newest first. */
+    Stream<AuctionEvent> ownBidEvents(String number) {
+        return ownEvents.stream().filter(event -> key(event.outcome()).equals(key(number)));
     }
 
     /** Returns the accepted events, newest first. */

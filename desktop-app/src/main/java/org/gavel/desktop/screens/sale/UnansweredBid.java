@@ -17,16 +17,21 @@ record UnansweredBid(String lot, long amountCents, long afterSeq, MoneyFormat mo
 
     /** @param sale null if the app does not follow the auction */
     static UnansweredBid of(SaleModel sale, String lot, long amountCents, MoneyFormat money) {
-        AuctionEvent before = sale == null ? null : sale.ownBid(lot);
-        return new UnansweredBid(lot, amountCents, before == null ? 0 : before.seq(), money);
+        long seq = sale == null
+                ? 0
+                : sale.ownBidEvents(lot).mapToLong(AuctionEvent::seq).max().orElse(0);
+        return new UnansweredBid(lot, amountCents, seq, money);
     }
 
     /** Returns the outcome if the sale shows it. */
     Optional<Resolution> resolve(SaleModel sale) {
         String bid = "Your bid of " + money.format(amountCents);
-        AuctionEvent own = sale.ownBid(lot);
-        if (own != null && own.seq() > afterSeq && own.outcome().amountCents() == amountCents) {
-            boolean accepted = own.outcome().result().equals("accepted");
+        AuctionEvent own = sale.ownBidEvents(lot)
+                .filter(event -> event.seq() > afterSeq && event.outcome().amountCents() == amountCents)
+                .reduce((later, earlier) -> earlier)
+                .orElse(null);
+        if (own != null) {
+            boolean accepted = own.outcome().isAccepted();
             String reason = own.outcome().why().sentence(money::format);
             return Optional.of(
                     new Resolution(accepted, bid + (accepted ? " was accepted" : " was rejected: " + reason)));

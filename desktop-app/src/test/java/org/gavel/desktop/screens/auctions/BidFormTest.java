@@ -198,6 +198,22 @@ class BidFormTest extends AuctionsWindow {
 
     @Tag("full")
     @Test
+    void shouldReportATimedOutBidInANoticeOnceTheFormHasMovedOn() {
+        openOnLamp();
+        type("60");
+        robot.clickOn("#" + Ids.Auctions.BID);
+        TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
+        house.bids.get(0).answer().completeExceptionally(new NoAnswerException("no answer within 15000 ms"));
+        TestWindow.await("what is known", () -> message().startsWith("No answer yet"));
+        type("80");
+        house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 7, 9_000, Auctions.ME, "mika", 6_000));
+        TestWindow.await(
+                "a notice",
+                () -> robot.lookup("Your bid of €60 was accepted").tryQuery().isPresent());
+    }
+
+    @Tag("full")
+    @Test
     void shouldLeaveWhatWasTypedWhenThePriceMoves() {
         openOnLamp();
         type("55");

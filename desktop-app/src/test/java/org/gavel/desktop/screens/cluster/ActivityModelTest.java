@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -129,10 +128,12 @@ class ActivityModelTest {
                 .isEqualTo("Highest ID of 3 candidates; " + view.nameOf(ids.get(5)) + " still counted as down");
         assertThat(detail(view, 77, Cause.ENDED, ids.get(0), ids.subList(1, 4)))
                 .isEqualTo("Highest ID of 3 candidates");
+        assertThat(detail(view, 77, Cause.ENDED, ids.get(0), List.of(ids.get(3), ids.get(2))))
+                .isEqualTo("Highest ID whose token returned");
     }
 
     private static String detail(ClusterView view, long group, Cause cause, Uid former, List<Uid> candidates) {
-        Uid leader = Collections.max(candidates);
+        Uid leader = candidates.get(candidates.size() - 1);
         ElectionAccount account = new ElectionAccount(
                 group, 1, 2, leader, former, 1, cause, 0, 9, candidates, 5, true, 1, 0, false, false);
         return ActivityModel.leader(new Election(account, ""), view, Map.of()).detail();

@@ -58,7 +58,17 @@ class UnansweredBidTest {
     void shouldLearnTheOutcomeFromTheEventsAfterAFailover() {
         assertThat(after(null, bid(5, ME, "rejected")))
                 .contains(new UnansweredBid.Resolution(false, "Your bid of 60.00 was rejected: too low"));
-        assertThat(after(null, bid(6, ME, "accepted")))
+    }
+
+    @Test
+    void shouldFindItsEventBehindALaterBid() {
+        AuctionEvent later = AuctionEvent.of(
+                "lamp-1",
+                7,
+                0,
+                Outcome.of(bid(7, ME, "accepted").outcome().json().replace("6000", "7000")),
+                false);
+        assertThat(after(lot("sold", ME, 7_000), bid(6, ME, "accepted"), later))
                 .contains(new UnansweredBid.Resolution(true, "Your bid of 60.00 was accepted"));
     }
 

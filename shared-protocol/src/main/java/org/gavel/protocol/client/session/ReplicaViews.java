@@ -131,13 +131,14 @@ final class ReplicaViews {
         }
     }
 
-    /** A sale has no quote of its own, because each of its lots has one. */
+    /** A sale quotes the prices of its current lot. Its lots themselves show maxima and buy-now prices. */
     private Quote presentQuote() {
-        if (!replica.isCurrent() || state.terms() == null || state.isSale()) {
+        if (!replica.isCurrent() || state.terms() == null) {
             return Quote.UNKNOWN;
         }
-        SaleInfo single = info();
-        return single.quote(single.inFront());
+        SaleInfo sale = info();
+        Quote quote = sale.quote(sale.inFront());
+        return state.isSale() ? new Quote(quote.priceCents(), quote.minimumCents(), quote.leads()) : quote;
     }
 
     private SaleInfo info() {
