@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,7 +85,10 @@ final class WindowProcess implements AutoCloseable {
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("XDG_CONFIG_HOME", home.toString());
-        builder.environment().put("GAVEL_BIND", "loopback"); // Otherwise the start screen would search the real network.
+        if (!Files.exists(home.resolve("gavel/config"))) {
+            // Without a network in the settings, the start screen would search the real one.
+            builder.environment().put("GAVEL_BIND", "loopback");
+        }
         builder.environment().remove("WAYLAND_DISPLAY");
         builder.environment().put("DISPLAY", display);
         builder.environment().put("JAVA_TOOL_OPTIONS", SURROUNDINGS);

@@ -105,6 +105,11 @@ class SettingsTest {
         assertThat(applied)
                 .containsExactlyInAnyOrder(
                         "status --watch",
+                        "clusters --bind",
+                        "clusters --cluster",
+                        "clusters --passphrase-file",
+                        "clusters --peer",
+                        "clusters --port",
                         "explain --watch",
                         "catalogue --catalogue-password-file",
                         "operator --as",

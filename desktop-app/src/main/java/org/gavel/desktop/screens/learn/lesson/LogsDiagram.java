@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.gavel.desktop.model.SampleItems;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Table;
@@ -89,7 +90,9 @@ final class LogsDiagram implements DiagramSource {
     private List<Cell> cells(Replica replica) {
         List<Cell> cells = new ArrayList<>();
         for (LoggedBid bid : replica.bids()) {
-            cells.add(new Cell(bid.label(), committed.contains(bid) ? Tone.DONE : Tone.WAITING));
+            cells.add(new Cell(
+                    bid.bidder() + " " + SampleItems.MONEY.format(bid.cents()),
+                    committed.contains(bid) ? Tone.DONE : Tone.WAITING));
         }
         committed.stream()
                 .filter(bid -> !replica.bids().contains(bid))
