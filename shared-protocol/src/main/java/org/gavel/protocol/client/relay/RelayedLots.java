@@ -44,8 +44,8 @@ public final class RelayedLots {
     private boolean over;
     /** Whether the stored result has shown an end that is not in the state. */
     private boolean endedByResult;
-    /** The index of that result, or 0. */
-    private long resultSeq;
+    /** The replica's index, or one more once a stored result has followed it. That result has no index of its own. */
+    private long seq;
 
     public RelayedLots(LogReplica replica, RelayListener listener) {
         this.replica = replica;
@@ -61,13 +61,18 @@ public final class RelayedLots {
     public void onSnapshot() {
         if (replica.isCurrent()) {
             hasSnapshot = true;
+            seq = replica.index();
             reportAll(true);
         }
     }
 
     /** @param outcome the outcome of the last entry, or null if the replica did not apply it */
     public void onApplied(org.gavel.protocol.auction.Outcome outcome) {
-        if (needsSnapshot() || outcome == null || !outcome.accepted()) {
+        if (needsSnapshot()) {
+            return;
+        }
+        seq = replica.index();
+        if (outcome == null || !outcome.accepted()) {
             return;
         }
         over = state.phase().isOver();
@@ -91,9 +96,13 @@ public final class RelayedLots {
         if (isOver()) {
             return;
         }
-        resultSeq = Math.max(seq() + 1, result.number("seq"));
+        seq = Math.max(seq + 1, result.number("seq"));
         if (!SaleRecord.of(result.json()).isEmpty()) {
-            onSnapshot(); // The session has restored the replica from the sale's record.
+            // The session has restored the replica from the sale's record.
+            if (replica.isCurrent()) {
+                hasSnapshot = true;
+                reportAll(true);
+            }
             return;
         }
         endedByResult = true;
@@ -170,7 +179,7 @@ public final class RelayedLots {
     }
 
     public long seq() {
-        return Math.max(hasSnapshot ? replica.index() : 0, resultSeq);
+        return seq;
     }
 
     /** Returns the auction time of the last entry. */

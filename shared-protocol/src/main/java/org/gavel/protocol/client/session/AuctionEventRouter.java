@@ -61,7 +61,7 @@ record AuctionEventRouter(
         if (!hasSeenEnd && record.isEmpty()) {
             views.onResult(result);
         } else if (!hasSeenEnd) {
-            restore(Math.max(replica.index(), result.number("seq")), record);
+            restore(Math.max(0, result.number("seq")), record);
         }
         if (audience.closing() == null) {
             Outcome shown = SecretAmounts.inResult(result, bidder);
