@@ -14,6 +14,9 @@ final class DatabaseAccess {
     private long term;
 
     private boolean checking;
+    /** Whether the database has answered any call of this term. */
+    private boolean reached;
+
     private String problem = "";
     private long sinceMs;
     private ItemStore.Health health = new ItemStore.Health(0, "");
@@ -35,7 +38,8 @@ final class DatabaseAccess {
             Consumer<String> failure = inThisTerm(onFailure);
             context.host().schedule(0, () -> failure.accept(reason));
         } else {
-            context.database().submit(call, inThisTerm(onAnswer), inThisTerm(onFailure));
+            Consumer<T> noteAnswer = answer -> reached = true;
+            context.database().submit(call, inThisTerm(noteAnswer.andThen(onAnswer)), inThisTerm(onFailure));
         }
     }
 
@@ -70,7 +74,7 @@ final class DatabaseAccess {
     private void onChecked(String reason) {
         checking = false;
         boolean changed = reason.isEmpty() != problem.isEmpty();
-        if (changed || sinceMs == 0) {
+        if (changed) {
             sinceMs = context.host().wallClockMs();
         }
         if (changed && reason.isEmpty()) {
@@ -90,7 +94,11 @@ final class DatabaseAccess {
         return problem;
     }
 
-    /** Returns since when this manager has found the database as it is, by the wall clock; 0 before the first check. */
+    boolean isReached() {
+        return reached;
+    }
+
+    /** Returns since when this manager has found the database as it is, by the wall clock. */
     long sinceMs() {
         return sinceMs;
     }
@@ -99,9 +107,14 @@ final class DatabaseAccess {
         return health;
     }
 
+    void start() {
+        sinceMs = context.host().wallClockMs();
+    }
+
     void stop() {
         term++;
         checking = false;
+        reached = false;
         problem = "";
         sinceMs = 0;
     }

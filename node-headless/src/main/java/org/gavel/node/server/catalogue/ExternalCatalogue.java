@@ -68,6 +68,7 @@ public final class ExternalCatalogue implements Catalogue {
     /** Begins this node's term as the manager. */
     public void start() {
         serving = true;
+        database.start();
         onApplied();
     }
 
@@ -188,7 +189,7 @@ public final class ExternalCatalogue implements Catalogue {
                 state().waitingResults(),
                 health.firstInvalid().isEmpty() ? List.of() : List.of(health.firstInvalid()),
                 health.invalidRows(),
-                database.problem().isEmpty() ? 0 : database.sinceMs(),
+                database.isReached() && database.problem().isEmpty() ? 0 : database.sinceMs(),
                 state().conflict().isEmpty() ? null : state().conflict()));
     }
 
@@ -212,7 +213,12 @@ public final class ExternalCatalogue implements Catalogue {
         if (!serving) {
             return "there is no manager to reach the database";
         }
-        String problem = database.problem().isEmpty() ? writer.problem() : database.problem();
-        return problem.isEmpty() ? null : problem;
+        if (!database.problem().isEmpty()) {
+            return database.problem();
+        }
+        if (!database.isReached()) {
+            return "the manager is still connecting to the database";
+        }
+        return writer.problem().isEmpty() ? null : writer.problem();
     }
 }

@@ -116,6 +116,21 @@ class ExternalCatalogueTest {
     }
 
     @Test
+    void shouldNotCallTheDatabaseAvailableBeforeANewManagerHasReachedIt() {
+        startCluster();
+        database.setFates(Fate.ANSWER_LOST);
+        SimulatedNode first = world.manager();
+        first.kill();
+        until(() -> world.manager() != first);
+
+        for (int poll = 0; poll < 50; poll++) {
+            assertThat(status().isAvailable()).isFalse();
+            world.run(100);
+        }
+        assertThat(status().downSinceMs()).isPositive();
+    }
+
+    @Test
     void shouldStartASaleOfManyLotsWhileTheDatabaseIsDown() {
         database.setDown(true);
         startCluster();
