@@ -8,64 +8,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.gavel.node.catalogue.postgres.DatabaseUrl;
-import org.gavel.node.cli.admin.CatalogueCommand;
-import org.gavel.node.cli.admin.ClustersCommand;
-import org.gavel.node.cli.admin.CompletionCommand;
 import org.gavel.node.cli.admin.ConfigCommand;
-import org.gavel.node.cli.admin.ExplainCommand;
-import org.gavel.node.cli.admin.ForgetCommand;
-import org.gavel.node.cli.admin.IsolateCommand;
-import org.gavel.node.cli.admin.KillCommand;
-import org.gavel.node.cli.admin.LogCommand;
-import org.gavel.node.cli.admin.MoveNameCommand;
-import org.gavel.node.cli.admin.NodeCommand;
-import org.gavel.node.cli.admin.OperatorCommand;
-import org.gavel.node.cli.admin.PauseCommand;
-import org.gavel.node.cli.admin.PhraseCommand;
-import org.gavel.node.cli.admin.ReleaseCommand;
-import org.gavel.node.cli.admin.StatusCommand;
-import org.gavel.node.cli.bidding.BidCommand;
-import org.gavel.node.cli.bidding.JoinCommand;
-import org.gavel.node.cli.bidding.LeaveCommand;
-import org.gavel.node.cli.bidding.ListCommand;
-import org.gavel.node.cli.bidding.StartCommand;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.ShellSyntax;
 import org.gavel.node.cli.command.Surroundings;
-import org.gavel.node.cli.item.ItemCommands;
-import org.gavel.node.cli.ledger.CardsCommand;
-import org.gavel.node.cli.ledger.ChargeCommand;
-import org.gavel.node.cli.ledger.CheckoutCommand;
-import org.gavel.node.cli.ledger.CorrectCommand;
-import org.gavel.node.cli.ledger.EraseNamesCommand;
-import org.gavel.node.cli.ledger.GuestsCommand;
-import org.gavel.node.cli.ledger.LedgerCommand;
-import org.gavel.node.cli.ledger.ResultsCommand;
-import org.gavel.node.cli.ledger.WebAddressCommand;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.options.Mistakes;
 import org.gavel.node.cli.options.Settings;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
-import org.gavel.node.cli.sale.ClerkCommand;
-import org.gavel.node.cli.sale.LotsCommand;
-import org.gavel.node.cli.sale.PicturesCommand;
-import org.gavel.node.cli.sale.SaleCommand;
-import org.gavel.node.cli.sale.SellCommand;
 import org.gavel.node.cli.shell.QuitCommand;
 import org.gavel.node.cli.shell.Shell;
-import org.gavel.node.cli.shell.ShellCommand;
 import org.gavel.node.cli.shell.WaitCommand;
-import org.gavel.node.cli.verification.BreakRuleCommand;
-import org.gavel.node.cli.verification.CheckHistoryCommand;
-import org.gavel.node.cli.verification.SimulateCommand;
 import org.gavel.node.client.identity.AccountFolders;
 import org.gavel.node.client.identity.IdentityException;
 import org.gavel.node.runtime.launcher.ProgramInMemory;
 import org.gavel.node.text.SystemText;
-import org.gavel.node.tools.bench.BenchCommand;
-import org.gavel.node.tools.demo.DemoCommand;
 import org.gavel.node.tools.processes.NodeFailedException;
 import org.gavel.node.tools.processes.RepeatedCommand;
 import org.gavel.protocol.client.ClientException;
@@ -88,7 +47,7 @@ public final class GavelNode {
     private static final Map<String, String> OTHER_WORDS = Map.of("version", "--version", "-version", "--version", "-help", "--help", "-?", "--help", "/?", "--help", "?", "--help");
 
     /** How the names of the jar's entries begin that any run needs: our own, then the libraries'. */
-    private static final List<String> NEEDED = List.of("org/gavel/protocol/", "org/gavel/node/", "logback.xml", "META-INF/", "ch/qos/logback/", "org/slf4j/", "com/google/", "picocli/");
+    private static final List<String> NEEDED = List.of("org/gavel/protocol/", "org/gavel/node/", "META-INF/", "ch/qos/logback/", "org/slf4j/", "com/google/", "picocli/");
     private static final List<String> NEEDED_BY_CLIENTS = List.of("org/jline/", "org/HdrHistogram/", "org/apache/commons/", "org/dhatim/", "com/fasterxml/", "org/codehaus/", "com/github/rzymek/", "net/coobird/", "io/nayuki/");
     /** A node keeps these libraries in memory only if it has the option that uses them. */
     private static final Map<String, String> NEEDED_BY_OPTION = Map.of("catalogue", "org/postgresql/", "web", "org/eclipse/jetty/");
@@ -96,8 +55,9 @@ public final class GavelNode {
     private GavelNode() { }
 
     public static void main(String[] args) {
-        List<String> optional = NEEDED_BY_OPTION.keySet().stream().filter(option -> isNode(args) && hasOption(option, args)).map(NEEDED_BY_OPTION::get).toList();
-        if (!ProgramInMemory.run(GavelNode.class, args, entry -> isNeeded(entry, isNode(args)) || optional.stream().anyMatch(entry::startsWith))) {
+        if (!ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
+            // Jetty would start the JMX server to find this out. It affects only padding, and is right for every heap below 32 GB.
+            System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), System.getProperty("os.name")).ifPresent(context.lines()::err);
             System.exit(run(context, RepeatedCommand.decode(SystemText.arguments(args))));
@@ -105,8 +65,14 @@ public final class GavelNode {
     }
 
     /** Of the jar, which may be the window's with all that this needs. A node, of which many run on one machine, keeps no prompt and no statistics in memory. */
-    private static boolean isNeeded(String entry, boolean byNode) {
-        return NEEDED.stream().anyMatch(entry::startsWith) || !byNode && NEEDED_BY_CLIENTS.stream().anyMatch(entry::startsWith);
+    private static List<String> neededEntries(String... args) {
+        List<String> needed = new ArrayList<>(NEEDED);
+        if (isNode(args)) {
+            NEEDED_BY_OPTION.keySet().stream().filter(option -> hasOption(option, args)).map(NEEDED_BY_OPTION::get).forEach(needed::add);
+        } else {
+            needed.addAll(NEEDED_BY_CLIENTS);
+        }
+        return needed;
     }
 
     /** Returns whether a node has the option, from its command line or its settings. */
@@ -121,11 +87,11 @@ public final class GavelNode {
 
     /** @return the exit code */
     static int run(CommandContext context, String... args) {
-        // A node is started by the dozen and must be small and quick: it does not load what only clients need.
         try {
             Settings settings = new Settings(context.environment(), System.getProperty("os.name"), SystemText.home(), args);
             settings.refuseUnknown(() -> ConfigCommand.options().keySet());
-            return assemble(context, NAME, isNode(args) ? List.of(new NodeCommand()) : commands(context), settings).execute(meant(args));
+            String[] words = meant(args);
+            return assemble(context, NAME, create(Subcommand.neededFor(words), context), settings).execute(words);
         } catch (CliException e) {
             context.lines().err(e.getMessage()); // a file of settings that cannot be used
             return e.exitCode();
@@ -145,37 +111,18 @@ public final class GavelNode {
         return args.length > 0 && args[0].equals("node");
     }
 
-    /** Every command; a new one is registered here. */
+    /** Returns every command. A new one is registered in {@link Subcommand}. */
     public static List<Object> commands(CommandContext context) {
-        List<Object> all = new ArrayList<>(List.of(new NodeCommand()));
-        all.addAll(clientCommands(context));
-        all.add(2, new ShellCommand(new Syntax()));
-        all.add(new DemoCommand(context.lines()::out, context.interactive(), context.environment()));
-        all.add(new BenchCommand(context.lines()::out));
-        all.add(new PhraseCommand());
-        all.add(new OperatorCommand());
-        all.add(new LotsCommand());
-        all.add(new CatalogueCommand());
-        all.add(new CheckHistoryCommand());
-        all.add(new LogCommand());
-        all.add(new SimulateCommand());
-        all.add(new BreakRuleCommand());
-        all.add(new ConfigCommand());
-        all.add(new CompletionCommand());
-        all.add(new HelpCommand());
-        return all;
+        return create(List.of(Subcommand.values()), context);
     }
 
-    private static List<Object> clientCommands(CommandContext context) {
-        return List.of(new StatusCommand(), new ClustersCommand(), new ListCommand(), new StartCommand(), new JoinCommand(), new BidCommand(), new LeaveCommand(), new KillCommand(),
-                new PauseCommand(), new IsolateCommand(), new ForgetCommand(), new ReleaseCommand(), new MoveNameCommand(), new SellCommand(), new SaleCommand(),
-                new ClerkCommand(), new ResultsCommand(), new CorrectCommand(), new CheckoutCommand(), new GuestsCommand(), new ChargeCommand(),
-                new LedgerCommand(), new CardsCommand(), new PicturesCommand(), new WebAddressCommand(), new EraseNamesCommand(), new ExplainCommand(), ItemCommands.group(context));
+    private static List<Object> create(List<Subcommand> commands, CommandContext context) {
+        return commands.stream().map(command -> command.create(context)).toList();
     }
 
     /** The client's words, without the program's name. */
     private static CommandLine shellCommandLine(CommandContext context, ClientOptions outer) {
-        List<Object> words = new ArrayList<>(clientCommands(context));
+        List<Object> words = new ArrayList<>(create(Subcommand.inShell(), context));
         words.addAll(List.of(new WaitCommand(), new QuitCommand(), new HelpCommand()));
         CommandLine line = assemble(context, "", words, null);
         line.getCommandSpec().usageMessage().synopsisHeading("").customSynopsis("These are the shell's commands; 'help COMMAND' explains one.").description("");
@@ -260,7 +207,7 @@ public final class GavelNode {
         };
     }
 
-    private static final class Syntax implements ShellSyntax {
+    static final class Syntax implements ShellSyntax {
         @Override
         public CommandLine commands(CommandContext context, ClientOptions shellOptions) {
             return shellCommandLine(context, shellOptions);

@@ -18,6 +18,7 @@ import org.gavel.node.cli.options.WebConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Lines;
+import org.gavel.node.runtime.LogSetup;
 import org.gavel.node.runtime.NodeConfig;
 import org.gavel.node.runtime.NodeOutput;
 import org.gavel.node.runtime.NodeProcess;
@@ -145,8 +146,8 @@ public final class NodeCommand extends BoundedCommand {
             return superviseNodes();
         }
         if (verbose) {
-            // Read by logback.xml, which is not loaded before the first line is logged.
-            System.setProperty("gavel.log.level", "INFO");
+            // The log is not set up before its first use.
+            System.setProperty(LogSetup.LEVEL, "INFO");
         }
         try {
             return switch (new NodeProcess(config(database), new Printer(context.lines())).run()) {

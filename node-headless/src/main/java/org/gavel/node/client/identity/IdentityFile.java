@@ -1,6 +1,5 @@
 package org.gavel.node.client.identity;
 
-import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import java.io.IOException;
@@ -28,7 +27,6 @@ import org.gavel.protocol.wire.MalformedException;
 public final class IdentityFile {
     /** Names kept; further ones are refused. */
     static final int IDENTITIES_MAX = 1_024;
-    private static final Gson GSON = new GsonBuilder().setPrettyPrinting().create();
 
     private final Path file;
 
@@ -150,7 +148,7 @@ public final class IdentityFile {
             throw new IdentityException(SystemText.name(file) + " already holds " + IDENTITIES_MAX + " names; remove some");
         }
         names.put(Names.parse(typed), uid.toString());
-        AtomicFile.write(file, GSON.toJson(names) + "\n");
+        AtomicFile.write(file, new GsonBuilder().setPrettyPrinting().create().toJson(names) + "\n");
         return uid;
     }
 

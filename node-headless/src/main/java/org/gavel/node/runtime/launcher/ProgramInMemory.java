@@ -18,7 +18,7 @@ import java.security.cert.Certificate;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Runs a program from a copy of its jar that is read into memory at start-up.
@@ -28,6 +28,9 @@ import java.util.function.Predicate;
  * class loader, so that nothing comes from the file unnoticed.
  */
 public final class ProgramInMemory extends ClassLoader {
+    /** This system property says that nobody replaces the jar, so that the program can start sooner, from the file. */
+    public static final String PRIVATE_JAR = "gavel.privateJar";
+
     /** The URL scheme of resources, including those in the desktop app's style sheets. */
     private static final String PROTOCOL = "gavel-memory";
 
@@ -35,16 +38,16 @@ public final class ProgramInMemory extends ClassLoader {
         registerAsParallelCapable();
     }
 
-    private final Predicate<String> wanted;
+    private final String[] wanted;
     private final JarImage jar;
     private final ProtectionDomain domain;
     private final String version;
     private final URLStreamHandler resources = new Resources();
 
-    private ProgramInMemory(Path file, Predicate<String> wanted, String version) throws IOException {
+    private ProgramInMemory(Path file, List<String> wanted, String version) throws IOException {
         super("gavel", getPlatformClassLoader());
-        this.wanted = wanted;
-        jar = JarImage.read(file, wanted);
+        this.wanted = wanted.toArray(new String[0]);
+        jar = JarImage.read(file, this::isWanted);
         this.version = version;
         domain = new ProtectionDomain(new CodeSource(file.toUri().toURL(), (Certificate[]) null), null, this, null);
     }
@@ -53,13 +56,15 @@ public final class ProgramInMemory extends ClassLoader {
      * Runs the program's {@code main} again, from memory. That {@code main} must call this method first.
      *
      * @param main the main class
-     * @param wanted selects the jar entries that this run may need, such as {@code org/gavel/node/cli/GavelNode.class};
+     * @param wanted gives the beginnings of the jar entries that this run may need, such as {@code org/gavel/node/};
      *     the others stay in the file
-     * @return false, without any effect, if the program already runs from memory or was not started from a single jar
+     * @return false, without any effect, if the program already runs from memory, was not started from a single jar, or
+     *     has the property {@link #PRIVATE_JAR}
      */
-    public static boolean run(Class<?> main, String[] args, Predicate<String> wanted) {
+    public static boolean run(Class<?> main, String[] args, Supplier<List<String>> wanted) {
         String classPath = System.getProperty("java.class.path");
         if (main.getClassLoader() != getSystemClassLoader()
+                || Boolean.getBoolean(PRIVATE_JAR)
                 || classPath.contains(File.pathSeparator)
                 || !Files.isRegularFile(Path.of(classPath))) {
             return false;
@@ -67,7 +72,7 @@ public final class ProgramInMemory extends ClassLoader {
         ProgramInMemory program;
         try {
             Path file = Path.of(classPath);
-            program = new ProgramInMemory(file, wanted, main.getPackage().getImplementationVersion());
+            program = new ProgramInMemory(file, wanted.get(), main.getPackage().getImplementationVersion());
         } catch (IOException e) {
             return false; // only Java itself can read this jar, so the program runs from the file
         }
@@ -75,6 +80,16 @@ public final class ProgramInMemory extends ClassLoader {
         Thread.currentThread().setContextClassLoader(program);
         program.runMain(main.getName(), args);
         return true;
+    }
+
+    /** This runs for each of the jar's thousands of entries before anything is compiled, so it is a plain loop. */
+    private boolean isWanted(String entry) {
+        for (String beginning : wanted) {
+            if (entry.startsWith(beginning)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void runMain(String className, String[] args) {
@@ -102,7 +117,7 @@ public final class ProgramInMemory extends ClassLoader {
      * not exist.
      */
     private Class<?> outsideMemory(String name) throws ClassNotFoundException {
-        if (wanted.test(entryOf(name))) {
+        if (isWanted(entryOf(name))) {
             throw new ClassNotFoundException(name);
         }
         return getSystemClassLoader().loadClass(name);

@@ -2,6 +2,7 @@ package org.gavel.node.tools.processes;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.gavel.node.runtime.launcher.ProgramInMemory;
 
 /** How a node's virtual machine is started. */
 public final class JvmFlags {
@@ -24,6 +25,9 @@ public final class JvmFlags {
      */
     public static final List<String> WEB_NODE = List.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
         "-XX:MetaspaceSize=96m");
+
+    /** For a node whose jar nobody replaces, so that it need not read the jar into memory first. */
+    public static final String PRIVATE_JAR = "-D" + ProgramInMemory.PRIVATE_JAR + "=true";
 
     private static final Pattern TUNING = Pattern.compile("-Xm[snx].*|-XX:(Initial|Min|Max)?(RAM|Heap|New|Metaspace|Tiered).*|-XX:\\+Use\\w+GC");
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC");

@@ -1,0 +1,66 @@
+package org.gavel.node.runtime;
+
+import ch.qos.logback.classic.ClassicConstants;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
+import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.status.NopStatusListener;
+import java.time.ZoneId;
+import java.util.Locale;
+
+/**
+ * Sends the log to standard error. Logback finds this class as a service. A configuration file with a pattern would do
+ * the same, but reading it costs a web node a sixth of its start.
+ */
+public final class LogSetup extends ContextAwareBase implements Configurator {
+    /** This system property names the lowest level that is logged. The default is WARN. */
+    public static final String LEVEL = "gavel.log.level";
+
+    @Override
+    public ExecutionStatus configure(LoggerContext log) {
+        if (hasConfigurationFile()) {
+            return ExecutionStatus.INVOKE_NEXT_IF_ANY;
+        }
+        log.getStatusManager().add(new NopStatusListener());
+        StandardError appender = new StandardError();
+        appender.setContext(log);
+        appender.start();
+        Logger root = log.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.toLevel(System.getProperty(LEVEL), Level.WARN));
+        root.addAppender(appender);
+        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /** An operator, or a program that uses the Java client, may bring a configuration of its own. */
+    private static boolean hasConfigurationFile() {
+        ClassLoader loader = LogSetup.class.getClassLoader();
+        return System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null
+                || loader.getResource(ClassicConstants.AUTOCONFIG_FILE) != null
+                || loader.getResource(ClassicConstants.TEST_AUTOCONFIG_FILE) != null;
+    }
+
+    /** Returns the time, level, simple name of the logger and message as one line, followed by any stack trace. */
+    static String text(ILoggingEvent event, ZoneId zone) {
+        String logger = event.getLoggerName();
+        String line = String.format(
+                Locale.ROOT,
+                "%1$tT.%1$tL %2$-5s %3$s: %4$s%n",
+                event.getInstant().atZone(zone),
+                event.getLevel(),
+                logger.substring(logger.lastIndexOf('.') + 1),
+                event.getFormattedMessage());
+        return event.getThrowableProxy() == null ? line : line + ThrowableProxyUtil.asString(event.getThrowableProxy());
+    }
+
+    private static final class StandardError extends AppenderBase<ILoggingEvent> {
+        @Override
+        protected void append(ILoggingEvent event) {
+            System.err.print(text(event, ZoneId.systemDefault()));
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package org.gavel.node.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class LogSetupTest {
+    private final Logger logger = (Logger) LoggerFactory.getLogger("gavel.trace");
+
+    @Test
+    void shouldBeFoundByLogbackWhoseOwnDefaultIsToLogEverything() {
+        assertThat(logger.getEffectiveLevel()).isEqualTo(Level.WARN);
+    }
+
+    @Test
+    void shouldWriteOneLineAndThenTheStackTrace() {
+        LoggingEvent event =
+                new LoggingEvent("", logger, Level.WARN, "{} is 100% full", new IOException("disk"), new Object[] {"a"});
+        event.setInstant(Instant.parse("2026-01-02T03:04:05.006Z"));
+
+        assertThat(LogSetup.text(event, ZoneOffset.ofHours(1)).lines())
+                .startsWith("04:04:05.006 WARN  trace: a is 100% full", "java.io.IOException: disk");
+    }
+}
