@@ -3,6 +3,7 @@ import test from "node:test";
 import { setImmediate as settle } from "node:timers/promises";
 import { isStale, Outbox } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/outbox.js";
 import { Store } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/store.js";
+import { virtualTime } from "./virtual-time.js";
 
 const LOT = { lot: "1", title: "Clock", sale: { saleId: "s" } };
 
@@ -20,20 +21,6 @@ function openTab(store, statuses, token = "token") {
   return { outbox, keys, answers };
 }
 
-/** Starts virtual time, and returns the function that advances it. Node.js 18 cannot mock the date by itself. */
-function virtualTime(context) {
-  let nowMs = 0;
-  let timers = [];
-  context.mock.method(Date, "now", () => nowMs);
-  context.mock.method(globalThis, "setTimeout", (run, ms) => timers.push({ run, atMs: nowMs + ms }));
-  return (ms) => {
-    nowMs += ms;
-    const due = timers.filter(({ atMs }) => atMs <= nowMs);
-    timers = timers.filter(({ atMs }) => atMs > nowMs);
-    for (const { run } of due) run();
-  };
-}
-
 function forbiddenStore() {
   return new Store(() => {
     throw new Error("Storage is forbidden.");
@@ -41,15 +28,32 @@ function forbiddenStore() {
 }
 
 test("a bid is repeated with one key until it is answered", async (context) => {
-  const advance = virtualTime(context);
+  const time = virtualTime(context);
   const { outbox, keys, answers } = openTab(forbiddenStore(), [0, 503, 429, 200]);
   outbox.place(LOT, "amountCents", 500);
   outbox.place(LOT, "amountCents", 600);
-  for (let i = 0; i < 6; i++) {
-    await settle();
-    advance(1000);
-  }
+  await time.advance(6000);
   assert.deepEqual([keys.length, new Set(keys).size, answers, outbox.bids], [4, 1, [500], []]);
+});
+
+test("the pauses between repeats grow, and differ from phone to phone", async (context) => {
+  const time = virtualTime(context);
+  let chance = 0;
+  context.mock.method(Math, "random", () => chance);
+  const repeats = [];
+  for (const random of [0, 0.99]) {
+    chance = random;
+    const { outbox, keys } = openTab(forbiddenStore(), Array(100).fill(503));
+    outbox.place(LOT, "amountCents", 500);
+    await time.advance(3000);
+    const early = keys.length - 1;
+    await time.advance(30_000);
+    repeats.push([early, keys.length - 1 - early]);
+  }
+  assert.deepEqual(repeats, [
+    [3, 15],
+    [2, 10],
+  ]);
 });
 
 test("a reload repeats the bid with its key, but not for another guest", async () => {
@@ -63,12 +67,12 @@ test("a reload repeats the bid with its key, but not for another guest", async (
 });
 
 test("an old bid is sent again only when the guest says so", async (context) => {
-  const advance = virtualTime(context);
+  const time = virtualTime(context);
   const { outbox, keys, answers } = openTab(forbiddenStore(), [0, 200]);
   outbox.place(LOT, "amountCents", 500);
   await settle();
-  advance(600_000);
-  await settle();
+  time.sleep(600_000);
+  await time.advance(1000);
   assert.deepEqual([keys.length, outbox.bids.map(isStale)], [1, [true]]);
   outbox.repeat(outbox.bids[0]);
   await settle();

@@ -61,13 +61,14 @@ export class Connection {
       this.#heardAtMs = -Infinity;
       servers.reconsider(server);
       this.#trustedUntilMs = Math.min(this.#trustedUntilMs, performance.now() + GRACE_MS);
+      if (server && server !== servers.current) continue;
       // The random part spreads out the phones that have all lost the same server.
       await sleep(Math.min(2000, 200 * 2 ** this.#failures++) * (0.5 + Math.random()));
     }
   }
 
   /**
-   * Reads one stream until it fails.
+   * Reads one stream until it fails, or until the page moves to another server.
    * @param {string} server
    * @param {AbortSignal} signal
    */
@@ -81,7 +82,9 @@ export class Connection {
     const stream = new AbortController();
     const abort = () => stream.abort();
     signal.addEventListener("abort", abort);
-    let watchdog = setTimeout(abort, SILENCE_MAX_MS);
+    servers.addEventListener("move", abort, { signal: stream.signal });
+    const watch = () => [setTimeout(() => servers.check(), LATE_BEAT_MS), setTimeout(abort, SILENCE_MAX_MS)];
+    let watchdogs = watch();
     let isConnected = servers.event?.connected;
 
     try {
@@ -97,8 +100,8 @@ export class Connection {
         const { value } = await reader.read();
         if (!value || signal.aborted) break;
         this.#heardAtMs = performance.now();
-        clearTimeout(watchdog);
-        watchdog = setTimeout(abort, SILENCE_MAX_MS);
+        watchdogs.forEach(clearTimeout);
+        watchdogs = watch();
         for (const { type, data } of parser.push(value)) {
           if (type === "beat") {
             isConnected = data.connected;
@@ -118,7 +121,7 @@ export class Connection {
     } catch {
       // The caller tries again, whatever has broken the stream.
     }
-    clearTimeout(watchdog);
+    watchdogs.forEach(clearTimeout);
     signal.removeEventListener("abort", abort);
     abort();
   }

@@ -3,8 +3,22 @@ import { parseJson } from "./text.js";
 
 /** @typedef {Credentials & {key?: string, body?: object}} Options */
 
+const BACK_OFF_MS = 400;
+const BACK_OFF_MAX_MS = 2000;
+const RETRY_AFTER_MAX_MS = 5000;
+
 /** @param {number} ms */
 export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+
+/**
+ * Returns a pause that doubles with each attempt. Its random part spreads out the phones that have the same trouble.
+ * @param {number} earlierPauses
+ * @param {number} retryMs the pause that a server has asked for
+ */
+export function backOffMs(earlierPauses, retryMs = 0) {
+  const ownMs = Math.min(BACK_OFF_MS * 2 ** earlierPauses, BACK_OFF_MAX_MS);
+  return Math.max(ownMs, Math.min(retryMs || 0, RETRY_AFTER_MAX_MS)) * (1 + Math.random() / 2);
+}
 
 /** Returns 32 random bytes in base64url, for a token or an idempotency key. */
 export function randomId() {
@@ -45,11 +59,13 @@ export function open(server, path, { token, joinCode, key, body }, signal) {
  * @param {string} path
  * @param {Options} options
  * @param {number} timeoutMs
+ * @param {AbortSignal} [signal] gives up earlier, which frees the connection
  * @returns {Promise<{status: number, body: any, retryMs?: number}>}
  */
-export async function send(server, path, options, timeoutMs) {
+export async function send(server, path, options, timeoutMs, signal) {
   const abort = new AbortController();
   const timer = setTimeout(() => abort.abort(), timeoutMs);
+  signal?.addEventListener("abort", () => abort.abort());
   try {
     const response = await open(server, path, options, abort.signal);
     const retryMs = 1000 * Number(response.headers.get("Retry-After"));

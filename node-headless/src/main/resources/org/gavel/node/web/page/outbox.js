@@ -1,10 +1,8 @@
-import { bidsPath, isUnanswered, randomId, sleep } from "./http.js";
+import { backOffMs, bidsPath, isUnanswered, randomId, sleep } from "./http.js";
 import { shorten } from "./text.js";
 
 /** This covers a failover and a change of server. Later, the guest may have changed their mind, and is asked. */
 const REPEAT_FOR_MS = 60_000;
-const RETRY_MS = 700;
-const RETRY_MAX_MS = 5000;
 
 /** @param {PendingBid} bid */
 export const isStale = (bid) => Math.abs(Date.now() - bid.wantedAtMs) > REPEAT_FOR_MS;
@@ -82,7 +80,7 @@ export class Outbox {
   async #deliver(key) {
     const { servers, session } = this.#page;
     this.#sending.add(key);
-    for (;;) {
+    for (let pauses = 0; ; pauses++) {
       // The phone may fall asleep during the search for a server, so the bid's age is checked after it.
       await servers.choose();
       const bid = this.bids.find((one) => one.key === key);
@@ -96,7 +94,7 @@ export class Outbox {
         this.discard(bid);
         break;
       }
-      await sleep(Math.min(retryMs || RETRY_MS, RETRY_MAX_MS));
+      await sleep(backOffMs(pauses, retryMs));
     }
     this.#sending.delete(key);
   }

@@ -1,13 +1,17 @@
-import { send, sleep } from "./http.js";
+import { backOffMs, isUnanswered, send, sleep } from "./http.js";
+
+/** @typedef {{server: string, event: EventInfo}} Found */
 
 const PROBE_TIMEOUT_MS = 2500;
 const HEAD_START_MS = 200;
+/** A server that is in use keeps its phones unless it is this much slower than the next one. */
+const CURRENT_HEAD_START_MS = 600;
 /** A server gives up on the cluster after 5 s, and says so. */
 const REQUEST_TIMEOUT_MS = 6500;
 const REMEMBERED_MAX = 12;
 
-/** Remembers the cluster's web servers, and chooses one that answers. */
-export class Servers {
+/** Remembers the cluster's web servers, and chooses one that answers. It fires "move" when it has chosen another. */
+export class Servers extends EventTarget {
   /** @type {EventInfo | undefined} What the current server said about itself. */
   event;
   /** @type {string[]} The cluster's own list, lowest address first. */
@@ -15,6 +19,7 @@ export class Servers {
   /** @type {Promise<string> | undefined} */
   #choice;
   #isSearching = false;
+  #isChecking = false;
   #failed = "";
   #store;
 
@@ -23,6 +28,7 @@ export class Servers {
    * @param {import("./store.js").Store} store
    */
   constructor(origin, store) {
+    super();
     this.origin = this.current = origin;
     this.#store = store;
   }
@@ -37,6 +43,22 @@ export class Servers {
     if (this.#isSearching || (failed && failed !== this.current)) return;
     this.#choice = undefined;
     this.#failed = failed;
+  }
+
+  /**
+   * Moves to another server if the current one is gone. A server answers a probe without asking its cluster, so this
+   * tells a silent machine from a slow cluster, to which it adds no load.
+   */
+  async check() {
+    const choice = this.#choice;
+    const others = this.#known().filter((server) => server !== this.current);
+    if (!others.length || this.#isSearching || this.#isChecking) return;
+    this.#isChecking = true;
+    const found = await this.#quickest([this.current, ...others], CURRENT_HEAD_START_MS);
+    this.#isChecking = false;
+    if (!found?.event.connected || found.server === this.current || choice !== this.#choice) return;
+    this.#choice = Promise.resolve(found.server);
+    this.#use(found);
   }
 
   /** @param {string[]} servers */
@@ -71,15 +93,52 @@ export class Servers {
   }
 
   /**
+   * Sends a request, which must be idempotent: if the page moves meanwhile, the new server is asked as well.
    * @param {string} path
    * @param {import("./http.js").Options} options
    * @returns {ReturnType<typeof send>}
    */
   async request(path, options) {
-    const server = await this.choose();
-    const answer = server ? await send(server, path, options, REQUEST_TIMEOUT_MS) : { status: 0, body: {} };
-    if (!answer.status || answer.status >= 500) this.reconsider(server);
+    if (!(await this.choose())) return { status: 0, body: {} };
+    const waiting = new AbortController();
+    this.#checkDuring(waiting.signal);
+    const answer = await this.#firstAnswer(path, options, waiting.signal);
+    waiting.abort();
     return answer;
+  }
+
+  /** @param {AbortSignal} waiting */
+  async #checkDuring(waiting) {
+    for (let checks = 0; ; checks++) {
+      await sleep(backOffMs(checks));
+      if (waiting.aborted) return;
+      await this.check();
+    }
+  }
+
+  /**
+   * Returns the first answer of any server that is asked, or the failure of the last one.
+   * @param {string} path
+   * @param {import("./http.js").Options} options
+   * @param {AbortSignal} waiting
+   * @returns {ReturnType<typeof send>}
+   */
+  #firstAnswer(path, options, waiting) {
+    const startMs = Date.now();
+    let attempts = 0;
+    return new Promise((resolve) => {
+      const ask = async () => {
+        // A phone that has slept must not send a bid that its guest may no longer want.
+        if (Math.abs(Date.now() - startMs) > REQUEST_TIMEOUT_MS) return;
+        const [server, attempt] = [this.current, ++attempts];
+        const answer = await send(server, path, options, REQUEST_TIMEOUT_MS, waiting);
+        if (waiting.aborted || (attempt < attempts && isUnanswered(answer.status))) return;
+        if (!answer.status || answer.status >= 500) this.reconsider(server);
+        resolve(answer);
+      };
+      this.addEventListener("move", ask, { signal: waiting });
+      ask();
+    });
   }
 
   /** @returns {string[]} */
@@ -87,26 +146,45 @@ export class Servers {
     return this.#store.get("servers")?.all ?? [];
   }
 
+  #known() {
+    return [...new Set([this.origin, ...this.#remembered()])];
+  }
+
   async #search() {
     this.#isSearching = true;
-    const order = [...new Set([this.origin, ...this.#remembered()])];
-    order.sort((a, b) => Number(a === this.#failed) - Number(b === this.#failed));
-    /** @type {{server: string, event: EventInfo}[]} */
+    const order = this.#known().sort((a, b) => Number(a === this.#failed) - Number(b === this.#failed));
+    const found = await this.#quickest(order, HEAD_START_MS);
+    this.#isSearching = false;
+    if (found) this.#use(found);
+    return found?.server ?? "";
+  }
+
+  /**
+   * Probes one server after another, without waiting for their answers, until one reaches the cluster.
+   * @param {string[]} order
+   * @param {number} firstHeadStartMs
+   * @returns {Promise<Found | undefined>}
+   */
+  #quickest(order, firstHeadStartMs) {
+    /** @type {Found[]} */
     const answers = [];
     const best = () => answers.find(({ event }) => event.connected);
     const attempts = order.map(async (server, index) => {
-      await sleep(index * HEAD_START_MS);
+      await sleep(index && firstHeadStartMs + (index - 1) * HEAD_START_MS);
       const event = best() ? undefined : await this.probe(server);
       if (event) answers.push({ server, event });
       return best() ?? Promise.reject();
     });
     // A server that is cut off from the cluster still knows the last state.
-    const found = await Promise.any(attempts).catch(() => answers[0]);
-    this.#isSearching = false;
-    if (!found) return "";
-    this.current = found.server;
-    this.event = found.event;
-    this.remember(found.event.servers);
-    return found.server;
+    return Promise.any(attempts).catch(() => answers[0]);
+  }
+
+  /** @param {Found} found */
+  #use({ server, event }) {
+    const isMove = server !== this.current;
+    this.current = server;
+    this.event = event;
+    this.remember(event.servers);
+    if (isMove) this.dispatchEvent(new Event("move"));
   }
 }

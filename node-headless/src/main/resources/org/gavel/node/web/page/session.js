@@ -1,8 +1,9 @@
-import { isUnanswered, randomId, sleep } from "./http.js";
+import { backOffMs, isUnanswered, randomId, sleep } from "./http.js";
 
 const CHECK_IN_ATTEMPTS = 5;
 /** A server can lag behind a check-in, so a single refusal does not prove that a token is invalid. */
 const REFUSALS_MAX = 4;
+const REFUSAL_PAUSE_MS = 500;
 
 /** Knows who the guest is. All tabs share this through the store. */
 export class Session {
@@ -110,7 +111,7 @@ export class Session {
       else if (!isUnanswered(answer.status)) this.#save({ joinCode });
       if (answer.body.token) this.setGuest(answer.body);
       if (!isUnanswered(answer.status) || attempt === CHECK_IN_ATTEMPTS) return answer;
-      await sleep(1000);
+      await sleep(backOffMs(attempt - 1, answer.retryMs));
     }
   }
 
@@ -120,10 +121,11 @@ export class Session {
    * @returns {Promise<Guest | undefined>}
    */
   async lookUp(token) {
-    for (let refusals = 0; refusals < REFUSALS_MAX && /^[\w-]{1,200}$/.test(token); await sleep(500)) {
-      const { status, body } = await this.#servers.request("/me", { token });
+    for (let refusals = 0, failures = 0; refusals < REFUSALS_MAX && /^[\w-]{1,200}$/.test(token);) {
+      const { status, body, retryMs } = await this.#servers.request("/me", { token });
       if (status === 200) return { token, paddle: body.paddle, name: body.name };
       if (!isUnanswered(status)) refusals++;
+      await sleep(isUnanswered(status) ? backOffMs(failures++, retryMs) : REFUSAL_PAUSE_MS);
     }
     return undefined;
   }

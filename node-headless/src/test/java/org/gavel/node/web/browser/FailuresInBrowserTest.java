@@ -95,6 +95,18 @@ class FailuresInBrowserTest extends SharedSale {
     }
 
     @Test
+    void shouldTakeABidAndTheStreamElsewhereWhenItsServerIsUnplugged() throws Exception {
+        arriveThroughEast("Dirk");
+        venue.east.fallSilent();
+        page.tap("Bid €10");
+        page.until("the bid is on its way", () -> !venue.east.bidKeys().isEmpty());
+        venue.west.recover();
+
+        page.awaitText("Current bid €10");
+        assertRepeatedAndCountedOnce("Dirk");
+    }
+
+    @Test
     void shouldCatchUpAfterSleepingWithADeadStream() throws Exception {
         arriveAtLot("Emil");
         page.tap("Bid €10");
