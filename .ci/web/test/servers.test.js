@@ -68,7 +68,7 @@ test("a guest who only watches leaves an unplugged machine when a beat is late",
   follow(context, servers);
   await time.advance(100);
   east.isUnplugged = true;
-  await time.advance(3200);
+  await time.advance(2800);
   assert.deepEqual(asked.events, ["east", "west"]);
 });
 

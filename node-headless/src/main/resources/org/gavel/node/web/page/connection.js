@@ -3,7 +3,7 @@ import { open, sleep } from "./http.js";
 
 /** A server sends a beat every 2 s. */
 const SILENCE_MAX_MS = 5000;
-const LATE_BEAT_MS = 2500;
+const LATE_BEAT_MS = 2300;
 /** A reconnection that is quicker than this is not worth a notice. */
 const GRACE_MS = 2000;
 /** After this many beats without the cluster or a sale, another server may know more. */

@@ -5,7 +5,7 @@ import { backOffMs, isUnanswered, send, sleep } from "./http.js";
 const PROBE_TIMEOUT_MS = 2500;
 const HEAD_START_MS = 200;
 /** A server that is in use keeps its phones unless it is this much slower than the next one. */
-const CURRENT_HEAD_START_MS = 600;
+const CURRENT_HEAD_START_MS = 400;
 /** A server gives up on the cluster after 5 s, and says so. */
 const REQUEST_TIMEOUT_MS = 6500;
 const REMEMBERED_MAX = 12;

@@ -41,12 +41,14 @@ class UnpluggedServerMeasurement extends SharedSale {
         assertBids("Bidder " + lot + " 1000");
     }
 
-    /** The machine goes just after its stream has started, which is the worst moment, since no beat is due yet. */
+    /** The machine goes just after it has sent a price, which is the worst moment, since no beat is due yet. */
     @RepeatedTest(RUNS)
     void whileWatching() throws Exception {
         arriveThroughEast("Watcher " + lot);
         // An open dialog keeps the page at its address, and so keeps the stopwatch.
         page.tap("Other amount");
+        rivalBids("amountCents", 20_00);
+        page.awaitText("Current bid €20");
         page.script(STOPWATCH, "Current bid €25");
         venue.east.fallSilent();
         rivalBids("amountCents", 25_00);
