@@ -23,6 +23,7 @@ public final class FakeLedger {
     private final List<SaleResult> sales;
     private final List<LedgerEntry> entries = new ArrayList<>();
     private final Queue<Runnable> requests = new ArrayDeque<>();
+    private Ledger ledger = Ledger.EMPTY;
     private String failure;
 
     public FakeLedger(SaleResult... sales) {
@@ -40,7 +41,8 @@ public final class FakeLedger {
     }
 
     public Ledger ledger() {
-        return Ledger.of(sales, entries);
+        ledger = ledger.updated(sales, entries, List.of());
+        return ledger;
     }
 
     /** Appends an entry at once, as another desk would. */

@@ -63,7 +63,11 @@ public record Amount(long cents, String currency) {
     }
 
     static <T> long sum(List<T> all, ToLongFunction<T> cents) {
-        return all.stream().mapToLong(cents).reduce(0, Amount::add);
+        long sum = 0;
+        for (T one : all) {
+            sum = add(sum, cents.applyAsLong(one));
+        }
+        return sum;
     }
 
     /** Returns the amount with its currency. */

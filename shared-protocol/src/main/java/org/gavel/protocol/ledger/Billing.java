@@ -1,75 +1,102 @@
 package org.gavel.protocol.ledger;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 
-/** Computes the guests, the result rows and the bills of a set of sales. */
+/**
+ * The guests, the result rows and the bills of a set of sales. It files each entry with the lots or the guest that it
+ * names; {@link BilledLot} and {@link GuestAccount} compute the rest. It is immutable, and a {@link Revision} of it
+ * shares all rows and bills that stay the same.
+ */
 final class Billing {
+    final String title;
+    /** See {@link Effects#excludedBy}. */
+    final Map<String, Integer> excludedBy;
+
     final Guests guests;
     final List<ResultRow> rows;
-    final List<Bill> bills;
 
-    private final Effects effects;
-    private final Map<String, List<Bidder>> collectors = new HashMap<>();
-    private final Map<String, String> spellings = new LinkedHashMap<>();
-    private final Map<Guest, Map<String, Lines>> lines = new HashMap<>();
+    private final Map<String, String> spellings;
+    private final Set<String> keysOfSaleCurrencies;
+    /** The positions in {@link #lots} and {@link #rows} by {@link Hammer#address}. */
+    private final Map<String, List<Integer>> positions;
+    /** The first position of each sale's lots, and the one after its last. */
+    private final Map<String, Span> spans;
 
-    private record Lines(List<ResultRow> purchases, List<Bill.Extra> extras, List<Bill.Paid> payments) {}
+    private final List<BilledLot> lots;
+    /** The accounts in the order of the guests. */
+    private final List<GuestAccount> accounts;
+    /** The positions of the accounts with a bill on which more was paid than is due. */
+    private final Set<Integer> overpaid;
+
+    private record Span(int from, int to) {}
 
     Billing(List<SaleResult> sales, Effects effects, List<CheckedIn> checkedIn) {
-        this.effects = effects;
-        guests = findGuests(sales, checkedIn);
-        effects.collections.forEach(one -> one.lots().forEach(lot -> collectors
-                .computeIfAbsent(lot, any -> new ArrayList<>())
-                .add(one.guest())));
-        sales.stream()
-                .filter(sale -> !sale.finished() || !sale.lots().isEmpty())
-                .forEach(sale -> spelling(sale.currency()));
-        rows = sales.stream()
-                .flatMap(sale -> sale.lots().stream().map(lot -> row(sale, lot)))
-                .toList();
-        rows.stream()
-                .filter(ResultRow::isSold)
-                .forEach(row -> lines(row.buyer(), row.currency()).purchases.add(row));
-        effects.entries.forEach(this::post);
-        bills = guests.all().stream()
-                .flatMap(guest -> lines.getOrDefault(guest, Map.of()).entrySet().stream()
-                        .map(one -> new Bill(
-                                guest,
-                                one.getKey(),
-                                one.getValue().purchases,
-                                one.getValue().extras,
-                                one.getValue().payments)))
-                .toList();
+        title = effects.title();
+        excludedBy = effects.excludedBy;
+        spellings = new LinkedHashMap<>();
+        positions = new HashMap<>();
+        spans = new HashMap<>();
+        lots = new ArrayList<>();
+        sales.forEach(sale -> addLots(sale, effects));
+        keysOfSaleCurrencies = Set.copyOf(spellings.keySet());
+        guests = findGuests(sales, effects, checkedIn);
+        rows = lots.stream().map(lot -> lot.row(guests)).toList();
+        accounts = new ArrayList<>();
+        overpaid = new TreeSet<>();
+        addAccounts(effects.chargesAndPayments);
     }
 
-    private Guests findGuests(List<SaleResult> sales, List<CheckedIn> checkedIn) {
+    private Billing(Billing same, Revision revision) {
+        title = same.title;
+        excludedBy = same.excludedBy;
+        guests = same.guests;
+        spellings = same.spellings;
+        keysOfSaleCurrencies = same.keysOfSaleCurrencies;
+        positions = same.positions;
+        spans = same.spans;
+        lots = revision.newLots;
+        rows = Collections.unmodifiableList(revision.newRows);
+        accounts = revision.newAccounts;
+        overpaid = revision.newOverpaid;
+    }
+
+    private void addLots(SaleResult sale, Effects effects) {
+        if (!sale.finished() || !sale.lots().isEmpty()) {
+            noteSpelling(sale.currency());
+        }
+        spans.putIfAbsent(sale.saleId(), new Span(lots.size(), lots.size() + sale.lots().size()));
+        for (SaleResult.Lot lot : sale.lots()) {
+            String address = Hammer.unsold(sale.saleId(), lot.lot()).address();
+            positions.computeIfAbsent(address, any -> new ArrayList<>(1)).add(lots.size());
+            lots.add(new BilledLot(sale, lot, effects.naming(address)));
+        }
+    }
+
+    private Guests findGuests(List<SaleResult> sales, Effects effects, List<CheckedIn> checkedIn) {
         List<Bidder> present = new ArrayList<>();
-        List<Bidder> mentioned = new ArrayList<>(effects.mentioned);
         for (SaleResult sale : sales) {
             for (SaleResult.Lot lot : sale.lots()) {
                 if (lot.state() == SaleResult.State.SOLD) {
-                    Stream.of(lot.winner(), lot.runnerUp())
-                            .filter(Objects::nonNull)
-                            .forEach(bid -> present.add(bid.bidder()));
-                    Optional.ofNullable(effects.of(Hammer.of(sale, lot)).buyer())
-                            .ifPresent(mentioned::add);
-                } else {
-                    soldAfterwards(sale, lot).ifPresent(it -> mentioned.add(it.buyer()));
-                    Optional.ofNullable(lot.runnerUp()).ifPresent(bid -> present.add(bid.bidder()));
+                    present.add(lot.winner().bidder());
                 }
+                Optional.ofNullable(lot.runnerUp()).ifPresent(bid -> present.add(bid.bidder()));
             }
             present.addAll(sale.bidders());
         }
+        List<Bidder> mentioned = new ArrayList<>(effects.mentioned);
+        lots.forEach(lot -> lot.correctedBuyer().ifPresent(mentioned::add));
         Set<Uid> known = Stream.concat(present.stream(), mentioned.stream())
                 .map(Bidder::id)
                 .collect(Collectors.toSet());
@@ -82,114 +109,179 @@ final class Billing {
         return new Guests(present, mentioned, effects.names);
     }
 
-    private Optional<Effects.Corrected> soldAfterwards(SaleResult sale, SaleResult.Lot lot) {
-        return Optional.of(effects.of(Hammer.unsold(sale.saleId(), lot.lot())))
-                .filter(it -> it.buyer() != null && it.priceCents() != null && !it.voided());
-    }
-
-    private ResultRow rowWithoutHammer(SaleResult sale, SaleResult.Lot lot) {
-        Effects.Corrected late = soldAfterwards(sale, lot).orElse(null);
-        if (late != null) {
-            Guest buyer = guests.of(late.buyer());
-            return new ResultRow(
-                    sale.saleId(),
-                    sale.title(),
-                    lot.lot(),
-                    lot.title(),
-                    lot.seller(),
-                    sale.currency(),
-                    ResultRow.Status.SOLD,
-                    "",
-                    buyer,
-                    late.priceCents(),
-                    Amount.premiumCents(late.priceCents(), sale.premiumPermille(), sale.currency()),
-                    hasCollected(buyer, Hammer.unsold(sale.saleId(), lot.lot())),
-                    null,
-                    null,
-                    null,
-                    0);
+    private void addAccounts(List<LedgerEntry> chargesAndPayments) {
+        Map<Integer, List<Integer>> bought = new HashMap<>();
+        for (int lot = 0; lot < rows.size(); lot++) {
+            if (rows.get(lot).isSold()) {
+                bought.computeIfAbsent(buyerOf(rows.get(lot)), any -> new ArrayList<>()).add(lot);
+            }
         }
-        ResultRow.Status status = lot.state() == SaleResult.State.UNSOLD
-                ? ResultRow.Status.UNSOLD
-                : sale.finished() ? ResultRow.Status.NEVER_OFFERED : ResultRow.Status.PENDING;
-        return new ResultRow(
-                sale.saleId(),
-                sale.title(),
-                lot.lot(),
-                lot.title(),
-                lot.seller(),
-                sale.currency(),
-                status,
-                status == ResultRow.Status.NEVER_OFFERED ? "never offered" : lot.reason(),
-                null,
-                0,
-                0,
-                false,
-                null,
-                null,
-                lot.runnerUp() == null ? null : guests.of(lot.runnerUp().bidder()),
-                lot.runnerUp() == null ? 0 : lot.runnerUp().priceCents());
-    }
-
-    private boolean hasCollected(Guest buyer, Hammer hammer) {
-        return collectors.getOrDefault(hammer.address(), List.of()).stream()
-                .anyMatch(one -> buyer.equals(guests.of(one)));
-    }
-
-    private ResultRow row(SaleResult sale, SaleResult.Lot lot) {
-        if (lot.state() != SaleResult.State.SOLD) {
-            return rowWithoutHammer(sale, lot);
+        Map<Integer, List<LedgerEntry>> posted = new HashMap<>();
+        for (LedgerEntry entry : chargesAndPayments) {
+            int holder = guests.positionOf(GuestAccount.holder(entry.change()).orElseThrow());
+            posted.computeIfAbsent(holder, any -> new ArrayList<>()).add(entry);
+            GuestAccount.amounts(entry.change()).forEach(amount -> noteSpelling(amount.currency()));
         }
-        Hammer hammer = Hammer.of(sale, lot);
-        Effects.Corrected corrected = effects.of(hammer);
-        boolean voided = corrected.voided();
-        Guest winner = guests.of(lot.winner().bidder());
-        Guest buyer = corrected.buyer() == null ? winner : guests.of(corrected.buyer());
-        long priceCents = voided ? 0 : Objects.requireNonNullElse(corrected.priceCents(), hammer.priceCents());
-        boolean collected = !voided && hasCollected(buyer, hammer);
-        SaleResult.Bid second = lot.runnerUp();
-        return new ResultRow(
-                sale.saleId(),
-                sale.title(),
-                lot.lot(),
-                lot.title(),
-                lot.seller(),
-                sale.currency(),
-                voided ? ResultRow.Status.VOIDED : ResultRow.Status.SOLD,
-                voided ? "the sale was voided" : "",
-                voided ? null : buyer,
-                priceCents,
-                Amount.premiumCents(priceCents, sale.premiumPermille(), sale.currency()),
-                collected,
-                hammer,
-                winner,
-                second == null ? null : guests.of(second.bidder()),
-                second == null ? 0 : second.priceCents());
-    }
-
-    private void post(LedgerEntry entry) {
-        if (entry.change() instanceof Change.Charge it) {
-            lines(guests.of(it.guest()), it.amount().currency())
-                    .extras
-                    .add(new Bill.Extra(entry.number(), it.title(), it.amount().cents()));
-        } else if (entry.change() instanceof Change.Payment it) {
-            it.amounts().forEach(amount -> lines(guests.of(it.guest()), amount.currency())
-                    .payments
-                    .add(new Bill.Paid(entry.number(), it.method(), amount.cents(), entry.atMs())));
+        for (int guest = 0; guest < guests.all().size(); guest++) {
+            accounts.add(
+                    account(guest, bought.getOrDefault(guest, List.of()), posted.getOrDefault(guest, List.of()), rows));
+            if (accounts.get(guest).bills().stream().anyMatch(Billing::isOverpaid)) {
+                overpaid.add(guest);
+            }
         }
     }
 
-    private Lines lines(Guest guest, String currency) {
-        return lines.computeIfAbsent(guest, any -> new LinkedHashMap<>())
-                .computeIfAbsent(
-                        spelling(currency), any -> new Lines(new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+    private int buyerOf(ResultRow row) {
+        return guests.positionOf(row.buyer().reference());
     }
 
-    private String spelling(String currency) {
-        return spellings.computeIfAbsent(Amount.currencyKey(currency), any -> currency);
+    private GuestAccount account(int guest, List<Integer> bought, List<LedgerEntry> entries, List<ResultRow> allRows) {
+        return GuestAccount.of(
+                guests.all().get(guest), bought, entries, allRows, one -> spellings.get(Amount.currencyKey(one)));
+    }
+
+    private void noteSpelling(String currency) {
+        spellings.putIfAbsent(Amount.currencyKey(currency), currency);
+    }
+
+    private static boolean isOverpaid(Bill bill) {
+        return bill.balanceCents() < 0;
     }
 
     List<String> currencies() {
         return List.copyOf(spellings.values());
+    }
+
+    List<ResultRow> rows(String saleId) {
+        Span span = spans.get(saleId);
+        return rows.subList(span.from, span.to);
+    }
+
+    List<Bill> bills() {
+        List<Bill> bills = new ArrayList<>();
+        accounts.forEach(account -> bills.addAll(account.bills()));
+        return Collections.unmodifiableList(bills);
+    }
+
+    List<Bill> bills(Bidder bidder) {
+        return guests.of(bidder) == null
+                ? List.of()
+                : accounts.get(guests.positionOf(bidder)).bills();
+    }
+
+    List<Bill> overpaid() {
+        return overpaid.stream()
+                .flatMap(guest -> accounts.get(guest).bills().stream())
+                .filter(Billing::isOverpaid)
+                .toList();
+    }
+
+    /** See {@link Ledger#guestsChangedSince}. */
+    Optional<List<Guest>> changedSince(Billing earlier) {
+        if (guests != earlier.guests) {
+            return Optional.empty();
+        }
+        List<Guest> changed = new ArrayList<>();
+        for (int guest = 0; guest < accounts.size(); guest++) {
+            if (accounts.get(guest) != earlier.accounts.get(guest)) {
+                changed.add(guests.all().get(guest));
+            }
+        }
+        return Optional.of(changed);
+    }
+
+    Revision revise() {
+        return new Revision();
+    }
+
+    /**
+     * Adds and removes entries, and then computes the rows and bills that they touch. An entry that may change the
+     * guests, the sales or the currencies is refused, and the revision must then be thrown away.
+     */
+    final class Revision {
+        private final List<BilledLot> newLots = new ArrayList<>(lots);
+        private final List<ResultRow> newRows = new ArrayList<>(rows);
+        private final List<GuestAccount> newAccounts = new ArrayList<>(accounts);
+        private final Set<Integer> newOverpaid = new TreeSet<>(overpaid);
+        private final Map<Integer, Draft> drafts = new HashMap<>();
+
+        private record Draft(Set<Integer> lots, List<LedgerEntry> entries) {}
+
+        /** Adds an entry that follows all others, or returns false. */
+        boolean add(LedgerEntry entry) {
+            return file(entry, true);
+        }
+
+        /** Removes an entry that is reversed, or returns false. */
+        boolean remove(LedgerEntry entry) {
+            return file(entry, false);
+        }
+
+        private boolean file(LedgerEntry entry, boolean isAdded) {
+            Change change = entry.change();
+            Consumer<List<LedgerEntry>> edit = isAdded ? all -> all.add(entry) : all -> all.removeIf(entry::equals);
+            Optional<Bidder> holder = GuestAccount.holder(change);
+            if (holder.isPresent()) {
+                return fileWithGuest(holder.get(), GuestAccount.amounts(change), edit);
+            }
+            List<String> addresses = BilledLot.namedBy(change);
+            for (String address : addresses) {
+                for (int lot : positions.getOrDefault(address, List.of())) {
+                    if (!fileWithLot(lot, edit)) {
+                        return false;
+                    }
+                }
+            }
+            return !addresses.isEmpty();
+        }
+
+        private boolean fileWithGuest(Bidder holder, List<Amount> amounts, Consumer<List<LedgerEntry>> edit) {
+            if (!guests.isSettled(holder)
+                    || !amounts.stream().allMatch(one -> keysOfSaleCurrencies.contains(Amount.currencyKey(one.currency())))) {
+                return false;
+            }
+            edit.accept(draft(guests.positionOf(holder)).entries);
+            return true;
+        }
+
+        private boolean fileWithLot(int lot, Consumer<List<LedgerEntry>> edit) {
+            BilledLot before = newLots.get(lot);
+            BilledLot after = new BilledLot(before.sale(), before.lot(), new ArrayList<>(before.entries()));
+            edit.accept(after.entries());
+            if (!after.correctedBuyer().equals(before.correctedBuyer())
+                    && !Stream.concat(before.correctedBuyer().stream(), after.correctedBuyer().stream())
+                            .allMatch(guests::isSettled)) {
+                return false;
+            }
+            newLots.set(lot, after);
+            ResultRow row = after.row(guests);
+            ResultRow old = newRows.set(lot, row);
+            if (old.isSold()) {
+                draft(buyerOf(old)).lots.remove(lot);
+            }
+            if (row.isSold()) {
+                draft(buyerOf(row)).lots.add(lot);
+            }
+            return true;
+        }
+
+        private Draft draft(int guest) {
+            GuestAccount account = accounts.get(guest);
+            return drafts.computeIfAbsent(
+                    guest, any -> new Draft(new TreeSet<>(account.lots()), new ArrayList<>(account.entries())));
+        }
+
+        Billing finish() {
+            drafts.forEach((guest, draft) -> {
+                GuestAccount account = account(guest, List.copyOf(draft.lots), draft.entries, newRows);
+                newAccounts.set(guest, account);
+                if (account.bills().stream().anyMatch(Billing::isOverpaid)) {
+                    newOverpaid.add(guest);
+                } else {
+                    newOverpaid.remove(guest);
+                }
+            });
+            return new Billing(Billing.this, this);
+        }
     }
 }

@@ -57,8 +57,8 @@ public final class EntryRules {
         if (entries.get(number - 1).change() instanceof Change.Reversal) {
             return Optional.of("entry " + number + " is itself a reversal; make the original entry again instead");
         }
-        return entries.stream()
-                .filter(one -> one.change().equals(new Change.Reversal(number)))
+        return entries.subList(number, entries.size()).stream()
+                .filter(one -> one.change() instanceof Change.Reversal it && it.number() == number)
                 .findFirst()
                 .map(one -> "entry " + number + " was already reversed by entry " + one.number());
     }

@@ -3,6 +3,7 @@ package org.gavel.protocol.ledger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +22,18 @@ final class Guests {
     private final Map<String, Set<Integer>> paddles = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, String> joinedTo = new HashMap<>();
-    private final Map<String, Guest> byBidder = new HashMap<>();
+    /** The position in {@link #all} of each bidder's guest. */
+    private final Map<String, Integer> positions = new HashMap<>();
+
     private final Map<Integer, List<Guest>> byPaddle = new TreeMap<>();
     private final List<Guest> all;
+    private final List<Integer> sharedPaddles;
+    /** The bidders as they were before any mention. */
+    private final Map<String, Bidder> unmentioned;
+
+    private final Set<String> namedInSales;
+    /** The bidders who are on the list of new names, and whom all mentions describe alike. */
+    private final Set<String> listedAlike = new HashSet<>();
 
     /**
      * Finds the guests.
@@ -33,17 +43,50 @@ final class Guests {
      */
     Guests(List<Bidder> present, List<Bidder> mentioned, List<Change.NewName> newNames) {
         present.forEach(one -> add(one, true));
-        Set<String> namedInSales =
+        unmentioned = new HashMap<>(bidders);
+        namedInSales =
                 names.keySet().stream().filter(key -> !names.get(key).isEmpty()).collect(Collectors.toSet());
         mentioned.forEach(one -> add(one, !namedInSales.contains(one.key())));
+        newNames.stream().map(Change.NewName::bidder).filter(Guests::isOnTheList).forEach(one -> listedAlike.add(one.key()));
+        mentioned.stream().filter(one -> !one.equals(bidders.get(one.key()))).forEach(one -> listedAlike.remove(one.key()));
         newNames.forEach(this::rename);
         joinByPaddle();
         all = collect();
-        for (Guest guest : all) {
-            guest.bidders().forEach(one -> byBidder.put(one.key(), guest));
+        for (int position = 0; position < all.size(); position++) {
+            Guest guest = all.get(position);
+            for (Bidder bidder : guest.bidders()) {
+                positions.put(bidder.key(), position);
+            }
             guest.paddles().forEach(one -> byPaddle.computeIfAbsent(one, key -> new ArrayList<>())
                     .add(guest));
         }
+        sharedPaddles = byPaddle.keySet().stream()
+                .filter(one -> byPaddle.get(one).size() > 1)
+                .toList();
+    }
+
+    /**
+     * Returns true if the guests are certain to stay as they are when an entry that mentions this bidder is added or
+     * reversed. That holds if the mention tells nothing that a sale, a check-in or the guest list has not told.
+     */
+    boolean isSettled(Bidder bidder) {
+        String key = bidder.key();
+        if (isOnTheList(bidder)) {
+            // The order of the mentions would decide the order of two bidders who are only mentioned.
+            return listedAlike.contains(key)
+                    && bidder.equals(bidders.get(key))
+                    && of(bidder).bidders().stream()
+                            .allMatch(one -> one.equals(bidder) || unmentioned.containsKey(one.key()));
+        }
+        Bidder known = unmentioned.get(key);
+        return known != null
+                && known.id().equals(bidder.id())
+                && (bidder.paddle() == 0 || bidder.paddle() == known.paddle())
+                && (bidder.name().isEmpty() || namedInSales.contains(key));
+    }
+
+    private static boolean isOnTheList(Bidder bidder) {
+        return !bidder.isClient() && bidder.saleId().equals(Bidder.GUEST_LIST);
     }
 
     private void add(Bidder bidder, boolean withName) {
@@ -148,7 +191,13 @@ final class Guests {
 
     /** Returns the guest that this bidder is, or null. */
     Guest of(Bidder bidder) {
-        return byBidder.get(bidder.key());
+        Integer position = positions.get(bidder.key());
+        return position == null ? null : all.get(position);
+    }
+
+    /** Returns the position in {@link #all} of a bidder who is a guest. */
+    int positionOf(Bidder bidder) {
+        return positions.get(bidder.key());
     }
 
     List<Guest> holding(int paddle) {
@@ -156,8 +205,6 @@ final class Guests {
     }
 
     List<Integer> sharedPaddles() {
-        return byPaddle.keySet().stream()
-                .filter(one -> byPaddle.get(one).size() > 1)
-                .toList();
+        return sharedPaddles;
     }
 }

@@ -1,6 +1,7 @@
 package org.gavel.protocol.ledger;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public final class Ledger {
     private final List<CheckedIn> checkedIn;
     private final Set<Uid> blocked;
     private final List<String> gaps;
-    private final Effects effects;
+    private final Set<Integer> reversed;
     private final Billing billing;
 
     private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn, List<String> gaps) {
@@ -33,9 +34,25 @@ public final class Ledger {
         this.gaps = List.copyOf(gaps);
         this.sales = List.copyOf(sales);
         this.entries = List.copyOf(entries);
-        effects = new Effects(this.entries);
+        reversed = LedgerEntry.reversed(entries);
+        Effects effects = new Effects(this.entries);
         billing = new Billing(
-                sales.stream().filter(one -> !isExcluded(one.saleId())).toList(), effects, checkedIn);
+                sales.stream()
+                        .filter(one -> !effects.excludedBy.containsKey(one.saleId()))
+                        .toList(),
+                effects,
+                checkedIn);
+    }
+
+    /** Creates a ledger with the sales and the guests of another. */
+    private Ledger(Ledger same, List<LedgerEntry> entries, Set<Integer> reversed, Billing billing, List<String> gaps) {
+        sales = same.sales;
+        checkedIn = same.checkedIn;
+        blocked = same.blocked;
+        this.entries = List.copyOf(entries);
+        this.reversed = reversed;
+        this.billing = billing;
+        this.gaps = List.copyOf(gaps);
     }
 
     /**
@@ -53,9 +70,61 @@ public final class Ledger {
         return new Ledger(sales, entries, checkedIn, List.of());
     }
 
+    /**
+     * Returns what {@link #of} computes from these arguments, with this ledger's gaps. If only entries were added, and
+     * they leave the guests as they are, it computes only the rows and bills that they touch.
+     */
+    public Ledger updated(List<SaleResult> newSales, List<LedgerEntry> newEntries, List<CheckedIn> newCheckedIn) {
+        boolean isContinued = newEntries.size() >= entries.size()
+                && isSame(sales, newSales)
+                && isSame(checkedIn, newCheckedIn)
+                && isSame(entries, newEntries.subList(0, entries.size()));
+        if (isContinued && newEntries.size() == entries.size()) {
+            return this;
+        }
+        return (isContinued ? continuedTo(newEntries) : Optional.<Ledger>empty())
+                .orElseGet(() -> new Ledger(newSales, newEntries, newCheckedIn, gaps));
+    }
+
+    /** Is quicker than {@code equals} for lists that are the same object, or that share their elements. */
+    private static <T> boolean isSame(List<T> own, List<T> other) {
+        return own == other || own.size() == other.size() && Arrays.equals(own.toArray(), other.toArray());
+    }
+
+    private Optional<Ledger> continuedTo(List<LedgerEntry> all) {
+        Billing.Revision revision = billing.revise();
+        List<LedgerEntry> added = all.subList(entries.size(), all.size());
+        Set<Integer> newlyReversed = LedgerEntry.reversed(added);
+        for (int number : newlyReversed) {
+            boolean isInPlace = number >= 1 && number <= all.size() && all.get(number - 1).number() == number;
+            if (!isInPlace || number <= entries.size() && !revision.remove(all.get(number - 1))) {
+                return Optional.empty();
+            }
+        }
+        for (LedgerEntry entry : LedgerEntry.inEffect(added)) {
+            if (isReversed(entry.number()) || !revision.add(entry)) {
+                return Optional.empty();
+            }
+        }
+        Set<Integer> allReversed = reversed;
+        if (!newlyReversed.isEmpty()) {
+            allReversed = newlyReversed;
+            allReversed.addAll(reversed);
+        }
+        return Optional.of(new Ledger(this, all, allReversed, revision.finish(), gaps));
+    }
+
+    /**
+     * Returns the guests whose bills may differ from those in an earlier ledger. It returns nothing unless the two have
+     * the same guests, sales and currencies because one was {@link #updated} from the other.
+     */
+    public Optional<List<Guest>> guestsChangedSince(Ledger earlier) {
+        return billing.changedSince(earlier.billing);
+    }
+
     /** Returns this ledger with sentences about sales whose purchases could not be read. */
     public Ledger withGaps(List<String> sentences) {
-        return sentences.equals(gaps) ? this : new Ledger(sales, entries, checkedIn, sentences);
+        return sentences.equals(gaps) ? this : new Ledger(this, entries, reversed, billing, sentences);
     }
 
     /** Returns a sentence for each sale whose purchases are missing from the bills. */
@@ -91,7 +160,7 @@ public final class Ledger {
 
     /** Returns the event's title, or an empty string if none was set. */
     public String title() {
-        return effects.title();
+        return billing.title;
     }
 
     /** Returns all sales, including those that are left out of the bills. */
@@ -100,7 +169,7 @@ public final class Ledger {
     }
 
     public boolean isExcluded(String saleId) {
-        return effects.excluded.contains(saleId);
+        return billing.excludedBy.containsKey(saleId);
     }
 
     public List<LedgerEntry> entries() {
@@ -118,7 +187,7 @@ public final class Ledger {
     }
 
     public boolean isReversed(int number) {
-        return entries.stream().anyMatch(one -> one.change() instanceof Change.Reversal it && it.number() == number);
+        return reversed.contains(number);
     }
 
     /** Describes what an entry changes, in one line. */
@@ -135,10 +204,8 @@ public final class Ledger {
     public List<ResultRow> rows(String saleId) {
         SaleResult sale = sale(saleId);
         return isExcluded(sale.saleId())
-                ? new Billing(List.of(sale), effects, checkedIn).rows
-                : rows().stream()
-                        .filter(one -> one.saleId().equals(sale.saleId()))
-                        .toList();
+                ? new Billing(List.of(sale), new Effects(entries), checkedIn).rows
+                : billing.rows(sale.saleId());
     }
 
     public SaleResult sale(String saleId) {
@@ -251,13 +318,12 @@ public final class Ledger {
 
     /** Returns all bills, sorted by guest. A guest has one bill per currency. */
     public List<Bill> bills() {
-        return billing.bills;
+        return billing.bills();
     }
 
     /** Returns the bills of one guest, who may come from an older ledger. */
     public List<Bill> bills(Guest guest) {
-        Guest current = billing.guests.of(guest.reference());
-        return bills().stream().filter(one -> one.guest().equals(current)).toList();
+        return billing.bills(guest.reference());
     }
 
     /** Returns the bills of the guest that {@link #guestWithId} finds, or none. */
@@ -272,9 +338,7 @@ public final class Ledger {
 
     /** Returns the bills on which more was paid than is due, or none while purchases are missing. */
     public List<Bill> refundsDue() {
-        return bills().stream()
-                .filter(one -> gaps.isEmpty() && one.balanceCents() < 0)
-                .toList();
+        return gaps.isEmpty() ? billing.overpaid() : List.of();
     }
 
     /** Adds up one figure of these bills per currency, such as {@code totals(unpaid(), Bill::balanceCents)}. */
@@ -307,24 +371,15 @@ public final class Ledger {
                     + ". If they are one person, give them the same name: "
                     + RenameCommands.joining(this, paddle, firstName(paddle)));
         }
-        bills().stream()
-                .filter(bill -> bill.currency().isEmpty()
-                        && currencies().size() > 1
-                        && bills(bill.guest()).size() > 1)
+        boolean isMixed = currencies().size() > 1 && currencies().contains("");
+        (isMixed ? bills() : List.<Bill>of()).stream()
+                .filter(bill -> bill.currency().isEmpty() && bills(bill.guest()).size() > 1)
                 .forEach(bill -> warnings.add("The amounts without a currency are on a separate bill for "
                         + bill.guest().label() + "."));
         refundsDue()
                 .forEach(bill -> warnings.add("A refund of " + bill.format(-bill.balanceCents()) + " is due to "
                         + bill.guest().label() + "."));
-        for (LedgerEntry entry : effects.entries) {
-            Bidder guest = entry.change() instanceof Change.Payment it
-                    ? it.guest()
-                    : entry.change() instanceof Change.Charge charge ? charge.guest() : null;
-            if (guest != null && isExcluded(guest.saleId()) && isBeforeExclusion(entry, guest.saleId())) {
-                warnings.add("Entry " + entry.number() + " (" + describe(entry.change()) + ") still counts, although "
-                        + guest.saleId() + " is left out. Reverse it if it was part of a rehearsal.");
-            }
-        }
+        warnOfRehearsals(warnings);
         return List.copyOf(warnings);
     }
 
@@ -336,10 +391,20 @@ public final class Ledger {
                 .orElse("NAME");
     }
 
-    private boolean isBeforeExclusion(LedgerEntry entry, String saleId) {
-        return effects.entries.stream()
-                .anyMatch(one ->
-                        one.number() > entry.number() && one.change().equals(new Change.Exclusion(saleId, true)));
+    private void warnOfRehearsals(List<String> warnings) {
+        int lastExclusion = billing.excludedBy.values().stream().reduce(0, Math::max);
+        for (LedgerEntry entry : entries) {
+            if (entry.number() >= lastExclusion) {
+                return;
+            }
+            GuestAccount.holder(entry.change())
+                    .map(Bidder::saleId)
+                    .filter(saleId -> entry.number() < billing.excludedBy.getOrDefault(saleId, 0))
+                    .filter(saleId -> !isReversed(entry.number()))
+                    .ifPresent(saleId -> warnings.add("Entry " + entry.number() + " (" + describe(entry.change())
+                            + ") still counts, although " + saleId
+                            + " is left out. Reverse it if it was part of a rehearsal."));
+        }
     }
 
     static <T> String join(List<T> all, Function<T, String> text) {
@@ -349,9 +414,9 @@ public final class Ledger {
     @Override
     public boolean equals(Object other) {
         return other instanceof Ledger that
-                && sales.equals(that.sales)
-                && entries.equals(that.entries)
-                && checkedIn.equals(that.checkedIn)
+                && isSame(entries, that.entries)
+                && isSame(sales, that.sales)
+                && isSame(checkedIn, that.checkedIn)
                 && gaps.equals(that.gaps);
     }
 

@@ -17,13 +17,20 @@ import org.gavel.protocol.identity.Uid;
 public record LedgerEntry(int number, Uid by, String byName, long atMs, String reason, Change change) {
     /** Returns the entries that have an effect: those that are neither reversed nor a reversal. */
     static List<LedgerEntry> inEffect(List<LedgerEntry> entries) {
+        Set<Integer> reversed = reversed(entries);
+        return entries.stream()
+                .filter(one -> !(one.change instanceof Change.Reversal) && !reversed.contains(one.number))
+                .toList();
+    }
+
+    /** Returns a new set of the numbers that these entries reverse. */
+    static Set<Integer> reversed(List<LedgerEntry> entries) {
         Set<Integer> reversed = new HashSet<>();
         for (LedgerEntry entry : entries) {
             if (entry.change instanceof Change.Reversal reversal) {
                 reversed.add(reversal.number());
-                reversed.add(entry.number);
             }
         }
-        return entries.stream().filter(one -> !reversed.contains(one.number)).toList();
+        return reversed;
     }
 }

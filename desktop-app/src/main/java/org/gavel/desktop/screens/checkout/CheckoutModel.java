@@ -2,19 +2,17 @@ package org.gavel.desktop.screens.checkout;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
@@ -28,12 +26,24 @@ import org.gavel.protocol.ledger.SaleResult;
 /** The state of one checkout desk: the guest at the counter, the entries in flight and those that can be undone. */
 final class CheckoutModel {
     /** A guest in a list. */
-    record GuestRow(Bidder key, String paddle, String name, String due) {}
+    record GuestRow(Bidder key, String paddle, String name, String due) {
+        static GuestRow of(Guest guest, List<Bill> bills) {
+            return new GuestRow(
+                    guest.reference(),
+                    guest.paddles().isEmpty() ? "" : Integer.toString(guest.paddle()),
+                    guest.name(),
+                    bills.stream()
+                            .filter(bill -> bill.balanceCents() != 0)
+                            .map(bill -> BillView.money(bill, bill.balanceCents()))
+                            .collect(Collectors.joining(", ")));
+        }
+    }
 
     private final LedgerModel source;
     private final BooleanSupplier readOnly;
     private final Consumer<Runnable> withName;
     private final Runnable onChange;
+    private final OpenBalances balances = new OpenBalances();
     private final List<Change> pending = new ArrayList<>();
     /** The numbers of this desk's entries, newest first. */
     private final Deque<Integer> ownEntries = new ArrayDeque<>();
@@ -113,7 +123,9 @@ final class CheckoutModel {
     }
 
     List<GuestRow> matches() {
-        return rows(GuestSearch.find(ledger(), typed));
+        return GuestSearch.find(ledger(), typed).stream()
+                .map(guest -> GuestRow.of(guest, ledger().bills(guest)))
+                .toList();
     }
 
     /** Returns the heading that stands in place of a bill. */
@@ -176,49 +188,15 @@ final class CheckoutModel {
 
     /** Returns the guests who owe something or are owed a refund, by paddle. */
     List<GuestRow> unpaid() {
-        return rows(ledger().bills().stream()
-                .filter(bill -> bill.balanceCents() != 0)
-                .map(Bill::guest)
-                .distinct()
-                .sorted(Comparator.comparingInt(Guest::paddle))
-                .toList());
+        return balances.in(ledger()).rows();
     }
 
     String unpaidHeading() {
-        long count = ledger().unpaid().stream().map(Bill::guest).distinct().count();
-        return count == 0 ? "Unpaid" : count + (count == 1 ? " guest has" : " guests have") + " not paid";
+        return balances.in(ledger()).heading();
     }
 
     String unpaidTotals() {
-        List<String> parts = new ArrayList<>();
-        addTotal(parts, "Due", Ledger.totals(ledger().unpaid(), Bill::balanceCents));
-        addTotal(parts, "To refund", Ledger.totals(ledger().refundsDue(), bill -> -bill.balanceCents()));
-        for (PaymentMethod method : PaymentMethod.values()) {
-            addTotal(parts, "Taken (" + method.word() + ")", ledger().takings(method));
-        }
-        return String.join("\n", parts);
-    }
-
-    private static void addTotal(List<String> parts, String name, List<Amount> amounts) {
-        if (!amounts.isEmpty()) {
-            parts.add(name + ": " + LedgerModel.list(amounts));
-        }
-    }
-
-    private List<GuestRow> rows(List<Guest> guests) {
-        Map<Guest, String> due = ledger().bills().stream()
-                .filter(bill -> bill.balanceCents() != 0)
-                .collect(Collectors.groupingBy(
-                        Bill::guest,
-                        Collectors.mapping(
-                                bill -> BillView.money(bill, bill.balanceCents()), Collectors.joining(", "))));
-        return guests.stream()
-                .map(guest -> new GuestRow(
-                        guest.reference(),
-                        guest.paddles().isEmpty() ? "" : Integer.toString(guest.paddle()),
-                        guest.name(),
-                        due.getOrDefault(guest, "")))
-                .toList();
+        return balances.in(ledger()).totals();
     }
 
     /** Returns what became of the last entry. */
@@ -343,10 +321,10 @@ final class CheckoutModel {
             return;
         }
         if (!(change instanceof Change.Reversal)) {
-            written.entries().stream()
-                    .filter(entry -> entry.change().equals(change))
-                    .mapToInt(LedgerEntry::number)
-                    .max()
+            List<LedgerEntry> entries = written.entries();
+            IntStream.iterate(entries.size(), number -> number > 0, number -> number - 1)
+                    .filter(number -> entries.get(number - 1).change().equals(change))
+                    .findFirst()
                     .ifPresent(ownEntries::push);
         }
         if (!failed) {

@@ -20,7 +20,12 @@ final class GuestSearch {
             return List.of();
         }
         List<String> words = Arrays.asList(fold(typed.strip()).split("\\s+"));
-        return ledger.guests().stream()
+        List<Guest> candidates = words.stream()
+                .flatMapToInt(word -> paddle(word).stream())
+                .mapToObj(ledger::guests)
+                .findFirst()
+                .orElseGet(ledger::guests);
+        return candidates.stream()
                 .filter(guest -> words.stream().allMatch(word -> matches(guest, word)))
                 .toList();
     }

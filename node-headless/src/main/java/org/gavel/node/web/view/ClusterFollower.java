@@ -13,7 +13,6 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.WebDirectory;
-import org.gavel.protocol.web.WebGuest;
 
 /**
  * Polls the directory, the list of auctions and the ledger, and publishes all changes at the end of each pass of the
@@ -182,11 +181,8 @@ final class ClusterFollower {
         ledger = latest;
         billedDirectory = directory;
         GuestBills before = bills;
-        bills = GuestBills.of(latest, directory);
-        changedAccounts.addAll(
-                bills.known() == before.known()
-                        ? bills.changedSince(before)
-                        : directory.guests().stream().map(WebGuest::uid).toList());
+        bills = before.next(latest, directory);
+        changedAccounts.addAll(bills.changedSince(before));
         publishSoon();
     }
 

@@ -2,6 +2,7 @@ package org.gavel.node.web.view;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,55 +20,105 @@ import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 
-/**
- * The bills of all guests, from one reading of the ledger.
- *
- * @param cancelled the lots that were knocked down to a bidder and are not on their bill
- * @param known false if the ledger has not been read, or purchases may be missing from it
- */
-record GuestBills(Map<Uid, List<Account.OwnBill>> byGuest, Map<Uid, List<Account.LotId>> cancelled, boolean known) {
-    static final GuestBills UNKNOWN = new GuestBills(Map.of(), Map.of(), false);
+/** The bills of all guests, from one reading of the ledger. It is immutable, and words a bill when it is asked for. */
+final class GuestBills {
+    static final GuestBills UNKNOWN = new GuestBills(Ledger.EMPTY, WebDirectory.EMPTY, Map.of(), false);
 
-    static GuestBills of(Ledger ledger, WebDirectory directory) {
-        Set<String> singles = ledger.sales().stream()
+    private final Ledger ledger;
+    private final WebDirectory directory;
+    /** The lots that were knocked down to a bidder and are not on their bill, for each sale in its order. */
+    private final Map<String, Map<Uid, List<Account.LotId>>> cancelled;
+
+    private final boolean known;
+    private final Set<String> singles;
+
+    private GuestBills(
+            Ledger ledger, WebDirectory directory, Map<String, Map<Uid, List<Account.LotId>>> cancelled, boolean known) {
+        this.ledger = ledger;
+        this.directory = directory;
+        this.cancelled = cancelled;
+        this.known = known;
+        singles = ledger.sales().stream()
                 .filter(SaleResult::single)
                 .map(SaleResult::saleId)
                 .collect(Collectors.toSet());
-        Map<Guest, List<Account.OwnBill>> byPayer = new HashMap<>();
-        for (Bill bill : ledger.bills()) {
-            byPayer.computeIfAbsent(bill.guest(), payer -> new ArrayList<>()).add(ownBill(bill, singles, directory));
-        }
-        Map<Uid, List<Account.OwnBill>> byGuest = new HashMap<>();
-        for (WebGuest guest : directory.guests()) {
-            ledger.guestWithId(guest.uid())
-                    .map(byPayer::get)
-                    .ifPresent(bills -> byGuest.put(guest.uid(), List.copyOf(bills)));
-        }
-        return new GuestBills(byGuest, cancelled(ledger), ledger.gaps().isEmpty());
     }
 
-    private static Map<Uid, List<Account.LotId>> cancelled(Ledger ledger) {
+    /** Returns the bills of a later reading. */
+    GuestBills next(Ledger latest, WebDirectory latestDirectory) {
+        boolean hasSameSales = latest.guestsChangedSince(ledger).isPresent();
+        Map<String, Map<Uid, List<Account.LotId>>> bySale = new LinkedHashMap<>();
+        for (SaleResult sale : latest.sales()) {
+            String id = sale.saleId();
+            // All lots of a sale that is left out are cancelled, whatever entries follow.
+            bySale.put(id, hasSameSales && latest.isExcluded(id) ? cancelled.get(id) : cancelled(latest, sale));
+        }
+        return new GuestBills(latest, latestDirectory, bySale, latest.gaps().isEmpty());
+    }
+
+    private static Map<Uid, List<Account.LotId>> cancelled(Ledger ledger, SaleResult sale) {
         Map<Uid, List<Account.LotId>> byBidder = new HashMap<>();
-        for (SaleResult sale : ledger.sales()) {
-            for (ResultRow row : ledger.rows(sale.saleId())) {
-                Guest winner = row.hammerBuyer();
-                if (winner != null && (ledger.isExcluded(sale.saleId()) || !winner.equals(row.buyer()))) {
-                    Account.LotId lot = new Account.LotId(row.saleId(), lot(row, sale.single()));
-                    winner.bidders().stream().map(Bidder::id).distinct().forEach(id -> byBidder.computeIfAbsent(
-                                    id, none -> new ArrayList<>())
-                            .add(lot));
-                }
+        boolean isExcluded = ledger.isExcluded(sale.saleId());
+        for (ResultRow row : ledger.rows(sale.saleId())) {
+            Guest winner = row.hammerBuyer();
+            if (winner != null && (isExcluded || !winner.equals(row.buyer()))) {
+                Account.LotId lot = new Account.LotId(row.saleId(), lot(row, sale.single()));
+                ids(winner).forEach(id -> byBidder.computeIfAbsent(id, none -> new ArrayList<>())
+                        .add(lot));
             }
         }
         return byBidder;
     }
 
-    private static Account.OwnBill ownBill(Bill bill, Set<String> singles, WebDirectory directory) {
+    private static Stream<Uid> ids(Guest guest) {
+        return guest.bidders().stream().map(Bidder::id).distinct();
+    }
+
+    /** Returns false if the ledger has not been read, or purchases may be missing from it. */
+    boolean known() {
+        return known;
+    }
+
+    List<Account.OwnBill> of(Uid guest) {
+        return ledger.billsOf(guest).stream().map(this::ownBill).toList();
+    }
+
+    List<Account.LotId> cancelledOf(Uid guest) {
+        List<Account.LotId> lots = new ArrayList<>();
+        cancelled.values().forEach(byBidder -> lots.addAll(byBidder.getOrDefault(guest, List.of())));
+        return List.copyOf(lots);
+    }
+
+    /** Returns the guests whose account differs between the two. */
+    List<Uid> changedSince(GuestBills earlier) {
+        Stream<Uid> everybody = Stream.of(directory).flatMap(it -> it.guests().stream()).map(WebGuest::uid);
+        if (known != earlier.known) {
+            return everybody.toList();
+        }
+        return ledger.guestsChangedSince(earlier.ledger)
+                .filter(touched -> directory == earlier.directory)
+                .map(touched -> Stream.concat(touched.stream().flatMap(GuestBills::ids), withOtherCancelled(earlier)))
+                .orElse(everybody)
+                .distinct()
+                .filter(guest -> !of(guest).equals(earlier.of(guest))
+                        || !cancelledOf(guest).equals(earlier.cancelledOf(guest)))
+                .toList();
+    }
+
+    /** Returns everybody who has cancelled lots in a sale in which those have changed. Both must have the same sales. */
+    private Stream<Uid> withOtherCancelled(GuestBills earlier) {
+        return cancelled.keySet().stream()
+                .filter(id -> !cancelled.get(id).equals(earlier.cancelled.get(id)))
+                .flatMap(id -> Stream.of(cancelled.get(id), earlier.cancelled.getOrDefault(id, Map.of())))
+                .flatMap(byBidder -> byBidder.keySet().stream());
+    }
+
+    private Account.OwnBill ownBill(Bill bill) {
         return new Account.OwnBill(
                 bill.currency(),
                 Amount.decimals(bill.currency()),
                 bill.purchases().stream()
-                        .map(row -> purchase(row, singles.contains(row.saleId()), directory))
+                        .map(this::purchase)
                         .toList(),
                 bill.extras().stream()
                         .map(extra -> new Account.Extra(extra.title(), extra.cents()))
@@ -85,27 +136,10 @@ record GuestBills(Map<Uid, List<Account.OwnBill>> byGuest, Map<Uid, List<Account
         return single ? AuctionRelay.ONLY_LOT : row.lot();
     }
 
-    private static Account.Purchase purchase(ResultRow row, boolean single, WebDirectory directory) {
+    private Account.Purchase purchase(ResultRow row) {
+        boolean single = singles.contains(row.saleId());
         String lot = lot(row, single);
         String picture = directory.pictures(single ? row.lot() : row.saleId()).get(lot);
         return new Account.Purchase(row.saleId(), lot, row.title(), row.priceCents(), row.premiumCents(), picture);
-    }
-
-    List<Account.OwnBill> of(Uid guest) {
-        return byGuest.getOrDefault(guest, List.of());
-    }
-
-    List<Account.LotId> cancelledOf(Uid guest) {
-        return cancelled.getOrDefault(guest, List.of());
-    }
-
-    /** Returns the guests whose bills or cancelled lots differ between the two. */
-    List<Uid> changedSince(GuestBills earlier) {
-        return Stream.of(byGuest, earlier.byGuest, cancelled, earlier.cancelled)
-                .flatMap(map -> map.keySet().stream())
-                .distinct()
-                .filter(guest -> !of(guest).equals(earlier.of(guest))
-                        || !cancelledOf(guest).equals(earlier.cancelledOf(guest)))
-                .toList();
     }
 }

@@ -69,6 +69,8 @@ public final class LedgerReader {
 
     private Copy copy = new Copy(List.of(), LedgerPage.Position.START);
     private Ledger last = Ledger.EMPTY;
+    private WebDirectory lastDirectory = WebDirectory.EMPTY;
+    private List<CheckedIn> lastCheckedIn = List.of();
     /** Whether the last reading came with a doubt, so that waiting for a manager is unlikely to help. */
     private boolean doubted;
 
@@ -151,23 +153,25 @@ public final class LedgerReader {
                 page.hasWebGuests() ? directory.readCurrent() : CompletableFuture.completedFuture(WebDirectory.EMPTY);
         return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
                 .thenCombine(
-                        web.thenApply(LedgerReader::checkedIn),
+                        web.thenApply(this::checkedIn),
                         (nothing, guests) -> ledger(
                                 parts.stream().map(CompletableFuture::join).toList(), page, entries, guests));
     }
 
-    private static List<CheckedIn> checkedIn(WebDirectory web) {
-        return web.guests().stream()
-                .map(guest -> new CheckedIn(guest.uid(), guest.paddle(), guest.name(), guest.blocked()))
-                .toList();
+    private List<CheckedIn> checkedIn(WebDirectory web) {
+        if (web != lastDirectory) {
+            lastDirectory = web;
+            lastCheckedIn = List.copyOf(web.guests().stream()
+                    .map(guest -> new CheckedIn(guest.uid(), guest.paddle(), guest.name(), guest.blocked()))
+                    .toList());
+        }
+        return lastCheckedIn;
     }
 
     private Ledger ledger(List<Part> parts, LedgerPage page, List<LedgerEntry> entries, List<CheckedIn> guests) {
         List<SaleResult> results =
                 parts.stream().map(Part::result).filter(Objects::nonNull).toList();
-        boolean isUnchanged =
-                results.equals(last.sales()) && entries.equals(last.entries()) && guests.equals(last.checkedIn());
-        Ledger current = isUnchanged ? last : Ledger.of(results, entries, guests);
+        Ledger current = last.updated(results, entries, guests);
         List<String> gaps = new ArrayList<>(parts.stream()
                 .filter(part -> part.result() == null
                         || !current.isExcluded(part.result().saleId()))

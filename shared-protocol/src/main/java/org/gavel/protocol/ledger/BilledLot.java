@@ -1,0 +1,139 @@
+package org.gavel.protocol.ledger;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A lot with the entries that name it, from which its result row follows.
+ *
+ * @param entries the corrections, voids and collections that are in effect, in the order of their numbers
+ */
+record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries) {
+    /** The buyer and price that the entries give to a hammer; null stands for the hammer's own value. */
+    private record Corrected(Bidder buyer, Long priceCents, boolean voided) {}
+
+    /** Returns the lots that a change names, each as {@link Hammer#address}. */
+    static List<String> namedBy(Change change) {
+        if (change instanceof Change.Correction it) {
+            return List.of(it.hammer().address());
+        } else if (change instanceof Change.Voiding it) {
+            return List.of(it.hammer().address());
+        }
+        return change instanceof Change.Collection it ? it.lots() : List.of();
+    }
+
+    private boolean isKnockedDown() {
+        return lot.state() == SaleResult.State.SOLD;
+    }
+
+    private Hammer hammer() {
+        return isKnockedDown() ? Hammer.of(sale, lot) : Hammer.unsold(sale.saleId(), lot.lot());
+    }
+
+    /** Of two entries about one hammer, the later holds. */
+    private Corrected corrected() {
+        Corrected now = new Corrected(null, null, false);
+        for (LedgerEntry entry : entries) {
+            if (entry.change() instanceof Change.Correction it && it.hammer().equals(hammer())) {
+                now = new Corrected(
+                        it.buyer() == null ? now.buyer : it.buyer(),
+                        it.priceCents() == null ? now.priceCents : it.priceCents(),
+                        now.voided && it.buyer() == null);
+            } else if (entry.change() instanceof Change.Voiding it && it.hammer().equals(hammer())) {
+                now = new Corrected(now.buyer, now.priceCents, true);
+            }
+        }
+        return now;
+    }
+
+    private Optional<Corrected> soldAfterwards() {
+        return Optional.of(corrected()).filter(it -> it.buyer() != null && it.priceCents() != null && !it.voided());
+    }
+
+    /** Returns the buyer whom the entries give to the lot, and whom the sale may not know. */
+    Optional<Bidder> correctedBuyer() {
+        return (isKnockedDown() ? Optional.of(corrected()) : soldAfterwards()).map(Corrected::buyer);
+    }
+
+    ResultRow row(Guests guests) {
+        return isKnockedDown() ? rowWithHammer(guests) : rowWithoutHammer(guests);
+    }
+
+    private ResultRow rowWithoutHammer(Guests guests) {
+        Corrected late = soldAfterwards().orElse(null);
+        if (late != null) {
+            Guest buyer = guests.of(late.buyer());
+            return new ResultRow(
+                    sale.saleId(),
+                    sale.title(),
+                    lot.lot(),
+                    lot.title(),
+                    lot.seller(),
+                    sale.currency(),
+                    ResultRow.Status.SOLD,
+                    "",
+                    buyer,
+                    late.priceCents(),
+                    Amount.premiumCents(late.priceCents(), sale.premiumPermille(), sale.currency()),
+                    hasCollected(buyer, guests),
+                    null,
+                    null,
+                    null,
+                    0);
+        }
+        ResultRow.Status status = lot.state() == SaleResult.State.UNSOLD
+                ? ResultRow.Status.UNSOLD
+                : sale.finished() ? ResultRow.Status.NEVER_OFFERED : ResultRow.Status.PENDING;
+        return new ResultRow(
+                sale.saleId(),
+                sale.title(),
+                lot.lot(),
+                lot.title(),
+                lot.seller(),
+                sale.currency(),
+                status,
+                status == ResultRow.Status.NEVER_OFFERED ? "never offered" : lot.reason(),
+                null,
+                0,
+                0,
+                false,
+                null,
+                null,
+                lot.runnerUp() == null ? null : guests.of(lot.runnerUp().bidder()),
+                lot.runnerUp() == null ? 0 : lot.runnerUp().priceCents());
+    }
+
+    private boolean hasCollected(Guest buyer, Guests guests) {
+        return entries.stream()
+                .anyMatch(one -> one.change() instanceof Change.Collection it && buyer.equals(guests.of(it.guest())));
+    }
+
+    private ResultRow rowWithHammer(Guests guests) {
+        Hammer hammer = hammer();
+        Corrected corrected = corrected();
+        boolean voided = corrected.voided();
+        Guest winner = guests.of(lot.winner().bidder());
+        Guest buyer = corrected.buyer() == null ? winner : guests.of(corrected.buyer());
+        long priceCents = voided ? 0 : Objects.requireNonNullElse(corrected.priceCents(), hammer.priceCents());
+        boolean collected = !voided && hasCollected(buyer, guests);
+        SaleResult.Bid second = lot.runnerUp();
+        return new ResultRow(
+                sale.saleId(),
+                sale.title(),
+                lot.lot(),
+                lot.title(),
+                lot.seller(),
+                sale.currency(),
+                voided ? ResultRow.Status.VOIDED : ResultRow.Status.SOLD,
+                voided ? "the sale was voided" : "",
+                voided ? null : buyer,
+                priceCents,
+                Amount.premiumCents(priceCents, sale.premiumPermille(), sale.currency()),
+                collected,
+                hammer,
+                winner,
+                second == null ? null : guests.of(second.bidder()),
+                second == null ? 0 : second.priceCents());
+    }
+}
