@@ -43,6 +43,10 @@ class WebNodeIT {
     private Process start(OwnProgram program, List<String> jvmFlags, String options) throws IOException {
         List<String> flags = new ArrayList<>(JvmFlags.SMALL_FOOTPRINT);
         flags.addAll(jvmFlags);
+        return startWithOnly(program, flags, options);
+    }
+
+    private Process startWithOnly(OwnProgram program, List<String> flags, String options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(("node " + options).split(" ")));
         Path settings = folder.resolve("config");
         arguments.addAll(List.of("--config", Files.exists(settings) ? settings.toString() : "none"));
@@ -77,6 +81,25 @@ class WebNodeIT {
                 .contains("org.gavel.node.server.ServerNode")
                 .doesNotContain(WEB, "org.gavel.node.web.", "org.eclipse.jetty", "io.nayuki", "net.coobird")
                 .doesNotContain("javax.imageio", "java.awt");
+    }
+
+    @Test
+    void shouldShrinkTheHeapOfALoneWebNodeBeforeItJoins() throws Exception {
+        assertThat(startWithCollectorLog("-Xshare:auto"))
+                .containsPattern("(?s)System.gc\\V*M\\(\\d\\dM\\).*ready uid=");
+    }
+
+    @Test
+    void shouldLeaveTheHeapToWhoeverHasTunedIt() throws Exception {
+        assertThat(startWithCollectorLog("-Xms200m")).contains("Using G1").doesNotContain("System.gc");
+    }
+
+    /** Returns the output of a web node that has the collector of a large machine. */
+    private String startWithCollectorLog(String flag) throws Exception {
+        List<String> flags = List.of("-XX:+AlwaysActAsServerClassMachine", "-Xlog:gc", flag);
+        startWithOnly(ProcessCluster.program(), flags, "--web 0 --port " + NodeProcesses.freePort());
+        Polling.until("the page is served", () -> read("out").contains(WEB));
+        return read("out");
     }
 
     @Test

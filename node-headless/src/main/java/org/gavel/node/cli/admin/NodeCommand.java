@@ -27,6 +27,7 @@ import org.gavel.node.text.BoundedCommand;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.NodeSupervisor;
 import org.gavel.node.tools.processes.RepeatedCommand;
+import org.gavel.node.tools.processes.SmallHeap;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
@@ -148,6 +149,9 @@ public final class NodeCommand extends BoundedCommand {
         if (verbose) {
             // The log is not set up before its first use.
             System.setProperty(LogSetup.LEVEL, "INFO");
+        }
+        if (web != null) {
+            SmallHeap.keep();
         }
         try {
             return switch (new NodeProcess(config(database), new Printer(context.lines())).run()) {
