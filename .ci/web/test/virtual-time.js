@@ -27,7 +27,7 @@ export function virtualTime(context) {
       }
       nowMs = endMs;
     },
-    /** Lets the date move on while the timers stand still, as on a locked phone. */
+    /** Lets the date move on while the timers are frozen, as on a locked phone. */
     sleep(ms) {
       sleptMs += ms;
     },

@@ -40,7 +40,8 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
                         it.buyer() == null ? now.buyer : it.buyer(),
                         it.priceCents() == null ? now.priceCents : it.priceCents(),
                         now.voided && it.buyer() == null);
-            } else if (entry.change() instanceof Change.Voiding it && it.hammer().equals(hammer())) {
+            } else if (entry.change() instanceof Change.Voiding it
+                    && it.hammer().equals(hammer())) {
                 now = new Corrected(now.buyer, now.priceCents, true);
             }
         }

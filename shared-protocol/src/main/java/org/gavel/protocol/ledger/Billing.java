@@ -2,6 +2,7 @@ package org.gavel.protocol.ledger;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ final class Billing {
     /** See {@link Effects#excludedBy}. */
     final Map<String, Integer> excludedBy;
 
+    /** The IDs that may not bid by phone. */
+    final Set<Uid> blocked;
+
     final Guests guests;
     final List<ResultRow> rows;
 
@@ -35,7 +39,7 @@ final class Billing {
     private final Map<String, Span> spans;
 
     private final List<BilledLot> lots;
-    /** The accounts in the order of the guests. */
+    /** The accounts by {@link Guests#positionOf}. */
     private final List<GuestAccount> accounts;
     /** The positions of the accounts with a bill on which more was paid than is due. */
     private final Set<Integer> overpaid;
@@ -45,6 +49,8 @@ final class Billing {
     Billing(List<SaleResult> sales, Effects effects, List<CheckedIn> checkedIn) {
         title = effects.title();
         excludedBy = effects.excludedBy;
+        blocked =
+                checkedIn.stream().filter(CheckedIn::blocked).map(CheckedIn::id).collect(Collectors.toSet());
         spellings = new LinkedHashMap<>();
         positions = new HashMap<>();
         spans = new HashMap<>();
@@ -61,7 +67,8 @@ final class Billing {
     private Billing(Billing same, Revision revision) {
         title = same.title;
         excludedBy = same.excludedBy;
-        guests = same.guests;
+        blocked = same.blocked;
+        guests = revision.newGuests;
         spellings = same.spellings;
         keysOfSaleCurrencies = same.keysOfSaleCurrencies;
         positions = same.positions;
@@ -76,7 +83,8 @@ final class Billing {
         if (!sale.finished() || !sale.lots().isEmpty()) {
             noteSpelling(sale.currency());
         }
-        spans.putIfAbsent(sale.saleId(), new Span(lots.size(), lots.size() + sale.lots().size()));
+        spans.putIfAbsent(
+                sale.saleId(), new Span(lots.size(), lots.size() + sale.lots().size()));
         for (SaleResult.Lot lot : sale.lots()) {
             String address = Hammer.unsold(sale.saleId(), lot.lot()).address();
             positions.computeIfAbsent(address, any -> new ArrayList<>(1)).add(lots.size());
@@ -95,9 +103,10 @@ final class Billing {
             }
             present.addAll(sale.bidders());
         }
-        List<Bidder> mentioned = new ArrayList<>(effects.mentioned);
-        lots.forEach(lot -> lot.correctedBuyer().ifPresent(mentioned::add));
-        Set<Uid> known = Stream.concat(present.stream(), mentioned.stream())
+        List<Bidder> buyers =
+                lots.stream().flatMap(lot -> lot.correctedBuyer().stream()).toList();
+        Set<Uid> known = Stream.of(present, effects.posted, effects.named, buyers)
+                .flatMap(List::stream)
                 .map(Bidder::id)
                 .collect(Collectors.toSet());
         for (CheckedIn guest : checkedIn) {
@@ -106,14 +115,15 @@ final class Billing {
                 present.add(guest.bidder());
             }
         }
-        return new Guests(present, mentioned, effects.names);
+        return Guests.of(new Appearances(present, effects.posted, effects.named, buyers, effects.names));
     }
 
     private void addAccounts(List<LedgerEntry> chargesAndPayments) {
         Map<Integer, List<Integer>> bought = new HashMap<>();
         for (int lot = 0; lot < rows.size(); lot++) {
             if (rows.get(lot).isSold()) {
-                bought.computeIfAbsent(buyerOf(rows.get(lot)), any -> new ArrayList<>()).add(lot);
+                bought.computeIfAbsent(guests.buyerOf(rows.get(lot)), any -> new ArrayList<>())
+                        .add(lot);
             }
         }
         Map<Integer, List<LedgerEntry>> posted = new HashMap<>();
@@ -123,21 +133,20 @@ final class Billing {
             GuestAccount.amounts(entry.change()).forEach(amount -> noteSpelling(amount.currency()));
         }
         for (int guest = 0; guest < guests.all().size(); guest++) {
-            accounts.add(
-                    account(guest, bought.getOrDefault(guest, List.of()), posted.getOrDefault(guest, List.of()), rows));
+            accounts.add(account(
+                    guests.at(guest),
+                    bought.getOrDefault(guest, List.of()),
+                    posted.getOrDefault(guest, List.of()),
+                    rows));
             if (accounts.get(guest).bills().stream().anyMatch(Billing::isOverpaid)) {
                 overpaid.add(guest);
             }
         }
     }
 
-    private int buyerOf(ResultRow row) {
-        return guests.positionOf(row.buyer().reference());
-    }
-
-    private GuestAccount account(int guest, List<Integer> bought, List<LedgerEntry> entries, List<ResultRow> allRows) {
-        return GuestAccount.of(
-                guests.all().get(guest), bought, entries, allRows, one -> spellings.get(Amount.currencyKey(one)));
+    private GuestAccount account(
+            Guest guest, List<Integer> bought, List<LedgerEntry> entries, List<ResultRow> allRows) {
+        return GuestAccount.of(guest, bought, entries, allRows, one -> spellings.get(Amount.currencyKey(one)));
     }
 
     private void noteSpelling(String currency) {
@@ -159,7 +168,7 @@ final class Billing {
 
     List<Bill> bills() {
         List<Bill> bills = new ArrayList<>();
-        accounts.forEach(account -> bills.addAll(account.bills()));
+        guests.all().forEach(guest -> bills.addAll(bills(guest.reference())));
         return Collections.unmodifiableList(bills);
     }
 
@@ -173,18 +182,26 @@ final class Billing {
         return overpaid.stream()
                 .flatMap(guest -> accounts.get(guest).bills().stream())
                 .filter(Billing::isOverpaid)
+                .sorted(Comparator.comparing(Bill::guest, Guests.ORDER))
                 .toList();
     }
 
     /** See {@link Ledger#guestsChangedSince}. */
     Optional<List<Guest>> changedSince(Billing earlier) {
-        if (guests != earlier.guests) {
+        if (spans != earlier.spans || accounts.size() < earlier.accounts.size()) {
             return Optional.empty();
         }
         List<Guest> changed = new ArrayList<>();
         for (int guest = 0; guest < accounts.size(); guest++) {
-            if (accounts.get(guest) != earlier.accounts.get(guest)) {
-                changed.add(guests.all().get(guest));
+            if (guest >= earlier.accounts.size()) {
+                changed.add(guests.at(guest));
+            } else if (accounts.get(guest) != earlier.accounts.get(guest)) {
+                if (!guests.at(guest)
+                        .bidders()
+                        .containsAll(earlier.guests.at(guest).bidders())) {
+                    return Optional.empty();
+                }
+                changed.add(guests.at(guest));
             }
         }
         return Optional.of(changed);
@@ -195,8 +212,8 @@ final class Billing {
     }
 
     /**
-     * Adds and removes entries, and then computes the rows and bills that they touch. An entry that may change the
-     * guests, the sales or the currencies is refused, and the revision must then be thrown away.
+     * Adds and removes entries, and then computes the rows and bills that they touch. An entry that may merge or split
+     * guests, or change the sales or the currencies, is refused, and the revision must then be thrown away.
      */
     final class Revision {
         private final List<BilledLot> newLots = new ArrayList<>(lots);
@@ -204,12 +221,37 @@ final class Billing {
         private final List<GuestAccount> newAccounts = new ArrayList<>(accounts);
         private final Set<Integer> newOverpaid = new TreeSet<>(overpaid);
         private final Map<Integer, Draft> drafts = new HashMap<>();
+        private Guests newGuests = guests;
 
         private record Draft(Set<Integer> lots, List<LedgerEntry> entries) {}
 
         /** Adds an entry that follows all others, or returns false. */
         boolean add(LedgerEntry entry) {
-            return file(entry, true);
+            return entry.change() instanceof Change.Naming it ? rename(it.names()) : file(entry, true);
+        }
+
+        private boolean rename(List<Change.NewName> names) {
+            boolean isPlain = names.stream()
+                    .map(Change.NewName::bidder)
+                    .noneMatch(one -> excludedBy.containsKey(one.saleId()) || blocked.contains(one.id()));
+            Optional<Guests> renamed = isPlain ? newGuests.with(names) : Optional.empty();
+            if (renamed.isEmpty()) {
+                return false;
+            }
+            int position = renamed.get().positionOf(names.get(0).bidder());
+            Guest old = position < newAccounts.size() ? newGuests.at(position) : null;
+            newGuests = renamed.get();
+            if (old == null) {
+                newAccounts.add(new GuestAccount(List.of(), List.of(), List.of()));
+            }
+            draft(position);
+            for (int lot = 0; old != null && lot < newRows.size(); lot++) {
+                ResultRow row = newRows.get(lot);
+                if (row.buyer() == old || row.hammerBuyer() == old || row.runnerUp() == old) {
+                    computeRow(lot);
+                }
+            }
+            return true;
         }
 
         /** Removes an entry that is reversed, or returns false. */
@@ -236,11 +278,12 @@ final class Billing {
         }
 
         private boolean fileWithGuest(Bidder holder, List<Amount> amounts, Consumer<List<LedgerEntry>> edit) {
-            if (!guests.isSettled(holder)
-                    || !amounts.stream().allMatch(one -> keysOfSaleCurrencies.contains(Amount.currencyKey(one.currency())))) {
+            if (!newGuests.isSettled(holder)
+                    || !amounts.stream()
+                            .allMatch(one -> keysOfSaleCurrencies.contains(Amount.currencyKey(one.currency())))) {
                 return false;
             }
-            edit.accept(draft(guests.positionOf(holder)).entries);
+            edit.accept(draft(newGuests.positionOf(holder)).entries);
             return true;
         }
 
@@ -250,30 +293,34 @@ final class Billing {
             edit.accept(after.entries());
             if (!after.correctedBuyer().equals(before.correctedBuyer())
                     && !Stream.concat(before.correctedBuyer().stream(), after.correctedBuyer().stream())
-                            .allMatch(guests::isSettled)) {
+                            .allMatch(newGuests::isSettled)) {
                 return false;
             }
             newLots.set(lot, after);
-            ResultRow row = after.row(guests);
-            ResultRow old = newRows.set(lot, row);
-            if (old.isSold()) {
-                draft(buyerOf(old)).lots.remove(lot);
-            }
-            if (row.isSold()) {
-                draft(buyerOf(row)).lots.add(lot);
-            }
+            computeRow(lot);
             return true;
         }
 
+        private void computeRow(int lot) {
+            ResultRow row = newLots.get(lot).row(newGuests);
+            ResultRow old = newRows.set(lot, row);
+            if (old.isSold()) {
+                draft(newGuests.buyerOf(old)).lots.remove(lot);
+            }
+            if (row.isSold()) {
+                draft(newGuests.buyerOf(row)).lots.add(lot);
+            }
+        }
+
         private Draft draft(int guest) {
-            GuestAccount account = accounts.get(guest);
+            GuestAccount account = newAccounts.get(guest);
             return drafts.computeIfAbsent(
                     guest, any -> new Draft(new TreeSet<>(account.lots()), new ArrayList<>(account.entries())));
         }
 
         Billing finish() {
             drafts.forEach((guest, draft) -> {
-                GuestAccount account = account(guest, List.copyOf(draft.lots), draft.entries, newRows);
+                GuestAccount account = account(newGuests.at(guest), List.copyOf(draft.lots), draft.entries, newRows);
                 newAccounts.set(guest, account);
                 if (account.bills().stream().anyMatch(Billing::isOverpaid)) {
                     newOverpaid.add(guest);

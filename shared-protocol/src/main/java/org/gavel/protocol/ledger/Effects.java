@@ -11,7 +11,11 @@ final class Effects {
     final Map<String, Integer> excludedBy = new HashMap<>();
 
     final List<Change.NewName> names = new ArrayList<>();
-    final List<Bidder> mentioned = new ArrayList<>();
+    /** The bidders of {@link #names}, except for those of sales that are left out. */
+    final List<Bidder> named = new ArrayList<>();
+    /** The bidders of {@link #chargesAndPayments}. */
+    final List<Bidder> posted = new ArrayList<>();
+
     final List<LedgerEntry> chargesAndPayments = new ArrayList<>();
     private final Map<String, List<LedgerEntry>> byLot = new HashMap<>();
     private String title = "";
@@ -21,7 +25,7 @@ final class Effects {
         names.stream()
                 .map(Change.NewName::bidder)
                 .filter(one -> !excludedBy.containsKey(one.saleId()))
-                .forEach(mentioned::add);
+                .forEach(named::add);
     }
 
     private void sort(LedgerEntry entry) {
@@ -30,7 +34,7 @@ final class Effects {
             byLot.computeIfAbsent(address, any -> new ArrayList<>()).add(entry);
         }
         GuestAccount.holder(change).ifPresent(holder -> {
-            mentioned.add(holder);
+            posted.add(holder);
             chargesAndPayments.add(entry);
         });
         if (change instanceof Change.Naming it) {

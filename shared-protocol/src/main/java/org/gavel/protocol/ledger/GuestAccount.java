@@ -61,7 +61,8 @@ record GuestAccount(List<Integer> lots, List<LedgerEntry> entries, List<Bill> bi
             }
         }
         List<Bill> bills = new ArrayList<>();
-        byCurrency.forEach((currency, it) -> bills.add(new Bill(guest, currency, it.purchases, it.extras, it.payments)));
+        byCurrency.forEach(
+                (currency, it) -> bills.add(new Bill(guest, currency, it.purchases, it.extras, it.payments)));
         return new GuestAccount(lots, entries, List.copyOf(bills));
     }
 }

@@ -1,207 +1,181 @@
 package org.gavel.protocol.ledger;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.gavel.protocol.text.Names;
 
 /**
- * Decides which bidders are one guest. Bidders are one guest if they have the same client ID, or the same paddle and
- * name. A paddle without a name joins the only named holder of that paddle, and stays apart if there are several.
+ * The guests of an event, each with a label of their own and a position that a new name leaves alone. It is immutable.
  */
 final class Guests {
-    private final Map<String, Bidder> bidders = new LinkedHashMap<>();
-    private final Map<String, Set<Integer>> paddles = new HashMap<>();
-    private final Map<String, String> names = new HashMap<>();
-    private final Map<String, String> joinedTo = new HashMap<>();
-    /** The position in {@link #all} of each bidder's guest. */
-    private final Map<String, Integer> positions = new HashMap<>();
-
-    private final Map<Integer, List<Guest>> byPaddle = new TreeMap<>();
-    private final List<Guest> all;
-    private final List<Integer> sharedPaddles;
-    /** The bidders as they were before any mention. */
-    private final Map<String, Bidder> unmentioned;
-
-    private final Set<String> namedInSales;
-    /** The bidders who are on the list of new names, and whom all mentions describe alike. */
-    private final Set<String> listedAlike = new HashSet<>();
+    static final Comparator<Guest> ORDER =
+            Comparator.comparing(Guest::label, String.CASE_INSENSITIVE_ORDER).thenComparing(Guest::id);
 
     /**
-     * Finds the guests.
+     * A guest, with what it takes to find them again.
      *
-     * @param present the bidders of the sales that are billed
-     * @param mentioned the bidders that entries refer to, whom a sale may have forgotten
+     * @param labelKey the label before it was made unique, as {@link Names#key}
+     * @param appearances lacks the later mentions of settled bidders, which make no difference
      */
-    Guests(List<Bidder> present, List<Bidder> mentioned, List<Change.NewName> newNames) {
-        present.forEach(one -> add(one, true));
-        unmentioned = new HashMap<>(bidders);
-        namedInSales =
-                names.keySet().stream().filter(key -> !names.get(key).isEmpty()).collect(Collectors.toSet());
-        mentioned.forEach(one -> add(one, !namedInSales.contains(one.key())));
-        newNames.stream().map(Change.NewName::bidder).filter(Guests::isOnTheList).forEach(one -> listedAlike.add(one.key()));
-        mentioned.stream().filter(one -> !one.equals(bidders.get(one.key()))).forEach(one -> listedAlike.remove(one.key()));
-        newNames.forEach(this::rename);
-        joinByPaddle();
-        all = collect();
-        for (int position = 0; position < all.size(); position++) {
-            Guest guest = all.get(position);
-            for (Bidder bidder : guest.bidders()) {
-                positions.put(bidder.key(), position);
+    private record Member(Guest guest, String labelKey, Appearances appearances) {}
+
+    private final List<Member> members;
+    private final List<Guest> sorted;
+    /** The positions in {@link #members} by {@link Bidder#key}. */
+    private final Map<String, Integer> byBidder;
+
+    private final Map<Integer, List<Integer>> byPaddle;
+    private final List<Integer> sharedPaddles;
+
+    private Guests(
+            List<Member> members,
+            List<Guest> sorted,
+            Map<String, Integer> byBidder,
+            Map<Integer, List<Integer>> byPaddle,
+            List<Integer> sharedPaddles) {
+        this.members = members;
+        this.sorted = Collections.unmodifiableList(sorted);
+        this.byBidder = byBidder;
+        this.byPaddle = byPaddle;
+        this.sharedPaddles = sharedPaddles;
+    }
+
+    static Guests of(Appearances appearances) {
+        List<Guest> found = Grouping.of(appearances);
+        Map<String, Integer> byBidder = new HashMap<>();
+        Map<Integer, List<Integer>> byPaddle = new HashMap<>();
+        for (int position = 0; position < found.size(); position++) {
+            for (Bidder bidder : found.get(position).bidders()) {
+                byBidder.put(bidder.key(), position);
             }
-            guest.paddles().forEach(one -> byPaddle.computeIfAbsent(one, key -> new ArrayList<>())
-                    .add(guest));
+            for (int paddle : found.get(position).paddles()) {
+                byPaddle.computeIfAbsent(paddle, any -> new ArrayList<>()).add(position);
+            }
         }
-        sharedPaddles = byPaddle.keySet().stream()
-                .filter(one -> byPaddle.get(one).size() > 1)
-                .toList();
+        List<Member> members = members(found, appearances.split(one -> byBidder.get(one.key())));
+        return new Guests(
+                members,
+                members.stream().map(Member::guest).sorted(ORDER).toList(),
+                byBidder,
+                byPaddle,
+                byPaddle.keySet().stream()
+                        .filter(one -> byPaddle.get(one).size() > 1)
+                        .sorted()
+                        .toList());
+    }
+
+    private static List<Member> members(List<Guest> found, Map<Integer, Appearances> appearances) {
+        List<String> keys = found.stream().map(one -> Names.key(one.label())).toList();
+        Map<String, Long> uses = keys.stream().collect(Collectors.groupingBy(key -> key, Collectors.counting()));
+        List<Member> members = new ArrayList<>();
+        for (Guest one : found) {
+            String key = keys.get(members.size());
+            String label = one.label()
+                    + (uses.get(key) == 1 ? "" : " (" + one.reference().id().shortForm() + ")");
+            Guest guest = new Guest(one.name(), one.paddles(), label, one.bidders());
+            members.add(new Member(guest, key, appearances.get(members.size())));
+        }
+        return members;
     }
 
     /**
-     * Returns true if the guests are certain to stay as they are when an entry that mentions this bidder is added or
-     * reversed. That holds if the mention tells nothing that a sale, a check-in or the guest list has not told.
+     * Returns the guests after these names have renamed or added one guest. It returns nothing if they may affect
+     * another guest too, through a paddle or a label.
      */
-    boolean isSettled(Bidder bidder) {
-        String key = bidder.key();
-        if (isOnTheList(bidder)) {
-            // The order of the mentions would decide the order of two bidders who are only mentioned.
-            return listedAlike.contains(key)
-                    && bidder.equals(bidders.get(key))
-                    && of(bidder).bidders().stream()
-                            .allMatch(one -> one.equals(bidder) || unmentioned.containsKey(one.key()));
-        }
-        Bidder known = unmentioned.get(key);
-        return known != null
-                && known.id().equals(bidder.id())
-                && (bidder.paddle() == 0 || bidder.paddle() == known.paddle())
-                && (bidder.name().isEmpty() || namedInSales.contains(key));
-    }
-
-    private static boolean isOnTheList(Bidder bidder) {
-        return !bidder.isClient() && bidder.saleId().equals(Bidder.GUEST_LIST);
-    }
-
-    private void add(Bidder bidder, boolean withName) {
-        String key = bidder.key();
-        bidders.merge(
-                key,
-                bidder,
-                (old, next) -> old.paddle() == 0 && next.paddle() != 0
-                                || withName && !next.isClient() && !next.name().isEmpty()
-                        ? next
-                        : old);
-        paddles.computeIfAbsent(key, any -> new TreeSet<>());
-        if (bidder.paddle() != 0) {
-            paddles.get(key).add(bidder.paddle());
-        }
-        boolean placeholder =
-                bidder.name().isEmpty() || bidder.name().equals(bidder.id().shortForm());
-        if (!names.containsKey(key) || withName && !placeholder) {
-            names.put(key, bidder.name());
-        }
-    }
-
-    /** A name from the ledger holds until the clerk gives the paddle another name in the sale itself. */
-    private void rename(Change.NewName newName) {
-        Bidder bidder = bidders.get(newName.bidder().key());
-        if (bidder != null
-                && (bidder.isClient() || bidder.name().equals(newName.bidder().name()))) {
-            names.put(bidder.key(), newName.name());
-        }
-    }
-
-    private void joinByPaddle() {
-        Map<Integer, Map<String, String>> holders = new HashMap<>();
-        for (String key : bidders.keySet()) {
-            for (int paddle : paddles.get(key)) {
-                Map<String, String> byName = holders.computeIfAbsent(paddle, any -> new HashMap<>());
-                join(key, byName.computeIfAbsent(Names.key(names.get(key)), any -> key));
-            }
-        }
-        for (Map<String, String> byName : holders.values()) {
-            String nameless = byName.remove("");
-            if (nameless != null && byName.size() == 1) {
-                join(nameless, byName.values().iterator().next());
-            }
-        }
-    }
-
-    private void join(String one, String other) {
-        if (!root(one).equals(root(other))) {
-            joinedTo.put(root(one), root(other));
-        }
-    }
-
-    private String root(String key) {
-        String root = key;
-        while (joinedTo.containsKey(root)) {
-            root = joinedTo.get(root);
-        }
-        return root;
-    }
-
-    private List<Guest> collect() {
-        Map<String, List<Bidder>> groups = new LinkedHashMap<>();
-        bidders.forEach((key, one) ->
-                groups.computeIfAbsent(root(key), any -> new ArrayList<>()).add(one));
-        List<Guest> guests = groups.values().stream().map(this::guest).toList();
-        Map<String, Long> uses =
-                guests.stream().collect(Collectors.groupingBy(one -> Names.key(one.label()), Collectors.counting()));
-        return guests.stream()
-                .map(one -> uses.get(Names.key(one.label())) == 1
-                        ? one
-                        : new Guest(
-                                one.name(),
-                                one.paddles(),
-                                one.label() + " (" + one.reference().id().shortForm() + ")",
-                                one.bidders()))
-                .sorted(Comparator.comparing(Guest::label, String.CASE_INSENSITIVE_ORDER)
-                        .thenComparing(Guest::id))
-                .toList();
-    }
-
-    private Guest guest(List<Bidder> group) {
-        List<Bidder> sorted = group.stream()
-                .sorted(Comparator.comparing(
-                                (Bidder one) -> names.get(one.key()).isEmpty())
-                        .thenComparing(one -> !one.isClient()))
-                .toList();
-        String name = names.get(sorted.get(0).key());
-        List<Integer> held = group.stream()
-                .flatMap(one -> paddles.get(one.key()).stream())
+    Optional<Guests> with(List<Change.NewName> names) {
+        List<Integer> named = names.stream()
+                .map(one -> byBidder.get(one.bidder().key()))
+                .filter(Objects::nonNull)
                 .distinct()
-                .sorted()
                 .toList();
-        String numbers = held.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        String label = held.isEmpty() ? name : name.isEmpty() ? "paddle " + numbers : name + " (" + numbers + ")";
-        return new Guest(name, held, label, sorted);
+        int position = named.isEmpty() ? members.size() : named.get(0);
+        Member old = named.isEmpty() ? null : members.get(position);
+        Appearances appearances = (old == null ? Appearances.NONE : old.appearances).with(names);
+        List<Guest> found = Grouping.of(appearances);
+        if (named.size() > 1 || found.size() != 1) {
+            return Optional.empty();
+        }
+        Member next = new Member(found.get(0), Names.key(found.get(0).label()), appearances);
+        boolean isAlone = next.guest.paddles().stream()
+                .flatMap(paddle -> byPaddle.getOrDefault(paddle, List.of()).stream())
+                .allMatch(holder -> holder == position);
+        for (Member other : members) {
+            isAlone &= other == old
+                    || !other.labelKey.equals(next.labelKey) && (old == null || !other.labelKey.equals(old.labelKey));
+        }
+        return isAlone ? Optional.of(with(position, next)) : Optional.empty();
     }
 
+    private Guests with(int position, Member next) {
+        List<Member> newMembers = new ArrayList<>(members);
+        List<Guest> newSorted = new ArrayList<>(sorted);
+        if (position == members.size()) {
+            newMembers.add(next);
+        } else {
+            Guest old = newMembers.set(position, next).guest;
+            newSorted.removeIf(one -> one == old);
+        }
+        int found = Collections.binarySearch(newSorted, next.guest, ORDER);
+        newSorted.add(found < 0 ? -found - 1 : found, next.guest);
+        return new Guests(
+                newMembers,
+                newSorted,
+                withAll(byBidder, next.guest.bidders().stream().map(Bidder::key).toList(), position),
+                withAll(byPaddle, next.guest.paddles(), List.of(position)),
+                sharedPaddles);
+    }
+
+    private static <K, V> Map<K, V> withAll(Map<K, V> map, List<K> keys, V value) {
+        if (map.keySet().containsAll(keys)) {
+            return map;
+        }
+        Map<K, V> copy = new HashMap<>(map);
+        keys.forEach(key -> copy.put(key, value));
+        return copy;
+    }
+
+    /** See {@link Grouping#isSettled}. */
+    boolean isSettled(Bidder bidder) {
+        return of(bidder) != null && Grouping.isSettled(bidder, members.get(positionOf(bidder)).appearances);
+    }
+
+    /** Returns all guests in {@link #ORDER}. */
     List<Guest> all() {
-        return all;
+        return sorted;
+    }
+
+    Guest at(int position) {
+        return members.get(position).guest;
     }
 
     /** Returns the guest that this bidder is, or null. */
     Guest of(Bidder bidder) {
-        Integer position = positions.get(bidder.key());
-        return position == null ? null : all.get(position);
+        Integer position = byBidder.get(bidder.key());
+        return position == null ? null : at(position);
     }
 
-    /** Returns the position in {@link #all} of a bidder who is a guest. */
+    /** Returns the position of a bidder who is a guest. */
     int positionOf(Bidder bidder) {
-        return positions.get(bidder.key());
+        return byBidder.get(bidder.key());
+    }
+
+    /** Returns the position of a sold lot's buyer. */
+    int buyerOf(ResultRow row) {
+        return positionOf(row.buyer().reference());
     }
 
     List<Guest> holding(int paddle) {
-        return List.copyOf(byPaddle.getOrDefault(paddle, List.of()));
+        return byPaddle.getOrDefault(paddle, List.of()).stream()
+                .map(this::at)
+                .sorted(ORDER)
+                .toList();
     }
 
     List<Integer> sharedPaddles() {

@@ -22,15 +22,12 @@ public final class Ledger {
     private final List<SaleResult> sales;
     private final List<LedgerEntry> entries;
     private final List<CheckedIn> checkedIn;
-    private final Set<Uid> blocked;
     private final List<String> gaps;
     private final Set<Integer> reversed;
     private final Billing billing;
 
     private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn, List<String> gaps) {
         this.checkedIn = List.copyOf(checkedIn);
-        blocked =
-                checkedIn.stream().filter(CheckedIn::blocked).map(CheckedIn::id).collect(Collectors.toSet());
         this.gaps = List.copyOf(gaps);
         this.sales = List.copyOf(sales);
         this.entries = List.copyOf(entries);
@@ -44,11 +41,10 @@ public final class Ledger {
                 checkedIn);
     }
 
-    /** Creates a ledger with the sales and the guests of another. */
+    /** Creates a ledger with the sales and the check-ins of another. */
     private Ledger(Ledger same, List<LedgerEntry> entries, Set<Integer> reversed, Billing billing, List<String> gaps) {
         sales = same.sales;
         checkedIn = same.checkedIn;
-        blocked = same.blocked;
         this.entries = List.copyOf(entries);
         this.reversed = reversed;
         this.billing = billing;
@@ -71,8 +67,8 @@ public final class Ledger {
     }
 
     /**
-     * Returns what {@link #of} computes from these arguments, with this ledger's gaps. If only entries were added, and
-     * they leave the guests as they are, it computes only the rows and bills that they touch.
+     * Returns what {@link #of} computes from these arguments, with this ledger's gaps. If only entries were added, it
+     * usually computes only the rows and bills that they touch.
      */
     public Ledger updated(List<SaleResult> newSales, List<LedgerEntry> newEntries, List<CheckedIn> newCheckedIn) {
         boolean isContinued = newEntries.size() >= entries.size()
@@ -96,7 +92,8 @@ public final class Ledger {
         List<LedgerEntry> added = all.subList(entries.size(), all.size());
         Set<Integer> newlyReversed = LedgerEntry.reversed(added);
         for (int number : newlyReversed) {
-            boolean isInPlace = number >= 1 && number <= all.size() && all.get(number - 1).number() == number;
+            boolean isInPlace =
+                    number >= 1 && number <= all.size() && all.get(number - 1).number() == number;
             if (!isInPlace || number <= entries.size() && !revision.remove(all.get(number - 1))) {
                 return Optional.empty();
             }
@@ -115,8 +112,9 @@ public final class Ledger {
     }
 
     /**
-     * Returns the guests whose bills may differ from those in an earlier ledger. It returns nothing unless the two have
-     * the same guests, sales and currencies because one was {@link #updated} from the other.
+     * Returns the guests who are new, or whose names or bills may differ from those in an earlier ledger. It returns
+     * nothing unless this ledger was {@link #updated} from that one, with the same sales and currencies and without
+     * merging or splitting guests.
      */
     public Optional<List<Guest>> guestsChangedSince(Ledger earlier) {
         return billing.changedSince(earlier.billing);
@@ -183,7 +181,7 @@ public final class Ledger {
 
     /** Returns true if a clerk has barred this guest from bidding by phone. */
     public boolean isBlocked(Guest guest) {
-        return guest.bidders().stream().anyMatch(one -> blocked.contains(one.id()));
+        return guest.bidders().stream().anyMatch(one -> billing.blocked.contains(one.id()));
     }
 
     public boolean isReversed(int number) {
@@ -372,10 +370,12 @@ public final class Ledger {
                     + RenameCommands.joining(this, paddle, firstName(paddle)));
         }
         boolean isMixed = currencies().size() > 1 && currencies().contains("");
-        (isMixed ? bills() : List.<Bill>of()).stream()
-                .filter(bill -> bill.currency().isEmpty() && bills(bill.guest()).size() > 1)
-                .forEach(bill -> warnings.add("The amounts without a currency are on a separate bill for "
-                        + bill.guest().label() + "."));
+        (isMixed ? bills() : List.<Bill>of())
+                .stream()
+                        .filter(bill ->
+                                bill.currency().isEmpty() && bills(bill.guest()).size() > 1)
+                        .forEach(bill -> warnings.add("The amounts without a currency are on a separate bill for "
+                                + bill.guest().label() + "."));
         refundsDue()
                 .forEach(bill -> warnings.add("A refund of " + bill.format(-bill.balanceCents()) + " is due to "
                         + bill.guest().label() + "."));

@@ -18,7 +18,6 @@ class UpdatedLedgerTest {
     private static final List<String> SALES = List.of("live", "silent", "tokyo");
     private static final List<String> CURRENCIES = List.of("€", "eur", "¥", "", "CHF");
     private static final List<String> NAMES = List.of("", "", "Anna", "anna", "Ben");
-    private static final int PADDLES = 5;
 
     @Test
     void shouldEqualALedgerFromScratchAfterEveryStep() {
@@ -39,9 +38,12 @@ class UpdatedLedgerTest {
                 List<Guest> changed = kept.guestsChangedSince(before).orElse(null);
                 if (changed != null && kept != before) {
                     revised.merge(event.lastChange().getClass(), 1, Integer::sum);
-                    assertThat(changed).as(where).containsAll(scratch.guests().stream()
-                            .filter(guest -> !scratch.bills(guest).equals(before.bills(guest)))
-                            .toList());
+                    assertThat(changed)
+                            .as(where)
+                            .containsAll(scratch.guests().stream()
+                                    .filter(guest -> !before.guests().contains(guest)
+                                            || !scratch.bills(guest).equals(before.bills(guest)))
+                                    .toList());
                 }
             }
         }
@@ -52,6 +54,7 @@ class UpdatedLedgerTest {
                         Change.Collection.class,
                         Change.Correction.class,
                         Change.Voiding.class,
+                        Change.Naming.class,
                         Change.Reversal.class);
     }
 
@@ -71,11 +74,16 @@ class UpdatedLedgerTest {
                     now -> now.changes().pay(guest, PaymentMethod.CASH),
                     now -> now.changes().reverse(now.entries().size()),
                     now -> now.changes().collect(guest),
-                    now -> now.changes().voidSale("live", "" + guest.paddle()));
+                    now -> now.changes().voidSale("live", "" + guest.paddle()),
+                    now -> now.changes().rename(guest, "Another name"),
+                    now -> now.changes().charge(now.guest("" + guest.paddle()), "Tea", 2_00, null));
             for (Function<Ledger, Change> step : steps) {
                 Ledger before = ledger;
-                ledger = before.updated(before.sales(), evening.record(step.apply(before)).ledger().entries(), List.of());
-                assertThat(ledger.guestsChangedSince(before)).contains(List.of(guest));
+                ledger = before.updated(
+                        before.sales(),
+                        evening.record(step.apply(before)).ledger().entries(),
+                        List.of());
+                assertThat(ledger.guestsChangedSince(before)).contains(ledger.guests(guest.paddle()));
             }
         }
     }
@@ -103,22 +111,30 @@ class UpdatedLedgerTest {
                 List.copyOf(ledger.rows()),
                 List.copyOf(ledger.bills()),
                 ledger.guests().stream().map(ledger::bills).toList(),
-                ledger.sales().stream().map(one -> List.copyOf(ledger.rows(one.saleId()))).toList(),
+                ledger.sales().stream()
+                        .map(one -> List.copyOf(ledger.rows(one.saleId())))
+                        .toList(),
+                ledger.guests().stream().map(one -> ledger.guests(one.paddle())).toList(),
                 ledger.refundsDue(),
                 ledger.currencies(),
                 ledger.warnings(),
-                IntStream.rangeClosed(1, ledger.entries().size()).filter(ledger::isReversed).boxed().toList());
+                IntStream.rangeClosed(1, ledger.entries().size())
+                        .filter(ledger::isReversed)
+                        .boxed()
+                        .toList());
     }
 
     /** Has few paddles and names, so that guests often merge and split. Its desks may be out of date. */
     private static final class RandomEvent {
         private final Random random;
+        private final int paddles;
         private final Evening evening = new Evening();
         private final List<CheckedIn> checkedIn = new ArrayList<>();
         private final List<Hammer> hammers = new ArrayList<>(List.of(Hammer.unsold("live", "0")));
 
         RandomEvent(Random random) {
             this.random = random;
+            paddles = 3 + random.nextInt(20);
             SALES.forEach(sale -> evening.sale(sale, any(CURRENCIES), 100));
             IntStream.range(0, random.nextInt(10)).forEach(lot -> endLot());
         }
@@ -152,14 +168,15 @@ class UpdatedLedgerTest {
                 SaleResult.Bid winner = new SaleResult.Bid(stranger(sale), cents());
                 SaleResult.Bid second = random.nextBoolean() ? null : new SaleResult.Bid(stranger(sale), 100);
                 evening.lot(sale, SaleResult.Lot.sold(lot, "Lot", "", winner, second, hammers.size()));
-                hammers.add(new Hammer(sale, lot, hammers.size(), winner.bidder().id(), winner.priceCents()));
+                hammers.add(
+                        new Hammer(sale, lot, hammers.size(), winner.bidder().id(), winner.priceCents()));
             }
         }
 
         private void checkIn() {
             Bidder bidder = stranger(Bidder.GUEST_LIST);
             checkedIn.removeIf(one -> one.id().equals(bidder.id()));
-            checkedIn.add(new CheckedIn(bidder.id(), 1 + random.nextInt(PADDLES), bidder.name(), random.nextBoolean()));
+            checkedIn.add(new CheckedIn(bidder.id(), 1 + random.nextInt(paddles), bidder.name(), random.nextBoolean()));
         }
 
         private void record(Change change) {
@@ -174,16 +191,31 @@ class UpdatedLedgerTest {
                 case 0, 1 -> new Change.Charge(bidder(), "Tea", amount());
                 case 2, 3 -> new Change.Payment(bidder(), PaymentMethod.CASH, List.of(amount()), count);
                 case 4 -> new Change.Payment(bidder(), PaymentMethod.CARD, List.of(amount(), amount()), count);
-                case 5 -> new Change.Collection(bidder(), List.of(any(hammers).address(), any(hammers).address()));
+                case 5 ->
+                    new Change.Collection(
+                            bidder(),
+                            List.of(any(hammers).address(), any(hammers).address()));
                 case 6, 7 -> new Change.Correction(any(hammers), bidder(), random.nextBoolean() ? null : cents());
                 case 8 -> new Change.Correction(any(hammers), null, cents());
                 case 9 -> new Change.Voiding(any(hammers));
-                case 10, 11 -> new Change.Naming(List.of(new Change.NewName(bidder(), any(NAMES.subList(2, 5)))));
-                case 12 -> random.nextBoolean()
-                        ? new Change.Exclusion(any(SALES), random.nextBoolean())
-                        : new Change.Title("Evening " + count);
+                case 10, 11 -> naming();
+                case 12 ->
+                    random.nextBoolean()
+                            ? new Change.Exclusion(any(SALES), random.nextBoolean())
+                            : new Change.Title("Evening " + count);
                 default -> new Change.Reversal(1 + random.nextInt(count + 1));
             };
+        }
+
+        private Change naming() {
+            String name = any(List.of("Anna", "anna", "Ben", "Anna (1)"));
+            Ledger ledger = evening.ledger();
+            if (random.nextBoolean() && !ledger.guests().isEmpty()) {
+                return ledger.changes().rename(any(ledger.guests()), name);
+            }
+            return new Change.Naming(IntStream.rangeClosed(0, random.nextInt(2))
+                    .mapToObj(any -> new Change.NewName(bidder(), name))
+                    .toList());
         }
 
         private Bidder bidder() {
@@ -196,8 +228,8 @@ class UpdatedLedgerTest {
         /** Returns a bidder whom the ledger may not know, or may know under another name or paddle. */
         private Bidder stranger(String sale) {
             return random.nextInt(3) == 0
-                    ? new Bidder(sale, new Uid(1 + random.nextInt(3)), random.nextInt(PADDLES + 1), any(NAMES))
-                    : Bidder.inTheRoom(sale, 1 + random.nextInt(PADDLES), any(NAMES));
+                    ? new Bidder(sale, new Uid(1 + random.nextInt(3)), random.nextInt(paddles + 1), any(NAMES))
+                    : Bidder.inTheRoom(sale, 1 + random.nextInt(paddles), any(NAMES));
         }
 
         private Amount amount() {

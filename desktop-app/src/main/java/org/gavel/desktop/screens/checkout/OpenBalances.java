@@ -36,12 +36,21 @@ final class OpenBalances {
     Summary in(Ledger ledger) {
         if (ledger != counted) {
             Optional<List<Guest>> changed = ledger.guestsChangedSince(counted);
-            changed.orElseGet(counted::guests).forEach(guest -> count(guest, -1));
+            changed.map(this::asCounted).orElseGet(counted::guests).forEach(guest -> count(guest, -1));
             counted = ledger;
             changed.orElseGet(ledger::guests).forEach(guest -> count(guest, 1));
             summary = summarise();
         }
         return summary;
+    }
+
+    /** Returns these guests as they were last counted. They may have had other names, or been unknown. */
+    private List<Guest> asCounted(List<Guest> guests) {
+        return guests.stream()
+                .flatMap(guest -> guest.bidders().stream())
+                .flatMap(bidder -> counted.guest(bidder).stream())
+                .distinct()
+                .toList();
     }
 
     /** Adds a guest's bills if the sign is 1, and takes them out again if it is -1. */
@@ -91,8 +100,10 @@ final class OpenBalances {
         /** Returns the sums that are not zero, in the order of these currencies. */
         List<Amount> in(List<String> currencies) {
             return currencies.stream()
-                    .filter(currency -> sums.getOrDefault(currency, BigInteger.ZERO).signum() != 0)
-                    .map(currency -> new Amount(sums.get(currency).min(MAX).max(MAX.negate()).longValue(), currency))
+                    .filter(currency ->
+                            sums.getOrDefault(currency, BigInteger.ZERO).signum() != 0)
+                    .map(currency -> new Amount(
+                            sums.get(currency).min(MAX).max(MAX.negate()).longValue(), currency))
                     .toList();
         }
     }

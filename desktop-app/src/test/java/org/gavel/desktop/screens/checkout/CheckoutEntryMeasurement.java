@@ -80,7 +80,8 @@ class CheckoutEntryMeasurement {
             model.pay(PaymentMethod.CASH);
             cluster.answer();
             long ns = THREADS.getCurrentThreadCpuTime() - beforeNs;
-            assertThat(shown).anyMatch(one -> one instanceof StyledText it && it.text().startsWith("Recorded"));
+            assertThat(shown)
+                    .anyMatch(one -> one instanceof StyledText it && it.text().startsWith("Recorded"));
             return ns;
         }
 

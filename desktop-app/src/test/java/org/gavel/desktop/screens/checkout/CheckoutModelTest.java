@@ -11,11 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.gavel.desktop.screens.checkout.BillView.Balance;
 import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.node.catalogue.lots.LotsFile;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,28 @@ class CheckoutModelTest {
         assertThat(model.prompt()).isEqualTo("Nobody has paddle 171");
         assertThat(model.allows(CheckoutKey.CASH)).isFalse();
         assertThat(model.allows(CheckoutKey.NAME)).isTrue();
+    }
+
+    @Test
+    void shouldKeepTheListAndTheTotalsThatANewDeskWouldShow() {
+        List<Function<Changes, Change>> steps = List.of(
+                changes -> changes.pay(source.ledger().guest("1"), PaymentMethod.CASH),
+                changes -> changes.rename(source.ledger().guest("17"), "Ada"),
+                changes -> changes.name(9, "Newcomer"),
+                changes -> changes.charge(source.ledger().guest("9"), "Tea", 2_00, "€"),
+                changes -> changes.correct("live", "2", 17, null, 15_00L),
+                changes -> changes.rename(source.ledger().guest("Noa"), "Mika"),
+                changes -> changes.pay(source.ledger().guest("4"), PaymentMethod.CARD),
+                changes -> changes.reverse(7));
+        for (Function<Changes, Change> step : steps) {
+            model.record(step.apply(source.ledger().changes()), "");
+            cluster.answer();
+            assertThat(new OpenBalances.Summary(model.unpaidHeading(), model.unpaidTotals(), model.unpaid()))
+                    .isEqualTo(new OpenBalances().in(source.ledger()));
+        }
+        assertThat(model.unpaidHeading()).isEqualTo("3 guests have not paid");
+        assertThat(model.unpaidTotals()).isEqualTo("Due: €161.50 and ¥1,100\nTo refund: €22\nTaken (cash): €22");
+        assertThat(model.unpaid()).extracting(GuestRow::name).containsExactly("Ben", "Mika", "Newcomer", "Ada");
     }
 
     @Test

@@ -33,7 +33,10 @@ final class GuestBills {
     private final Set<String> singles;
 
     private GuestBills(
-            Ledger ledger, WebDirectory directory, Map<String, Map<Uid, List<Account.LotId>>> cancelled, boolean known) {
+            Ledger ledger,
+            WebDirectory directory,
+            Map<String, Map<Uid, List<Account.LotId>>> cancelled,
+            boolean known) {
         this.ledger = ledger;
         this.directory = directory;
         this.cancelled = cancelled;
@@ -91,7 +94,8 @@ final class GuestBills {
 
     /** Returns the guests whose account differs between the two. */
     List<Uid> changedSince(GuestBills earlier) {
-        Stream<Uid> everybody = Stream.of(directory).flatMap(it -> it.guests().stream()).map(WebGuest::uid);
+        Stream<Uid> everybody =
+                Stream.of(directory).flatMap(it -> it.guests().stream()).map(WebGuest::uid);
         if (known != earlier.known) {
             return everybody.toList();
         }
@@ -105,7 +109,9 @@ final class GuestBills {
                 .toList();
     }
 
-    /** Returns everybody who has cancelled lots in a sale in which those have changed. Both must have the same sales. */
+    /**
+     * Returns everybody who has cancelled lots in a sale in which those have changed. Both must have the same sales.
+     */
     private Stream<Uid> withOtherCancelled(GuestBills earlier) {
         return cancelled.keySet().stream()
                 .filter(id -> !cancelled.get(id).equals(earlier.cancelled.get(id)))
@@ -117,9 +123,7 @@ final class GuestBills {
         return new Account.OwnBill(
                 bill.currency(),
                 Amount.decimals(bill.currency()),
-                bill.purchases().stream()
-                        .map(this::purchase)
-                        .toList(),
+                bill.purchases().stream().map(this::purchase).toList(),
                 bill.extras().stream()
                         .map(extra -> new Account.Extra(extra.title(), extra.cents()))
                         .toList(),

@@ -26,6 +26,7 @@ import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,8 @@ class LedgerEntryMeasurement {
     private static final int SERVED = 50;
 
     private static final int ROUNDS = Integer.getInteger("gavel.rounds", 4);
+    /** With an open lot, the sale is still running during the checkout. */
+    private static final int OPEN_LOTS = Integer.getInteger("gavel.openLots", 0);
 
     private enum Kind {
         CHARGE,
@@ -138,14 +141,18 @@ class LedgerEntryMeasurement {
                 cluster.command(saleId, SaleWord.bid("" + (2 * paddle - 1), 10_00, paddle));
             }
             bidFromPhones(2 * lots - room.size());
-            cluster.command(saleId, SaleWord.closeLots(""));
-            WebCluster.until(
-                    "the sale is over",
-                    () -> await(desk.ledger()).sale(saleId).finished());
+            for (int lot = 1; lot <= lots - OPEN_LOTS; lot++) {
+                cluster.command(saleId, SaleWord.closeLots("" + lot));
+            }
+            WebCluster.until("the lots are sold", () -> {
+                Ledger now = await(desk.ledger());
+                return now.bills().size() == lots - OPEN_LOTS && (OPEN_LOTS > 0 || now.sale(saleId).finished());
+            });
             Ledger sold = await(desk.ledger());
             ledger = await(desk.recordAll(
                     sold.rows().stream()
                             .skip(SERVED)
+                            .filter(ResultRow::isSold)
                             .map(row -> sold.changes().pay(row.buyer(), PaymentMethod.CARD))
                             .toList(),
                     ""));
