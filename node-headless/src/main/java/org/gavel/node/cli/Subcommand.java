@@ -112,7 +112,10 @@ enum Subcommand {
     /** Returns the commands that a run with these arguments needs. The help and a mistaken first word need all. */
     static List<Subcommand> neededFor(String... args) {
         for (Subcommand command : values()) {
-            if (args.length > 0 && command.word().equalsIgnoreCase(args[0]) && command != HELP && command != COMPLETION) {
+            if (args.length > 0
+                    && command.word().equalsIgnoreCase(args[0])
+                    && command != HELP
+                    && command != COMPLETION) {
                 return List.of(command);
             }
         }
@@ -121,7 +124,9 @@ enum Subcommand {
 
     /** Returns the commands that the client's shell shares with the program. */
     static List<Subcommand> inShell() {
-        return Stream.of(values()).filter(command -> command.place == Place.ALSO_IN_SHELL).toList();
+        return Stream.of(values())
+                .filter(command -> command.place == Place.ALSO_IN_SHELL)
+                .toList();
     }
 
     /** Returns the word that selects this command. */

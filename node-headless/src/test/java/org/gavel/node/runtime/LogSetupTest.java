@@ -21,8 +21,8 @@ class LogSetupTest {
 
     @Test
     void shouldWriteOneLineAndThenTheStackTrace() {
-        LoggingEvent event =
-                new LoggingEvent("", logger, Level.WARN, "{} is 100% full", new IOException("disk"), new Object[] {"a"});
+        LoggingEvent event = new LoggingEvent(
+                "", logger, Level.WARN, "{} is 100% full", new IOException("disk"), new Object[] {"a"});
         event.setInstant(Instant.parse("2026-01-02T03:04:05.006Z"));
 
         assertThat(LogSetup.text(event, ZoneOffset.ofHours(1)).lines())
