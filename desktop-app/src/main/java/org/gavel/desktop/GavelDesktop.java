@@ -5,8 +5,6 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.gavel.desktop.launch.DesktopOptions;
 import org.gavel.desktop.launch.Display;
 import org.gavel.desktop.launch.NativeCache;
@@ -21,46 +19,53 @@ import org.gavel.node.text.SystemText;
 /** The window's program. Not itself a JavaFX application class: those cannot be started from the class path. */
 public final class GavelDesktop {
     private static final int USAGE = 2;
-    /** Kept here: a logger that nobody holds may be collected, and its level with it. */
-    private static final Logger JAVAFX = Logger.getLogger("javafx");
 
     private GavelDesktop() { }
 
     public static void main(String[] given) {
         String[] args = SecondProcess.arguments(SystemText.arguments(given));
-        DesktopOptions options = new DesktopOptions();
-        SharedOptions.parse(options, options::check, "gavel-desktop", args).ifPresent(System::exit);
-        run(options, args, SystemText.environment(), System.getProperty("os.name"));
-    }
-
-    private static void run(DesktopOptions options, String[] args, Map<String, String> environment, String osName) {
+        Map<String, String> environment = SystemText.environment();
+        String osName = System.getProperty("os.name");
         Optional<String> unfit = Natives.unsupportedReason(osName, System.getProperty("os.arch"));
-        Optional<String> noDisplay = options.snapshot != null ? Optional.empty() : Display.whyNone(environment, osName);
+        Optional<String> noDisplay = Display.whyNone(environment, osName);
         if (unfit.isPresent()) {
-            withoutWindow(options, "Cannot open a window here (" + unfit.get() + ")", "Use --demo to run the demo in the terminal, or 'gavel-node client' to bid.");
-        } else if (noDisplay.isPresent()) {
-            withoutDisplay(options, Display.sentence(noDisplay.get()));
-        } else if (SecondProcess.isWanted()) {
-            startAgain(options, args, environment);
+            withoutWindow(parse(args), "Cannot open a window here (" + unfit.get() + ")", "Use --demo to run the demo in the terminal, or 'gavel-node client' to bid.");
+            return;
+        }
+        if (noDisplay.isPresent()) {
+            DesktopOptions options = parse(args);
+            if (options.snapshot == null) {
+                withoutDisplay(options, Display.sentence(noDisplay.get()));
+                return;
+            }
+        }
+        if (SecondProcess.isWanted()) {
+            // The second process reads the options and reports mistakes, so that the window need not wait for that twice.
+            startAgain(args, environment);
         } else {
             SecondProcess.exitWithLauncher();
-            start(options, environment);
+            start(parse(args), environment);
         }
     }
 
-    private static void startAgain(DesktopOptions options, String[] args, Map<String, String> environment) {
+    /** Exits if the arguments ask for help or hold a mistake. */
+    private static DesktopOptions parse(String[] args) {
+        DesktopOptions options = new DesktopOptions();
+        SharedOptions.parse(options, options::check, "gavel-desktop", args).ifPresent(System::exit);
+        return options;
+    }
+
+    private static void startAgain(String[] args, Map<String, String> environment) {
         try {
             System.exit(SecondProcess.run(GavelDesktop.class, List.of(args)));
         } catch (IOException e) {
             System.err.println("Cannot start a separate process for the desktop app (" + e.getMessage() + "). It runs in this process instead, so it may use more memory, and "
                 + "its jar must not be replaced while it is running.");
-            start(options, environment);
+            start(parse(args), environment);
         }
     }
 
     private static void start(DesktopOptions options, Map<String, String> environment) {
-        // JavaFX warns of its own absence from the module path, which is how one jar works.
-        JAVAFX.setLevel(Level.SEVERE);
         NativeCache.followHome();
         try {
             if (options.snapshot != null) {

@@ -1,9 +1,10 @@
 package org.gavel.desktop;
 
-import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
@@ -11,24 +12,38 @@ import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.stage.Window;
-import org.gavel.desktop.launch.SecondProcess;
 import org.gavel.desktop.ui.Ids;
 
-/** The program that {@link WindowStartMeasurement} starts: the real one, with a bystander on its FX thread who says on standard output what is on the screen. */
-final class StartedWindow {
+/**
+ * Tells {@link WindowStartMeasurement} on standard output what is on the screen. It is named as the configuration class of Java's logging, which creates it in
+ * any process that starts the toolkit, so the program runs from its real main class.
+ */
+public final class StartedWindow {
     private static final int DEMO_NODES = 7;
+    private static final long POLL_NS = 20_000_000;
 
     private record Sight(String word, Predicate<Scene> isThere) { }
 
-    private StartedWindow() { }
+    public StartedWindow() {
+        Thread watch = new Thread(StartedWindow::watch, "bystander");
+        watch.setDaemon(true);
+        watch.start();
+    }
 
-    public static void main(String[] args) throws IOException {
-        if (SecondProcess.isWanted()) {
-            System.exit(SecondProcess.run(StartedWindow.class, List.of(args)));
+    private static void watch() {
+        Thread[] threads = new Thread[64];
+        while (Arrays.stream(threads, 0, Thread.enumerate(threads)).noneMatch(thread -> thread.getName().equals("JavaFX Application Thread"))) {
+            LockSupport.parkNanos(POLL_NS);
         }
-        GavelDesktop.main(args);
-        // Behind the program's own first task there, which shows the window.
-        Platform.runLater(() -> new Bystander(Window.getWindows().get(0).getScene()).start());
+        Platform.runLater(StartedWindow::attach);
+    }
+
+    private static void attach() {
+        if (Window.getWindows().isEmpty()) {
+            Platform.runLater(StartedWindow::attach);
+        } else {
+            new Bystander(Window.getWindows().get(0).getScene()).start();
+        }
     }
 
     /** What a pulse lays out is on the screen for certain two pulses later. */

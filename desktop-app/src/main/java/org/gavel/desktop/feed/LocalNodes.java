@@ -17,7 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.LocalNode;
 import org.gavel.node.tools.processes.NodeFailedException;
 import org.gavel.node.tools.processes.NodeLaunch;
@@ -94,7 +93,7 @@ public final class LocalNodes implements AutoCloseable {
         if (why.isPresent()) {
             return CompletableFuture.failedFuture(new NodeFailedException(why.get(), null));
         }
-        return start(new NodeLaunch(cluster, port, uid, name, JvmFlags.SMALL_FOOTPRINT, options(uid))).thenApply(nothing -> uid);
+        return start(new NodeLaunch(cluster, port, uid, name, NodeFlags.all(), options(uid))).thenApply(nothing -> uid);
     }
 
     private List<String> options(Uid uid) {

@@ -14,8 +14,9 @@ import org.gavel.desktop.feed.LockedFolder;
  * also keeps JavaFX from parsing the original folder's name, which fails if the name ends in an exclamation mark.
  */
 final class PrivateCopy implements AutoCloseable {
+    static final String JAR = "gavel-desktop.jar";
+
     private static final String PREFIX = "gavel-window-";
-    private static final String JAR = "gavel-desktop.jar";
 
     private final LockedFolder folder;
 
@@ -40,13 +41,17 @@ final class PrivateCopy implements AutoCloseable {
     static PrivateCopy of(Path jar, Path temporary, String platform) throws IOException {
         PrivateCopy copy = new PrivateCopy(LockedFolder.create(temporary, PREFIX));
         try {
-            Files.copy(jar, copy.jar());
-            Natives.unpack(copy.jar(), platform, copy.folder.path());
+            fill(copy.folder.path(), jar, platform);
             return copy;
         } catch (IOException e) {
             copy.close();
             throw e;
         }
+    }
+
+    /** Puts the jar and its native libraries into a folder. */
+    static void fill(Path folder, Path jar, String platform) throws IOException {
+        Natives.unpack(Files.copy(jar, folder.resolve(JAR)), platform, folder);
     }
 
     Path jar() {

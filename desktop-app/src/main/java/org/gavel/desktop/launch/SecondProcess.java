@@ -14,15 +14,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.application.Platform;
+import org.gavel.desktop.feed.NodeFlags;
+import org.gavel.desktop.launch.ClassArchives.Kind;
 import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.OwnProgram;
 
 /**
  * Restarts the program in a second JVM and waits for it, because a jar cannot set JVM options but a command line can.
  *
- * <p>The second process has a memory limit ({@link SmallMemory}) and runs from a copy of the jar ({@link PrivateCopy}).
- * When either process exits, for whatever reason, so does the other.
+ * <p>The second process has a memory limit ({@link SmallMemory}) and runs from a copy of the jar: a {@link CachedCopy}
+ * with its {@link ClassArchives} if possible, and otherwise a temporary {@link PrivateCopy}. When either process exits,
+ * for whatever reason, so does the other.
  */
 public final class SecondProcess {
     /** This property is set in the second process, whose standard input is a pipe from the first. */
@@ -72,19 +76,57 @@ public final class SecondProcess {
      */
     public static int run(Class<?> main, List<String> arguments) throws IOException {
         String classPath = OwnProgram.current().classPath();
-        Optional<PrivateCopy> copy = PrivateCopy.ownJar(classPath).flatMap(SecondProcess::copy);
+        Optional<Path> jar = PrivateCopy.ownJar(classPath);
+        Optional<CachedCopy> cached = jar.flatMap(SecondProcess::cached);
+        Optional<PrivateCopy> temporary = cached.isPresent() ? Optional.empty() : jar.flatMap(SecondProcess::copy);
         try {
-            return run(main, copy.map(own -> own.jar().toString()).orElse(classPath), arguments);
+            if (cached.isPresent()) {
+                return runCached(main, cached.get(), arguments);
+            }
+            List<String> nodeFlags = temporary.isPresent() ? List.of(JvmFlags.PRIVATE_JAR) : List.of();
+            String from = temporary.map(copy -> copy.jar().toString()).orElse(classPath);
+            return start(main, from, List.of(NodeFlags.adding(nodeFlags)), arguments)
+                    .waitFor();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return 1;
         } finally {
-            copy.ifPresent(PrivateCopy::close);
+            cached.ifPresent(CachedCopy::close);
+            temporary.ifPresent(PrivateCopy::close);
         }
+    }
+
+    private static int runCached(Class<?> main, CachedCopy copy, List<String> arguments)
+            throws IOException, InterruptedException {
+        try (ClassArchives archives = new ClassArchives(copy, OwnProgram.machineFlags())) {
+            List<String> nodeFlags = new ArrayList<>(archives.flags(Kind.NODE));
+            nodeFlags.add(JvmFlags.PRIVATE_JAR);
+            List<String> flags = new ArrayList<>(archives.flags(Kind.WINDOW));
+            flags.add(NodeFlags.adding(nodeFlags));
+            Process second = start(main, copy.jar().toString(), flags, arguments);
+            try {
+                copy.keep();
+                archives.makeWhileRunning(second);
+            } catch (IOException e) {
+                // The cache only saves time, and the next start tries again.
+            }
+            return second.waitFor();
+        }
+    }
+
+    private static Optional<CachedCopy> cached(Path jar) {
+        Path cache = CachedCopy.cacheFolder(SystemText.environment(), System.getProperty("os.name"), SystemText.home());
+        return CachedCopy.open(jar, cache, platform());
+    }
+
+    private static String platform() {
+        return Natives.platform(System.getProperty("os.name"), System.getProperty("os.arch"));
     }
 
     private static Optional<PrivateCopy> copy(Path jar) {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         try {
-            return Optional.of(PrivateCopy.of(
-                    jar, temporary, Natives.platform(System.getProperty("os.name"), System.getProperty("os.arch"))));
+            return Optional.of(PrivateCopy.of(jar, temporary, platform()));
         } catch (IOException e) {
             System.err.println("Cannot copy the program to " + temporary + " (" + FileTrouble.reason(e)
                     + "). Do not replace its jar while the app is running.");
@@ -92,11 +134,13 @@ public final class SecondProcess {
         }
     }
 
-    private static int run(Class<?> main, String classPath, List<String> arguments) throws IOException {
+    private static Process start(Class<?> main, String classPath, List<String> copyFlags, List<String> arguments)
+            throws IOException {
         OwnProgram program = new OwnProgram(OwnProgram.current().java(), classPath, main.getName());
         // Standard input stays a pipe that is never written to. When it closes, the second process knows that this one
         // has exited, even if this one is still a zombie.
         List<String> flags = flags(OwnProgram.machineFlags(), Runtime.version().feature());
+        flags.addAll(copyFlags);
         flags.add("-D" + ARGUMENTS + "=" + pack(arguments));
         ProcessBuilder second = OwnProgram.process(program.command(flags, List.of()))
                 .redirectOutput(Redirect.INHERIT)
@@ -106,12 +150,7 @@ public final class SecondProcess {
             // No locale is configured, so Java would lose every non-ASCII character, including those in file names.
             second.environment().put("LC_ALL", "C.UTF-8");
         }
-        try {
-            return second.start().waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return 1;
-        }
+        return second.start();
     }
 
     /**

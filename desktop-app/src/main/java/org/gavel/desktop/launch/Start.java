@@ -8,6 +8,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import javafx.application.Platform;
 import javafx.stage.Stage;
 import org.gavel.desktop.export.PackedPicture;
@@ -46,6 +48,8 @@ public final class Start {
     private static final long MS_PER_S = 1_000;
     /** Longer than any picture waits for its cluster. */
     private static final long PICTURE_S_MAX = 180;
+    /** Kept here: a logger that nobody holds may be collected, and its level with it. */
+    private static final Logger JAVAFX = Logger.getLogger("javafx");
 
     private final DesktopOptions options;
     private final PreferencesStore store;
@@ -107,6 +111,8 @@ public final class Start {
     }
 
     private static void startToolkit(ClusterFeed feed, Runnable first) {
+        // JavaFX warns of its own absence from the module path, which is how one jar works.
+        JAVAFX.setLevel(Level.SEVERE);
         try {
             Platform.startup(() -> {
                 QuietShutdown.install(Thread.currentThread());

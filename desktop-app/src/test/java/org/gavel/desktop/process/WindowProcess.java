@@ -64,6 +64,11 @@ final class WindowProcess implements AutoCloseable {
         return new WindowProcess(builder.redirectErrorStream(true).start());
     }
 
+    /** Returns the folder that stands for the user's cache folder. */
+    static Path cache(Path home) {
+        return home.resolve("cache");
+    }
+
     static Path builtJar() {
         String jar = System.getProperty("gavel.desktopJar");
         assertThat(jar).as("system property gavel.desktopJar: the shaded jar").isNotNull();
@@ -85,6 +90,7 @@ final class WindowProcess implements AutoCloseable {
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        List.of("XDG_CACHE_HOME", "LOCALAPPDATA").forEach(variable -> builder.environment().put(variable, cache(home).toString()));
         if (!Files.exists(home.resolve("gavel/config"))) {
             // Without a network in the settings, the start screen would search the real one.
             builder.environment().put("GAVEL_BIND", "loopback");

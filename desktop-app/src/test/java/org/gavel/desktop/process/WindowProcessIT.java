@@ -37,12 +37,15 @@ class WindowProcessIT {
     @Tag("full")
     @Test
     void shouldTakeItsNodesAlongWhenItIsKilled() throws Exception {
+        // Without a cache folder, the app runs from a temporary copy.
+        Files.createFile(WindowProcess.cache(home));
         try (WindowProcess window = WindowProcess.start(home, true, "--demo")) {
             List<ProcessHandle> all = window.awaitChildren(UNDER_IT);
             ProcessHandle node = all.stream().filter(WindowProcessIT::isNode).findFirst().orElseThrow();
             try (WatchedCluster watched = WatchedCluster.open(BindAddress.resolve("loopback"), port(node), List.of(), DemoCluster.CLUSTER)) {
                 assertThat(watched.await(cluster -> cluster.isSettled(DEMO_NODES), WindowProcess.PATIENCE_S * 1_000)).as("a ring of seven").isTrue();
             }
+            assertThat(copies()).hasSize(1);
             window.kill();
             window.awaitChildrenGone();
         }

@@ -1,0 +1,167 @@
+package org.gavel.desktop.launch;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.gavel.desktop.feed.LockedFolder;
+import org.gavel.node.tools.processes.OwnProgram;
+
+/**
+ * The class-data sharing archives of a {@link CachedCopy}, which hold classes in the form that the JVM needs.
+ *
+ * <p>A process that has no archive lists the classes that it loads. Once the start is over, the launcher has Java make an
+ * archive from that list, for the next start.
+ */
+final class ClassArchives implements AutoCloseable {
+    /** Each kind of process has an archive of its own, so that a node does not pay for JavaFX in memory. */
+    enum Kind {
+        NODE,
+        WINDOW;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        String archive() {
+            return word() + ".jsa";
+        }
+    }
+
+    /** When no process has loaded a class for this long, the start is over and no longer needs the processor. */
+    private static final long SETTLE_MS = 2_000;
+    /** With one of these options the user manages class sharing, or an archive for default options would not fit. */
+    private static final Pattern CONFLICT =
+            Pattern.compile("-Xshare.*|-XX:[^=]*(Shared|Archive|AOT|ClassList|Compressed|CompactObject|ZGC).*");
+    /** From this version on, Java reports on archives under a second log tag, which earlier versions reject. */
+    private static final int AOT_TAG_SINCE = 25;
+
+    private final CachedCopy copy;
+    private final Set<Kind> present = EnumSet.noneOf(Kind.class);
+    private final Set<Kind> toMake = EnumSet.noneOf(Kind.class);
+    /** Holds the lists and the unfinished archive. It is null if no archive is to be made. */
+    private final LockedFolder work;
+
+    private Process archiver;
+    private boolean closed;
+
+    /** @param given the user's own JVM options */
+    ClassArchives(CachedCopy copy, List<String> given) {
+        this.copy = copy;
+        if (given.stream().noneMatch(CONFLICT.asMatchPredicate())) {
+            for (Kind kind : Kind.values()) {
+                (copy.has(kind.archive()) ? present : toMake).add(kind);
+            }
+        }
+        work = toMake.isEmpty() ? null : copy.workFolder().orElse(null);
+        if (work == null) {
+            toMake.clear();
+        }
+    }
+
+    /** Returns the options with which a process uses its archive, or else lists its classes. */
+    List<String> flags(Kind kind) {
+        if (!present.contains(kind) && !toMake.contains(kind)) {
+            return List.of();
+        }
+        // If Java rejects an archive it runs without it, and must not say so in the program's output.
+        List<String> flags = new ArrayList<>(List.of("-Xlog:cds*=off"));
+        if (Runtime.version().feature() >= AOT_TAG_SINCE) {
+            flags.add("-Xlog:aot*=off");
+        }
+        flags.add(
+                toMake.contains(kind)
+                        ? "-XX:DumpLoadedClassList=" + work.path().resolve(kind.word() + "-%p.classes")
+                        : "-XX:SharedArchiveFile=" + copy.file(kind.archive()));
+        return flags;
+    }
+
+    /** Makes the missing archives as their lists appear. It returns when none is left to try or the app has exited. */
+    void makeWhileRunning(Process app) throws IOException, InterruptedException {
+        if (toMake.isEmpty()) {
+            return;
+        }
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "end-archiver"));
+        Set<Kind> due = EnumSet.copyOf(toMake);
+        long listedBytes = 0;
+        while (!due.isEmpty() && !app.waitFor(SETTLE_MS, TimeUnit.MILLISECONDS)) {
+            long before = listedBytes;
+            listedBytes = work.files().stream().mapToLong(file -> file.toFile().length()).sum();
+            if (listedBytes == before) {
+                makeListed(due, app);
+            }
+        }
+    }
+
+    /** Tries once for each kind that has a list. Nodes may be started at any time, or never. */
+    private void makeListed(Set<Kind> due, Process app) throws IOException, InterruptedException {
+        for (Kind kind : List.copyOf(due)) {
+            Optional<Path> list = longestList(kind);
+            if (list.isPresent() && app.isAlive()) {
+                due.remove(kind);
+                make(kind, list.get(), app);
+            }
+        }
+    }
+
+    /** Among the nodes, the longest list is that of one which serves the bidding page. */
+    private Optional<Path> longestList(Kind kind) throws IOException {
+        return work.files().stream()
+                .filter(file -> file.getFileName().toString().startsWith(kind.word() + "-"))
+                .max(Comparator.comparingLong(file -> file.toFile().length()));
+    }
+
+    private void make(Kind kind, Path growingList, Process app) throws IOException, InterruptedException {
+        String text = Files.readString(growingList, StandardCharsets.ISO_8859_1);
+        String wholeLines = text.substring(0, text.lastIndexOf('\n') + 1);
+        Path list = Files.writeString(work.path().resolve("classes"), wholeLines, StandardCharsets.ISO_8859_1);
+        Path archive = work.path().resolve(kind.archive());
+        Process started = startArchiver(list, archive);
+        CompletableFuture.anyOf(started.onExit(), app.onExit()).join();
+        if (started.destroyForcibly().waitFor() == 0) {
+            copy.add(archive);
+        }
+    }
+
+    private synchronized Process startArchiver(Path list, Path archive) throws IOException {
+        if (closed) {
+            throw new IOException("the app is exiting");
+        }
+        archiver = OwnProgram.process(List.of(
+                        OwnProgram.current().java(),
+                        "-Xshare:dump",
+                        "-XX:-UsePerfData",
+                        "-XX:SharedClassListFile=" + list,
+                        "-XX:SharedArchiveFile=" + archive,
+                        "-cp",
+                        copy.jar().toString()))
+                .directory(work.path().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(Redirect.DISCARD)
+                .start();
+        return archiver;
+    }
+
+    /** Ends the making of an archive, and deletes the unfinished files. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (archiver != null) {
+            archiver.destroyForcibly().onExit().join();
+        }
+        if (work != null) {
+            work.close();
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package org.gavel.desktop.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.gavel.desktop.launch.ClassArchives.Kind;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CachedCopyTest {
+    private static final String PLATFORM = "linux-amd64";
+
+    @TempDir
+    Path home;
+
+    private Path jar;
+    private Path cache;
+
+    @BeforeEach
+    void writeAJar() throws IOException {
+        jar = home.resolve("gavel.jar");
+        cache = home.resolve(".cache/gavel");
+        writeJar("first");
+    }
+
+    private void writeJar(String library) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            zip.putNextEntry(new ZipEntry(Natives.FOLDER + PLATFORM + "/libglass.so"));
+            zip.write(library.getBytes());
+        }
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+    }
+
+    private CachedCopy open() {
+        return CachedCopy.open(jar, cache, PLATFORM).orElseThrow();
+    }
+
+    /** Leaves a copy with the window's archive, as a run long ago would have, and returns its folder. */
+    private Path earlierRun() throws IOException {
+        try (CachedCopy copy = open()) {
+            copy.keep();
+            copy.add(Files.writeString(home.resolve(Kind.WINDOW.archive()), "classes"));
+            return Files.setLastModifiedTime(copy.jar().getParent(), FileTime.fromMillis(0));
+        }
+    }
+
+    @Test
+    void shouldUseTheCopyAndTheArchiveOfAnEarlierRun() throws IOException {
+        Path earlier = earlierRun();
+
+        try (CachedCopy copy = open();
+                ClassArchives archives = new ClassArchives(copy, List.of("-Xmx1g"))) {
+            copy.keep();
+            assertThat(copy.jar()).hasParentRaw(earlier).hasSameBinaryContentAs(jar);
+            assertThat(archives.flags(Kind.WINDOW)).contains("-XX:SharedArchiveFile=" + earlier.resolve("window.jsa"));
+            assertThat(archives.flags(Kind.NODE)).anyMatch(flag -> flag.startsWith("-XX:DumpLoadedClassList="));
+        }
+        assertThat(cache.toFile().listFiles()).containsExactly(earlier.toFile());
+    }
+
+    @Test
+    void shouldReplaceTheCopyWhenTheJarChangesButKeepsItsSizeAndTime() throws IOException {
+        Path earlier = earlierRun();
+        writeJar("other");
+
+        try (CachedCopy copy = open()) {
+            copy.keep();
+            assertThat(copy.file("libglass.so")).hasContent("other");
+            assertThat(copy.has(Kind.WINDOW.archive())).isFalse();
+        }
+        assertThat(earlier).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"window.jsa", "gavel-desktop.jar", "libglass.so", "index"})
+    void shouldReplaceACopyWithATruncatedFile(String name) throws IOException {
+        Path earlier = earlierRun();
+        Files.write(earlier.resolve(name), new byte[1]);
+
+        try (CachedCopy copy = open()) {
+            assertThat(copy.jar()).hasSameBinaryContentAs(jar);
+            assertThat(copy.has(Kind.WINDOW.archive())).isFalse();
+        }
+        assertThat(earlier).doesNotExist();
+    }
+
+    @Test
+    void shouldNotUseACopyThatWasNeverFinished() {
+        Path unfinished;
+        try (CachedCopy copy = open()) {
+            unfinished = copy.jar();
+        }
+        try (CachedCopy copy = open()) {
+            assertThat(copy.jar()).isNotEqualTo(unfinished);
+        }
+    }
+
+    @Test
+    void shouldKeepAnOldCopyWhileItIsInUse() throws IOException {
+        earlierRun();
+        try (CachedCopy running = open()) {
+            writeJar("other");
+            try (CachedCopy next = open()) {
+                next.keep();
+                assertThat(running.file("libglass.so")).hasContent("first");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xshare:off", "-XX:SharedArchiveFile=own.jsa", "-XX:-UseCompressedOops", "-XX:+UseZGC"})
+    void shouldLeaveClassSharingToAUserWhoseOptionsAffectIt(String flag) throws IOException {
+        earlierRun();
+        try (CachedCopy copy = open();
+                ClassArchives archives = new ClassArchives(copy, List.of(flag))) {
+            assertThat(archives.flags(Kind.WINDOW)).isEmpty();
+            assertThat(archives.flags(Kind.NODE)).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldDoWithoutACacheThatCannotBeCreatedOrNamedToJava() {
+        for (Path unusable : List.of(jar.resolve("gavel"), home.resolve("new!/gavel"), Path.of(".cache/gavel"))) {
+            assertThat(CachedCopy.open(jar, unusable, PLATFORM)).isEmpty();
+            assertThat(Files.exists(unusable)).isFalse();
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldKeepNothingInAFolderThatEverybodyCanWrite() throws IOException {
+        Path shared = Files.createDirectory(home.resolve("shared"));
+        Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxrwxrwx"));
+
+        assertThat(CachedCopy.open(jar, shared.resolve(".cache/gavel"), PLATFORM))
+                .isEmpty();
+        assertThat(shared).isEmptyDirectory();
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldUseEachSystemsPlaceForCaches() {
+        assertThat(CachedCopy.cacheFolder(Map.of(), "Linux", "/h")).hasToString("/h/.cache/gavel/app");
+        assertThat(CachedCopy.cacheFolder(Map.of("XDG_CACHE_HOME", "/c"), "Linux", "/h"))
+                .hasToString("/c/gavel/app");
+        assertThat(CachedCopy.cacheFolder(Map.of(), "Mac OS X", "/h")).hasToString("/h/Library/Caches/gavel/app");
+        assertThat(CachedCopy.cacheFolder(Map.of("LOCALAPPDATA", "/l"), "Windows 11", "/h"))
+                .hasToString("/l/gavel/app");
+    }
+}

@@ -1,0 +1,91 @@
+package org.gavel.desktop.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** Starts the demo several times with one cache folder. Linux tells which files a process has mapped. */
+@Tag("full")
+@EnabledOnOs(OS.LINUX)
+class ClassArchivesIT {
+    /** The window and seven nodes. */
+    private static final int PROCESSES = 8;
+
+    /** Both archives take some 15 s of one processor, which other tests may share. */
+    private static final long ARCHIVING_S = 300;
+
+    private static final String ADDRESS = "Bidding page: ";
+
+    @TempDir
+    Path home;
+
+    @Test
+    void shouldStartFromTheArchivesOfTheFirstRunUnlessOneIsTruncated() throws Exception {
+        try (WindowProcess first = WindowProcess.start(home, true, "--demo")) {
+            first.awaitOutput(ADDRESS);
+            WaitForAsyncUtils.waitFor(
+                    ARCHIVING_S,
+                    TimeUnit.SECONDS,
+                    () -> finished("node.jsa").isPresent() && finished("window.jsa").isPresent());
+            first.awaitChildren(PROCESSES);
+            end(first);
+        }
+        assertThat(processesThatUseAnArchive()).isEqualTo(PROCESSES);
+
+        try (RandomAccessFile archive =
+                new RandomAccessFile(finished("node.jsa").orElseThrow().toFile(), "rw")) {
+            archive.setLength(archive.length() / 2);
+        }
+        assertThat(processesThatUseAnArchive()).isZero();
+    }
+
+    private int processesThatUseAnArchive() throws Exception {
+        try (WindowProcess demo = WindowProcess.start(home, true, "--demo")) {
+            demo.awaitOutput(ADDRESS);
+            int users = 0;
+            for (ProcessHandle process : demo.awaitChildren(PROCESSES)) {
+                List<String> mapped = Files.readAllLines(Path.of("/proc", String.valueOf(process.pid()), "maps"));
+                if (mapped.stream().anyMatch(line -> line.contains(home.toString()) && line.endsWith(".jsa"))) {
+                    users++;
+                }
+            }
+            end(demo);
+            return users;
+        }
+    }
+
+    private static void end(WindowProcess demo) throws InterruptedException {
+        demo.terminate();
+        demo.awaitExit();
+        demo.awaitChildrenGone();
+        assertThat(demo.output().lines()).allMatch(line -> line.startsWith(ADDRESS) || line.startsWith("Picked up"));
+    }
+
+    /** Returns the archive once the index of its copy lists it. */
+    private Optional<Path> finished(String name) {
+        try (Stream<Path> copies = Files.list(WindowProcess.cache(home).resolve("gavel/app"))) {
+            for (Path copy : copies.toList()) {
+                Path index = copy.resolve("index");
+                if (Files.exists(index) && Files.readString(index).contains(name)) {
+                    return Optional.of(copy.resolve(name));
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new AssertionError("the cache folder cannot be read", e);
+        }
+    }
+}
