@@ -38,6 +38,12 @@ record Appearances(
                 Stream.concat(newNames.stream(), more.stream()).toList());
     }
 
+    Appearances replacing(Bidder before, Bidder after) {
+        List<Bidder> replaced =
+                present.stream().map(one -> one.equals(before) ? after : one).toList();
+        return new Appearances(replaced, posted, named, buyers, newNames);
+    }
+
     /** Divides the appearances by their bidders' positions, which may be null. */
     Map<Integer, Appearances> split(Function<Bidder, Integer> position) {
         Map<Integer, Appearances> parts = new HashMap<>();

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
@@ -196,9 +197,7 @@ final class Billing {
             if (guest >= earlier.accounts.size()) {
                 changed.add(guests.at(guest));
             } else if (accounts.get(guest) != earlier.accounts.get(guest)) {
-                if (!guests.at(guest)
-                        .bidders()
-                        .containsAll(earlier.guests.at(guest).bidders())) {
+                if (guests.of(earlier.guests.at(guest).reference()) != guests.at(guest)) {
                     return Optional.empty();
                 }
                 changed.add(guests.at(guest));
@@ -231,14 +230,39 @@ final class Billing {
         }
 
         private boolean rename(List<Change.NewName> names) {
-            boolean isPlain = names.stream()
-                    .map(Change.NewName::bidder)
-                    .noneMatch(one -> excludedBy.containsKey(one.saleId()) || blocked.contains(one.id()));
-            Optional<Guests> renamed = isPlain ? newGuests.with(names) : Optional.empty();
+            List<Bidder> bidders = names.stream().map(Change.NewName::bidder).toList();
+            // Whether these count as mentioned, or as present, depends on more than their own appearances.
+            if (bidders.stream().anyMatch(one -> excludedBy.containsKey(one.saleId()) || blocked.contains(one.id()))) {
+                return false;
+            }
+            return regroup(bidders, appearances -> appearances.with(names));
+        }
+
+        /**
+         * Follows a check-in whose name may have changed, as it does after a {@link Change.Naming}, or returns false.
+         */
+        boolean replace(CheckedIn before, CheckedIn after) {
+            if (!before.id().equals(after.id())
+                    || before.paddle() != after.paddle()
+                    || before.blocked() != after.blocked()) {
+                return false;
+            }
+            if (before.name().equals(after.name()) || !after.bidder().isClient()) {
+                return true;
+            }
+            return !before.name().isEmpty()
+                    && !after.name().isEmpty()
+                    && regroup(
+                            List.of(after.bidder()),
+                            appearances -> appearances.replacing(before.bidder(), after.bidder()));
+        }
+
+        private boolean regroup(List<Bidder> bidders, UnaryOperator<Appearances> edit) {
+            Optional<Guests> renamed = newGuests.with(bidders, edit);
             if (renamed.isEmpty()) {
                 return false;
             }
-            int position = renamed.get().positionOf(names.get(0).bidder());
+            int position = renamed.get().positionOf(bidders.get(0));
             Guest old = position < newAccounts.size() ? newGuests.at(position) : null;
             newGuests = renamed.get();
             if (old == null) {

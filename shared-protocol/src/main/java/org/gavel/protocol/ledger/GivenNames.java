@@ -12,9 +12,13 @@ public final class GivenNames {
     /** Returns the latest name for each client's ID, and for the ID of each paddle on the guest list. */
     public static Map<Uid, String> of(List<LedgerEntry> entries) {
         Map<Uid, String> names = new HashMap<>();
-        for (Change.NewName given : new Effects(entries).names) {
-            if (given.bidder().isClient() || given.bidder().saleId().equals(Bidder.GUEST_LIST)) {
-                names.put(given.bidder().id(), given.name());
+        for (LedgerEntry entry : LedgerEntry.inEffect(entries)) {
+            if (entry.change() instanceof Change.Naming naming) {
+                for (Change.NewName given : naming.names()) {
+                    if (given.bidder().isClient() || given.bidder().saleId().equals(Bidder.GUEST_LIST)) {
+                        names.put(given.bidder().id(), given.name());
+                    }
+                }
             }
         }
         return names;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.gavel.protocol.text.Names;
 
@@ -86,18 +87,18 @@ final class Guests {
     }
 
     /**
-     * Returns the guests after these names have renamed or added one guest. It returns nothing if they may affect
-     * another guest too, through a paddle or a label.
+     * Returns the guests after an edit of these bidders' appearances has renamed or added one guest. It returns nothing
+     * if it may affect another guest too, through a paddle or a label.
      */
-    Optional<Guests> with(List<Change.NewName> names) {
-        List<Integer> named = names.stream()
-                .map(one -> byBidder.get(one.bidder().key()))
+    Optional<Guests> with(List<Bidder> bidders, UnaryOperator<Appearances> edit) {
+        List<Integer> named = bidders.stream()
+                .map(one -> byBidder.get(one.key()))
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
         int position = named.isEmpty() ? members.size() : named.get(0);
         Member old = named.isEmpty() ? null : members.get(position);
-        Appearances appearances = (old == null ? Appearances.NONE : old.appearances).with(names);
+        Appearances appearances = edit.apply(old == null ? Appearances.NONE : old.appearances);
         List<Guest> found = Grouping.of(appearances);
         if (named.size() > 1 || found.size() != 1) {
             return Optional.empty();

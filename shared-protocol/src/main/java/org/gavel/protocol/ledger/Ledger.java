@@ -41,10 +41,15 @@ public final class Ledger {
                 checkedIn);
     }
 
-    /** Creates a ledger with the sales and the check-ins of another. */
-    private Ledger(Ledger same, List<LedgerEntry> entries, Set<Integer> reversed, Billing billing, List<String> gaps) {
-        sales = same.sales;
-        checkedIn = same.checkedIn;
+    private Ledger(
+            List<SaleResult> sales,
+            List<LedgerEntry> entries,
+            List<CheckedIn> checkedIn,
+            Set<Integer> reversed,
+            Billing billing,
+            List<String> gaps) {
+        this.sales = sales;
+        this.checkedIn = List.copyOf(checkedIn);
         this.entries = List.copyOf(entries);
         this.reversed = reversed;
         this.billing = billing;
@@ -72,13 +77,13 @@ public final class Ledger {
      */
     public Ledger updated(List<SaleResult> newSales, List<LedgerEntry> newEntries, List<CheckedIn> newCheckedIn) {
         boolean isContinued = newEntries.size() >= entries.size()
+                && newCheckedIn.size() == checkedIn.size()
                 && isSame(sales, newSales)
-                && isSame(checkedIn, newCheckedIn)
                 && isSame(entries, newEntries.subList(0, entries.size()));
-        if (isContinued && newEntries.size() == entries.size()) {
+        if (isContinued && newEntries.size() == entries.size() && isSame(checkedIn, newCheckedIn)) {
             return this;
         }
-        return (isContinued ? continuedTo(newEntries) : Optional.<Ledger>empty())
+        return (isContinued ? continuedTo(newEntries, newCheckedIn) : Optional.<Ledger>empty())
                 .orElseGet(() -> new Ledger(newSales, newEntries, newCheckedIn, gaps));
     }
 
@@ -87,8 +92,13 @@ public final class Ledger {
         return own == other || own.size() == other.size() && Arrays.equals(own.toArray(), other.toArray());
     }
 
-    private Optional<Ledger> continuedTo(List<LedgerEntry> all) {
+    private Optional<Ledger> continuedTo(List<LedgerEntry> all, List<CheckedIn> newCheckedIn) {
         Billing.Revision revision = billing.revise();
+        for (int i = 0; checkedIn != newCheckedIn && i < checkedIn.size(); i++) {
+            if (!revision.replace(checkedIn.get(i), newCheckedIn.get(i))) {
+                return Optional.empty();
+            }
+        }
         List<LedgerEntry> added = all.subList(entries.size(), all.size());
         Set<Integer> newlyReversed = LedgerEntry.reversed(added);
         for (int number : newlyReversed) {
@@ -108,7 +118,7 @@ public final class Ledger {
             allReversed = newlyReversed;
             allReversed.addAll(reversed);
         }
-        return Optional.of(new Ledger(this, all, allReversed, revision.finish(), gaps));
+        return Optional.of(new Ledger(sales, all, newCheckedIn, allReversed, revision.finish(), gaps));
     }
 
     /**
@@ -122,7 +132,7 @@ public final class Ledger {
 
     /** Returns this ledger with sentences about sales whose purchases could not be read. */
     public Ledger withGaps(List<String> sentences) {
-        return sentences.equals(gaps) ? this : new Ledger(this, entries, reversed, billing, sentences);
+        return sentences.equals(gaps) ? this : new Ledger(sales, entries, checkedIn, reversed, billing, sentences);
     }
 
     /** Returns a sentence for each sale whose purchases are missing from the bills. */

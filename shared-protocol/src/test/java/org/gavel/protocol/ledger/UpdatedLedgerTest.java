@@ -3,10 +3,10 @@ package org.gavel.protocol.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
@@ -21,7 +21,7 @@ class UpdatedLedgerTest {
 
     @Test
     void shouldEqualALedgerFromScratchAfterEveryStep() {
-        Map<Class<?>, Integer> revised = new HashMap<>();
+        Set<Class<?>> revised = new HashSet<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
             RandomEvent event = new RandomEvent(new Random(seed));
             Ledger kept = Ledger.EMPTY;
@@ -37,7 +37,9 @@ class UpdatedLedgerTest {
                 assertThat(view(before)).as(where).isEqualTo(seenBefore);
                 List<Guest> changed = kept.guestsChangedSince(before).orElse(null);
                 if (changed != null && kept != before) {
-                    revised.merge(event.lastChange().getClass(), 1, Integer::sum);
+                    kept.entries().stream()
+                            .skip(before.entries().size())
+                            .forEach(one -> revised.add(one.change().getClass()));
                     assertThat(changed)
                             .as(where)
                             .containsAll(scratch.guests().stream()
@@ -48,7 +50,7 @@ class UpdatedLedgerTest {
             }
         }
         assertThat(revised)
-                .containsKeys(
+                .contains(
                         Change.Charge.class,
                         Change.Payment.class,
                         Change.Collection.class,
@@ -107,6 +109,7 @@ class UpdatedLedgerTest {
         return List.of(
                 ledger.title(),
                 List.copyOf(ledger.entries()),
+                List.copyOf(ledger.checkedIn()),
                 List.copyOf(ledger.guests()),
                 List.copyOf(ledger.rows()),
                 List.copyOf(ledger.bills()),
@@ -137,14 +140,11 @@ class UpdatedLedgerTest {
             paddles = 3 + random.nextInt(20);
             SALES.forEach(sale -> evening.sale(sale, any(CURRENCIES), 100));
             IntStream.range(0, random.nextInt(10)).forEach(lot -> endLot());
+            IntStream.range(0, random.nextInt(4)).forEach(guest -> checkIn());
         }
 
         List<LedgerEntry> entries() {
             return evening.ledger().entries();
-        }
-
-        Change lastChange() {
-            return entries().get(entries().size() - 1).change();
         }
 
         /** A reading may bring several entries at once. */
@@ -153,6 +153,10 @@ class UpdatedLedgerTest {
                 switch (random.nextInt(20)) {
                     case 0, 1 -> endLot();
                     case 2 -> checkIn();
+                    case 3 ->
+                        checkedIn.replaceAll(one -> random.nextBoolean()
+                                ? one
+                                : new CheckedIn(one.id(), one.paddle(), any(NAMES), one.blocked()));
                     default -> record(change());
                 }
             } while (random.nextInt(4) == 0);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ledger.GivenNames;
@@ -57,6 +58,14 @@ public final class LedgerEntries {
     /** Returns the names that the entries give to clients and to the paddles on the guest list. */
     Map<Uid, String> givenNames() {
         return GivenNames.of(entries);
+    }
+
+    /** Returns true if a change that was appended gives names or takes them back. */
+    boolean concernsNames(Change change) {
+        return (change instanceof Change.Reversal it
+                        ? entries.get(it.number() - 1).change()
+                        : change)
+                instanceof Change.Naming;
     }
 
     /** Appends an entry, or returns the reason why it cannot follow the earlier ones. */

@@ -14,7 +14,6 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.Member;
@@ -191,7 +190,7 @@ public final class RingState implements StateMachine {
 
     private RingOutcome enter(RingCommand.Enter command) {
         Optional<String> refusal = dissolved ? Optional.of(MERGING) : ledger.append(command);
-        if (command.change() instanceof Change.Naming || command.change() instanceof Change.Reversal) {
+        if (refusal.isEmpty() && ledger.concernsNames(command.change())) {
             web.onNamesGiven(ledger.givenNames());
         }
         return outcome(command, refusal);

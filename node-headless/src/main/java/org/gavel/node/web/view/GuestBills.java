@@ -100,7 +100,7 @@ final class GuestBills {
             return everybody.toList();
         }
         return ledger.guestsChangedSince(earlier.ledger)
-                .filter(touched -> directory == earlier.directory)
+                .filter(touched -> hasSamePictures(earlier.directory))
                 .map(touched -> Stream.concat(touched.stream().flatMap(GuestBills::ids), withOtherCancelled(earlier)))
                 .orElse(everybody)
                 .distinct()
@@ -117,6 +117,15 @@ final class GuestBills {
                 .filter(id -> !cancelled.get(id).equals(earlier.cancelled.get(id)))
                 .flatMap(id -> Stream.of(cancelled.get(id), earlier.cancelled.getOrDefault(id, Map.of())))
                 .flatMap(byBidder -> byBidder.keySet().stream());
+    }
+
+    private boolean hasSamePictures(WebDirectory other) {
+        return directory == other
+                || ledger.sales().stream()
+                        .flatMap(sale -> sale.single()
+                                ? sale.lots().stream().map(SaleResult.Lot::lot)
+                                : Stream.of(sale.saleId()))
+                        .allMatch(subject -> directory.pictures(subject).equals(other.pictures(subject)));
     }
 
     private Account.OwnBill ownBill(Bill bill) {

@@ -13,6 +13,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,14 @@ class GuestBillsTest {
         GuestBills before = bills;
         bills = before.next(ledger, DIRECTORY);
         return bills.changedSince(before);
+    }
+
+    @Test
+    void shouldTellTheBuyerOfANewPicture() {
+        LotPicture picture = new LotPicture("live", "1", "ab".repeat(16));
+        WebDirectory pictured = WebDirectory.of("", DIRECTORY.guests(), List.of(picture), List.of());
+
+        assertThat(bills.next(ledger, pictured).changedSince(bills)).containsExactly(ANNA);
     }
 
     @Test

@@ -27,13 +27,12 @@ import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.ResultRow;
-import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.Test;
 
 /**
  * Measures the CPU time of one ledger entry at a small and a large event (measurements.md). A desk records entries in a
- * real cluster. After each one, another client does what a web node does when it polls: it reads the ledger and finds
- * the accounts that have changed. The build does not run this class.
+ * real cluster. After each one, another client does what a web node does when it polls: it reads the directory and the
+ * ledger, and finds the accounts that have changed. The build does not run this class.
  */
 class LedgerEntryMeasurement {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -106,7 +105,6 @@ class LedgerEntryMeasurement {
         private final Map<Kind, List<Cost>> costs = new EnumMap<>(Kind.class);
         private String saleId;
         private Ledger ledger;
-        private WebDirectory directory;
         private GuestBills bills = GuestBills.UNKNOWN;
 
         Event(int lots) throws Exception {
@@ -146,7 +144,8 @@ class LedgerEntryMeasurement {
             }
             WebCluster.until("the lots are sold", () -> {
                 Ledger now = await(desk.ledger());
-                return now.bills().size() == lots - OPEN_LOTS && (OPEN_LOTS > 0 || now.sale(saleId).finished());
+                return now.bills().size() == lots - OPEN_LOTS
+                        && (OPEN_LOTS > 0 || now.sale(saleId).finished());
             });
             Ledger sold = await(desk.ledger());
             ledger = await(desk.recordAll(
@@ -158,7 +157,6 @@ class LedgerEntryMeasurement {
                     ""));
             assertThat(ledger.guests()).hasSize(2 * lots);
             assertThat(ledger.unpaid()).hasSize(SERVED);
-            directory = await(web.currentWebDirectory());
             poll();
         }
 
@@ -218,7 +216,7 @@ class LedgerEntryMeasurement {
         }
 
         private void poll() throws Exception {
-            await(web.call(client -> client.ledger().thenApply(latest -> {
+            await(web.call(client -> client.web().directory().thenCombine(client.ledger(), (directory, latest) -> {
                 GuestBills before = bills;
                 bills = before.next(latest, directory);
                 return bills.changedSince(before);

@@ -54,7 +54,15 @@ public final class LedgerReader {
     private record Part(SaleResult result, String gap) {}
 
     /** The last state of a sale that was read, and its result. */
-    private record Known(SaleInfo sale, SaleResult result) {}
+    private record Known(SaleInfo sale, SaleResult result) {
+        /** Returns true if only the clock has moved on. */
+        boolean isStill(SaleInfo now) {
+            return now.seq() == sale.seq()
+                    && now.phase() == sale.phase()
+                    && now.lots().equals(sale.lots())
+                    && now.bidders().equals(sale.bidders());
+        }
+    }
 
     private final Host host;
     private final ServerCalls calls;
@@ -235,6 +243,10 @@ public final class LedgerReader {
 
     /** Keeps the later of two states. The record of a finished sale is the latest, although its number is lower. */
     private SaleResult remember(AuctionInfo auction, SaleInfo sale) {
+        Known before = known.get(auction.group());
+        if (before != null && before.isStill(sale)) {
+            return before.result();
+        }
         return known.merge(
                         auction.group(),
                         new Known(sale, SaleResults.of(sale)),
