@@ -279,6 +279,7 @@ public final class ServerNode {
     /** Drops the state kept for a client or a joining node that has stopped responding. */
     private void dropNonMember(PeerId peer) {
         api.watchers().remove(peer);
+        api.queries().remove(peer);
         auctions.onPeerGone(peer);
         NodeRef node = new NodeRef(peer.uid(), peer.incarnation(), Address.NONE, "", ProcessIdentity.UNKNOWN);
         participant.onPeerGone(node);
@@ -291,6 +292,13 @@ public final class ServerNode {
         @Override
         public List<NodeRef> witnesses(NodeRef node) {
             return participant.watch().witnesses(node);
+        }
+
+        /** A slow manager is not worth replacing, because the highest node ID gets that role back. */
+        @Override
+        public boolean couldReplace(NodeRef node) {
+            NodeRef auctioneer = auctions.current() == null ? null : auctions.current().auctioneer();
+            return auctioneer != null && auctioneer.sameStart(node);
         }
 
         @Override

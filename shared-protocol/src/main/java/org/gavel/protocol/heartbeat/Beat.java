@@ -14,6 +14,7 @@ final class Beat {
 
     private final Host host;
     private final HeartbeatSettings settings;
+    private final Tardiness tardiness;
     private final Runnable onBeat;
     private final Runnable onCheck;
     private final LongConsumer onOwnLateness;
@@ -24,9 +25,10 @@ final class Beat {
     private long lastLateAtMs = Long.MIN_VALUE / 2;
 
     /** @param onOwnLateness this node was not scheduled for so many ms; called once for each such delay */
-    Beat(Host host, HeartbeatSettings settings, Runnable onBeat, Runnable onCheck, LongConsumer onOwnLateness) {
+    Beat(Host host, HeartbeatSettings settings, Tardiness tardiness, Runnable onBeat, Runnable onCheck, LongConsumer onOwnLateness) {
         this.host = host;
         this.settings = settings;
+        this.tardiness = tardiness;
         this.onBeat = onBeat;
         this.onCheck = onCheck;
         this.onOwnLateness = onOwnLateness;
@@ -53,6 +55,7 @@ final class Beat {
         long nowMs = host.nowMs();
         long latenessMs = Math.max(nowMs - dueMs, host.lastTimerLatenessMs());
         slownessMs = Math.max(slownessMs, Math.min(latenessMs, settings.ownLatenessMs()));
+        tardiness.onOwnTimerLate(slownessMs);
         if (latenessMs <= settings.ownLatenessMs() || nowMs - lastLateAtMs <= settings.ownLatenessMs()) {
             return false; // in time, or another timer of a delay that was dealt with
         }

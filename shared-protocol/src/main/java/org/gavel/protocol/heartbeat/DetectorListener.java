@@ -13,6 +13,11 @@ public interface DetectorListener {
         return List.of();
     }
 
+    /** Returns true if this node is a follower of that peer, and could lastingly replace it if it were slow. */
+    default boolean couldReplace(NodeRef peer) {
+        return false;
+    }
+
     /** Verification of {@code peer} has begun; {@code why} is a clause such as "silent for 6000 ms". */
     void onSuspected(NodeRef peer, String why);
 

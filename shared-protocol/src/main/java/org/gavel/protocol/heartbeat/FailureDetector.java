@@ -40,6 +40,7 @@ public final class FailureDetector {
     private final HeartbeatSettings settings;
     private final ProbeResponder responder;
     private final Prober prober;
+    private final Tardiness tardiness;
     private final Beat beat;
     private final Timers<Uid> steps;
     private final Map<Uid, Watched> watched = new LinkedHashMap<>();
@@ -52,7 +53,8 @@ public final class FailureDetector {
         this.settings = settings;
         this.responder = new ProbeResponder(self.peer(), host, links);
         this.prober = new Prober(host, links, this::isDoubtful);
-        this.beat = new Beat(host, settings, listener::onBeat, this::checkAll, this::takeAllBack);
+        this.tardiness = new Tardiness(host);
+        this.beat = new Beat(host, settings, tardiness, listener::onBeat, this::checkAll, this::takeAllBack);
         this.steps = new Timers<>(host, this::onStep);
     }
 
@@ -311,8 +313,9 @@ public final class FailureDetector {
             return;
         }
         peer.overdueQuietUntilMs = nowMs + Watched.HINTS_QUIET_MS;
-        long aloneAtMs = running != null ? running.verdictDueMs() : Math.max(peer.lastHeardMs + settings.silenceMs(), nowMs + settings.verdictMs());
-        begin(peer, Verification.overdue(running != null ? running.why : why, nowMs, new Poll(host.random(), firstHand, aloneAtMs), settings));
+        long aloneAtMs = running != null ? running.verdictDueMs() : Math.max(peer.lastHeardMs + settings.silenceMs(), nowMs + settings.verdictMs() + allowanceMs(peer));
+        begin(peer, Verification.overdue(running != null ? running.why : why, nowMs, new Poll(host.random(), firstHand, aloneAtMs),
+            settings.patienceMs() + allowanceMs(peer)));
     }
 
     private void begin(Watched peer, Verification v) {
@@ -339,6 +342,9 @@ public final class FailureDetector {
             return; // datagrams that were still under way
         }
         boolean wasReported = peer.dead || peer.isSuspected();
+        if (peer.isSuspected() && peer.verification.poll != null && !peer.verification.poll.isExhausted()) { // A longer silence was an outage.
+            tardiness.onLateAnswer(peer.peer.uid(), peer.verification.poll.unansweredMs());
+        }
         boolean afterHint = peer.verification != null && peer.verification.hinted;
         peer.clearedNonces = peer.verification == null ? List.of() : List.copyOf(peer.verification.nonces);
         endVerification(peer);
@@ -481,7 +487,13 @@ public final class FailureDetector {
 
     /** A slow network and a slow observer both lengthen the wait (Lifeguard). */
     private long patienceMs(Watched peer) {
-        return settings.patienceMs() + 4 * links.roundTripMicros(peer.peer) / 1_000 + 2 * beat.slownessMs();
+        return settings.patienceMs() + 4 * links.roundTripMicros(peer.peer) / 1_000 + 2 * beat.slownessMs() + allowanceMs(peer);
+    }
+
+    /** However slow a peer has been, it gets no longer than one whose heartbeats are missing. */
+    private long allowanceMs(Watched peer) {
+        Uid uid = peer.peer.uid();
+        return Math.min(settings.silenceMs() - settings.verdictMs(), listener.couldReplace(peer.peer) ? tardiness.allowanceAsSuccessorMs(uid) : tardiness.allowanceMs(uid));
     }
 
     private void decideByMajority(Watched peer, Verification v) {

@@ -26,6 +26,7 @@ final class Poll {
     private final boolean firstHand;
     private final Set<PeerId> agreeing = new LinkedHashSet<>();
     private int rounds;
+    private long unansweredMs;
     private int exhaustedRounds;
 
     /**
@@ -42,9 +43,15 @@ final class Poll {
     /** Records a round without an answer. */
     void endRound(long roundMs, long patienceMs) {
         rounds++;
-        if (isExhausted() || rounds * roundMs >= patienceMs) {
+        unansweredMs += roundMs;
+        if (isExhausted() || unansweredMs >= patienceMs) {
             exhaustedRounds++;
         }
+    }
+
+    /** Returns the length of the rounds without an answer. */
+    long unansweredMs() {
+        return unansweredMs;
     }
 
     /** Returns the pause before the next round. It grows while no majority forms, as on a node that is cut off. */

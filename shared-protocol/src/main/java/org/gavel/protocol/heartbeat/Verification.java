@@ -68,8 +68,8 @@ final class Verification {
     }
 
     /** For an overdue peer: rounds of one direct probe, until it answers or the poll decides. */
-    static Verification overdue(String why, long nowMs, Poll poll, HeartbeatSettings settings) {
-        long roundMs = settings.patienceMs() / Poll.ROUNDS;
+    static Verification overdue(String why, long nowMs, Poll poll, long patienceMs) {
+        long roundMs = patienceMs / Poll.ROUNDS;
         Verification verification = new Verification(why, false, nowMs,
             List.of(new Step(0, Kind.DIRECT), new Step(roundMs, Kind.VERDICT)));
         verification.poll = poll;

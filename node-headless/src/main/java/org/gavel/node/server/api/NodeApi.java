@@ -11,6 +11,7 @@ import org.gavel.protocol.monitor.Watchers;
 public record NodeApi(
         LookupHandler lookups,
         RequestHandler requests,
+        QueryQueue queries,
         FaultHandler faults,
         OperatorAudit audit,
         StatusPublisher status,
@@ -37,9 +38,11 @@ public record NodeApi(
         LostMachines lostMachines = new LostMachines(context, current);
         ClusterReporter reporter = new ClusterReporter(context, current, health, replicas, lostMachines);
         DiskEraser eraser = new DiskEraser(context, current, auctions, watchers);
+        QueryQueue queries = new QueryQueue(context.host());
         return new NodeApi(
                 new LookupHandler(context, current, auctions, health, replicas),
-                new RequestHandler(context, current, auctions, health, reporter, eraser),
+                new RequestHandler(context, current, auctions, health, reporter, eraser, queries),
+                queries,
                 new FaultHandler(context, control),
                 new OperatorAudit(context, current),
                 new StatusPublisher(context, current, auctions, health, watchers, detector, links),

@@ -28,6 +28,7 @@ public final class RequestHandler {
     private final ListRequests lists;
     private final ItemRequests items;
     private final DiskEraser eraser;
+    private final QueryQueue queries;
 
     RequestHandler(
             NodeContext context,
@@ -35,7 +36,9 @@ public final class RequestHandler {
             Auctions auctions,
             RingHealth health,
             ClusterReporter reporter,
-            DiskEraser eraser) {
+            DiskEraser eraser,
+            QueryQueue queries) {
+        this.queries = queries;
         this.eraser = eraser;
         this.context = context;
         this.current = current;
@@ -50,8 +53,20 @@ public final class RequestHandler {
 
     public void onRequest(NodeRef client, Message.Request request) {
         RequestKind kind = RequestKind.of(request);
+        if (!kind.isQuery()) {
+            answer(kind, client, request);
+        } else if (isResponsibleFor(kind)) {
+            queries.add(client.peer(), request.requestId(), () -> answer(kind, client, request));
+        }
+    }
+
+    private boolean isResponsibleFor(RequestKind kind) {
+        return answersForRing() || kind.isForEveryNode();
+    }
+
+    private void answer(RequestKind kind, NodeRef client, Message.Request request) {
         boolean hasQuorum = hasQuorum();
-        if (!answersForRing() && !kind.isForEveryNode()) {
+        if (!isResponsibleFor(kind)) {
             return;
         }
         if (kind == RequestKind.PADDLE && current.desk().ledger().giveAllottedPaddle(client, request)) {

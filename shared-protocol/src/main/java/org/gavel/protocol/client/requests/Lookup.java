@@ -22,10 +22,14 @@ public final class Lookup {
     /** After this many, a client that has never found a node asks which other clusters there are, so that it can name them. */
     private static final int SURVEY_FROM = 2;
 
+    /** A slow node is not asked again before it can have answered: pauses last at least this many of its round trips. */
+    private static final int ROUND_TRIPS_PER_PAUSE = 4;
+
     private final Host host;
     private final Links links;
     private final String auctionId;
     private final Supplier<List<NodeRef>> known;
+    private final Supplier<NodeRef> awaited;
     private Host.Cancellable next;
     private long requestId;
     private long[] pausesMs;
@@ -35,12 +39,14 @@ public final class Lookup {
     /**
      * @param auctionId null: just the cluster
      * @param known     servers that were heard of
+     * @param awaited   the node that answered last time, or null
      */
-    public Lookup(Host host, Links links, String auctionId, Supplier<List<NodeRef>> known) {
+    public Lookup(Host host, Links links, String auctionId, Supplier<List<NodeRef>> known, Supplier<NodeRef> awaited) {
         this.host = host;
         this.links = links;
         this.auctionId = auctionId;
         this.known = known;
+        this.awaited = awaited;
     }
 
     /** Asks at once and goes on asking; asking already, it does nothing. */
@@ -91,6 +97,8 @@ public final class Lookup {
 
     /** After the asks so far. */
     private long pauseMs() {
-        return pausesMs[Math.min(round, pausesMs.length) - 1];
+        NodeRef node = awaited.get();
+        long leastMs = node == null ? 0 : Math.min(pausesMs[pausesMs.length - 1], ROUND_TRIPS_PER_PAUSE * links.roundTripMicros(node) / 1_000);
+        return Math.max(leastMs, pausesMs[Math.min(round, pausesMs.length) - 1]);
     }
 }

@@ -29,6 +29,10 @@ public final class ServerCalls {
     static final int CALLS_MAX = 1_024;
     /** Silence after which a request is repeated. */
     static final long REPEAT_MS = 1_000;
+    /** A read is sent to the same manager again after pauses that double up to this, because a slow manager still has the first copy. */
+    public static final long REREAD_MS_MAX = 4_000;
+    /** For this long after a lookup has named the manager, polls go straight to it. */
+    static final long MANAGER_KNOWN_MS = 1_500;
     /** An INM that ends has a successor by then; if not, the house lacks a majority, and only people can tell how long. */
     static final long READ_ONLY_MS = 5_000;
     /** So long whoever asks waits for the ring that was asked last, before another one's answer counts. */
@@ -39,6 +43,8 @@ public final class ServerCalls {
     private static final int NAMED_MAX = 5;
     /** Requests that may safely go to a second ring. */
     private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions");
+    /** The reads that every web node repeats all evening. */
+    private static final Set<String> POLLS = Set.of("ledger", "web", "auctions");
 
     private final Host host;
     private final Links links;
@@ -47,7 +53,11 @@ public final class ServerCalls {
     private final QuorumPreference preference;
     private final ClusterWarning warning;
     private final Map<Long, Call> calls = new LinkedHashMap<>();
-    private PeerId lastInm = PeerId.UNKNOWN;
+    /** Null if the latest answer named none, or if it has since failed to acknowledge. */
+    private NodeRef lastInm;
+    private long lastInmNamedMs;
+    /** The manager that was named last, whatever has become of it. */
+    private NodeRef awaitedInm;
     /** Of the ring that was asked last; 0: none was. */
     private long foundation;
     /** When that ring last answered a lookup, in ms of the host's clock. */
@@ -63,7 +73,7 @@ public final class ServerCalls {
         this.host = host;
         this.links = links;
         this.settings = settings;
-        this.lookup = new Lookup(host, links, null, this::servers);
+        this.lookup = new Lookup(host, links, null, this::servers, () -> awaitedInm);
         preference = new QuorumPreference(host, settings);
         warning = new ClusterWarning(host, settings.cluster());
     }
@@ -76,6 +86,10 @@ public final class ServerCalls {
         final CompletableFuture<String> answer = new CompletableFuture<>();
         /** Sent to the servers of an answered lookup, and not silent since. */
         boolean placed;
+        /** The manager that it was last sent to, and until when it is not sent there again. */
+        PeerId heldBy = PeerId.UNKNOWN;
+        long heldUntilMs;
+        long holdMs = REPEAT_MS;
         /** Whether a node has turned it away, so that it pauses before it is repeated. */
         boolean turnedAway;
         /** Who was asked, and the foundation of its ring; without those of rings that have refused. */
@@ -123,7 +137,12 @@ public final class ServerCalls {
         if (timeoutMs > 0) {
             call.deadline = host.schedule(timeoutMs, () -> onDeadline(call));
         }
-        lookup.start(false);
+        if (POLLS.contains(kind) && foundation != 0 && lastInm != null && host.nowMs() - lastInmNamedMs < MANAGER_KNOWN_MS) {
+            place(call, lastInm, List.of(lastInm), foundation);
+        }
+        if (!call.placed) {
+            lookup.start(false);
+        }
         return call.answer;
     }
 
@@ -197,11 +216,7 @@ public final class ServerCalls {
         boolean used = false;
         for (Call call : calls.values()) {
             if (!call.placed && !isOfAnotherRing(reply, call.sinceMs) && !mayFindBetterThan(reply)) {
-                Message message = new Message.Request(call.id, settings.bidder(), call.kind, call.argument.apply(leftMs(call)));
-                for (NodeRef server : servers) {
-                    call.placed |= links.send(server, Links.NODE_GROUP, message);
-                    call.asked.put(server.peer(), reply.view().foundation());
-                }
+                place(call, reply.inm(), servers, reply.view().foundation());
                 foundation = reply.view().foundation();
                 used = true;
             }
@@ -213,8 +228,10 @@ public final class ServerCalls {
                 preference.onOwnQuorum();
             }
         }
-        if (reply.inm() != null && reply.view().foundation() == foundation) {
-            lastInm = reply.inm().peer();
+        if (isOfOwnRing(reply)) {
+            lastInm = reply.inm();
+            lastInmNamedMs = host.nowMs();
+            awaitedInm = lastInm == null ? awaitedInm : lastInm;
         }
         if (allPlaced) {
             lookup.stop();
@@ -222,6 +239,28 @@ public final class ServerCalls {
         if (used) {
             warning.onUsed(reply);
         }
+    }
+
+    /**
+     * Sends the request, unless that manager received it a moment ago. Its link retransmits, so a second copy would only add to a slow manager's work.
+     *
+     * @param manager null if the ring has none
+     */
+    private void place(Call call, NodeRef manager, List<NodeRef> receivers, long ring) {
+        PeerId holder = manager == null ? PeerId.UNKNOWN : manager.peer();
+        boolean again = manager != null && holder.equals(call.heldBy);
+        if (again && host.nowMs() < call.heldUntilMs) {
+            call.placed = true;
+            return;
+        }
+        Message message = new Message.Request(call.id, settings.bidder(), call.kind, call.argument.apply(leftMs(call)));
+        for (NodeRef server : receivers) {
+            call.placed |= links.send(server, Links.NODE_GROUP, message);
+            call.asked.put(server.peer(), ring);
+        }
+        call.holdMs = again && READS.contains(call.kind) ? Math.min(REREAD_MS_MAX, 2 * call.holdMs) : REPEAT_MS;
+        call.heldBy = call.placed ? holder : PeerId.UNKNOWN;
+        call.heldUntilMs = host.nowMs() + call.holdMs - REPEAT_MS / 2; // The next copy is due with one of the lookups that follow each second.
     }
 
     private long leftMs(Call call) {
@@ -249,6 +288,7 @@ public final class ServerCalls {
     private void onTurnedAway(Call call) {
         call.repeat.cancel();
         call.turnedAway = true;
+        call.heldBy = PeerId.UNKNOWN;
         call.repeat = host.schedule(TURNED_AWAY_MS, this::repeatTurnedAway);
     }
 
@@ -323,8 +363,8 @@ public final class ServerCalls {
     }
 
     public void onCrashHint(PeerId peer) {
-        if (peer.equals(lastInm) && !calls.isEmpty()) {
-            lastInm = PeerId.UNKNOWN;
+        if (lastInm != null && peer.equals(lastInm.peer()) && !calls.isEmpty()) {
+            lastInm = null;
             calls.values().forEach(call -> call.placed = false);
             lookup.start(true);
         }

@@ -115,7 +115,7 @@ public final class Attachment {
         this.auctionId = auctionId;
         this.owner = owner;
         this.onGroup = onGroup;
-        lookup = new Lookup(context.host(), context.links(), auctionId, calls::servers);
+        lookup = new Lookup(context.host(), context.links(), auctionId, calls::servers, () -> isAttached() ? active : null);
         timers = new Timers<>(context.host(), this::onTimer);
         hints = new CrashHints(context.host());
         overdue = new OverdueAnswers(context.host(), () -> isAttached() && owner.isWaiting(), () -> context.links().roundTripMicros(active), this::onOverdue);

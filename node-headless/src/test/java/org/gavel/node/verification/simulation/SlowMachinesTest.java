@@ -1,0 +1,149 @@
+package org.gavel.node.verification.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.gavel.node.TestProfile;
+import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.StartResult;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Nodes with a twentieth of a core serve a bid a second, and the polls of four web nodes. */
+@Tag("scaled")
+class SlowMachinesTest {
+    private static final int NODES = 6;
+    private static final int WEB_NODES = 4;
+    private static final long POLL_MS = 500;
+    private static final long OBSERVED_MS = 300_000;
+    private static final long PATIENCE_MS = 60_000;
+    private static final long ANSWER_MS_MAX = 5_000;
+
+    private World world;
+    private SplittableRandom random;
+    private String auctionId;
+    private long nextCents = 100_000;
+    private long acceptedBids;
+    private long longestWaitMs;
+    private long failedRequests;
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("gavel.seeds", TestProfile.size(1, 4)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepTheLeadersIfAllNodesAreSlow(long seed) {
+        startCluster(seed);
+        List<String> verdicts = watchVerdicts();
+        slowDown(world.nodes());
+
+        world.run(OBSERVED_MS);
+
+        assertThat(verdicts.stream().limit(5)).isEmpty();
+        assertThat(failedRequests).isZero();
+        assertThat(acceptedBids).isGreaterThan((OBSERVED_MS - ANSWER_MS_MAX) / 1_000);
+        assertThat(longestWaitMs).isLessThan(ANSWER_MS_MAX);
+    }
+
+    /** The manager has the highest ID, so it gets its role back whenever it is deposed. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldStopReplacingASlowManager(long seed) {
+        startCluster(seed);
+        slowDown(List.of(world.manager()));
+        world.run(PATIENCE_MS);
+        List<String> verdicts = watchVerdicts();
+
+        world.run(OBSERVED_MS);
+
+        assertThat(verdicts.stream().limit(5)).isEmpty();
+        assertThat(failedRequests).isZero();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldReplaceASlowAuctioneerIfItsFollowersAreFast(long seed) {
+        startCluster(seed);
+        SimulatedNode slow = world.active(auctionId);
+        slowDown(List.of(slow));
+
+        assertThat(world.runUntil(() -> isLedByOtherThan(slow), OBSERVED_MS)).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldReplaceLeadersThatFailAmongSlowNodes(long seed) {
+        startCluster(seed);
+        slowDown(world.nodes());
+        world.run(PATIENCE_MS);
+        SimulatedNode auctioneer = world.active(auctionId);
+        auctioneer.powerOff();
+        assertThat(world.runUntil(() -> isLedByOtherThan(auctioneer), 20_000)).isTrue();
+
+        world.manager().powerOff();
+
+        assertThat(world.runUntil(() -> world.manager() != null, 20_000)).isTrue();
+    }
+
+    private boolean isLedByOtherThan(SimulatedNode former) {
+        return world.active(auctionId) != null && world.active(auctionId) != former;
+    }
+
+    private void startCluster(long seed) {
+        world = new World(seed, WorldSettings.DEFAULTS.withLasting(true).withRecentEvents(0)).startNodes(NODES);
+        random = new SplittableRandom(seed);
+        assertThat(world.runUntil(world::isSettled, PATIENCE_MS)).isTrue();
+        CompletableFuture<StartResult> start = world.newClient("sela").start("lamp", 10 * OBSERVED_MS);
+        assertThat(world.runUntil(start::isDone, PATIENCE_MS)).isTrue();
+        auctionId = start.join().auctionId();
+        keepBidding(world.newClient("mika"));
+        for (int i = 1; i <= WEB_NODES; i++) {
+            AuctionClient web = world.newClient("web" + i).client();
+            world.in(random.nextLong(POLL_MS), () -> {
+                keepPolling(web, POLL_MS, web.web()::directory);
+                keepPolling(web, POLL_MS, web::recentAuctions);
+                keepPolling(web, 2 * POLL_MS, web::ledger);
+            });
+        }
+        world.run(10_000);
+        acceptedBids = 0;
+    }
+
+    private void slowDown(List<SimulatedNode> nodes) {
+        nodes.forEach(node -> new SlowProcessor(world, node, random.split()).start());
+    }
+
+    private List<String> watchVerdicts() {
+        List<String> verdicts = new ArrayList<>();
+        world.traces(event -> {
+            if (event.kind().equals("dead") || event.isOfLeadership()) {
+                verdicts.add(world.nowMs() + " ms: " + world.nameOf(event.node()) + " " + event.sentence() + "\n");
+            }
+        });
+        return verdicts;
+    }
+
+    private void keepBidding(SimulatedClient bidder) {
+        long sentMs = world.nowMs();
+        nextCents += 10_000;
+        bidder.bid(auctionId, nextCents).thenAccept(result -> {
+            acceptedBids += result.accepted() ? 1 : 0;
+            longestWaitMs = Math.max(longestWaitMs, world.nowMs() - sentMs);
+        });
+        world.in(1_000, () -> keepBidding(bidder));
+    }
+
+    private void keepPolling(AuctionClient client, long pauseMs, Supplier<CompletableFuture<?>> request) {
+        request.get().whenComplete((answer, failure) -> {
+            failedRequests += failure == null ? 0 : 1;
+            client.host().schedule(pauseMs, () -> keepPolling(client, pauseMs, request));
+        });
+    }
+}
