@@ -22,6 +22,11 @@ public interface ElectionListener {
         return 0;
     }
 
+    /** Returns how much longer than usual each step may take, because this machine is slow. */
+    default long graceMs() {
+        return 0;
+    }
+
     /** A successor that acknowledged nothing was passed over: a reason to verify it, no more. */
     default void onSkipped(NodeRef successor) { }
 }

@@ -52,7 +52,7 @@ public final class LcrElection {
         this.listener = listener;
         this.settings = settings;
         this.ring = new ElectionRing(self.uid());
-        this.hops = new RingHops(group, host, links, settings, this::becomeSkipping);
+        this.hops = new RingHops(group, host, links, settings, listener::graceMs, this::becomeSkipping);
         this.gate = new HopGate(group, ring, links, () -> Math.max(epoch, concludedEpoch));
         this.trace = new ElectionTrace(group, self.uid(), host, ring, () -> epoch);
         this.timers = new Timers<>(host, this::onTimer);
@@ -285,7 +285,7 @@ public final class LcrElection {
         bestHops = 0;
         leader = Uid.NOBODY;
         trace.begin(why);
-        timers.set(Deadline.NO_RESULT, settings.noResultMs());
+        timers.set(Deadline.NO_RESULT, settings.noResultMs() + listener.graceMs());
     }
 
     private void becomeParticipant(Uid initiator, int hopCount) {
@@ -305,7 +305,7 @@ public final class LcrElection {
         leader = self.uid();
         hops.abandonToken();
         timers.cancel(Deadline.RETRY);
-        timers.set(Deadline.NO_RESULT, settings.takeOverMs());
+        timers.set(Deadline.NO_RESULT, settings.takeOverMs() + listener.graceMs());
         trace.step("nominated", self.uid(), "own token returned: nominated for epoch " + epoch, sender, number, ring.livingCandidates());
         sendElected(1, false);
         listener.onNominated(epoch);
@@ -314,7 +314,7 @@ public final class LcrElection {
     private void becomeDecided(Uid sender, long number) {
         state = ElectionState.DECIDED;
         timers.cancel(Deadline.RETRY);
-        timers.set(Deadline.NO_RESULT, settings.takeOverMs());
+        timers.set(Deadline.NO_RESULT, settings.takeOverMs() + listener.graceMs());
         trace.step("elected", leader, leader.shortForm() + " was elected for epoch " + epoch, sender, number);
     }
 

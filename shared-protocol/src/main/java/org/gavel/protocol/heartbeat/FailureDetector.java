@@ -91,6 +91,7 @@ public final class FailureDetector {
             }
             remove(present);
             present = new Watched(peer, host.nowMs());
+            present.runsHere = host.processState(peer.process()) == Host.ProcessState.RUNNING;
             watched.put(peer.uid(), present);
         }
         if (!present.peer.sameStart(peer)) {
@@ -232,6 +233,11 @@ public final class FailureDetector {
         prober.call(node, onAnswer);
     }
 
+    /** Returns how much longer than usual this node waits for any other, because its own timers have just been late (Lifeguard). */
+    public long graceMs() {
+        return 2 * beat.slownessMs();
+    }
+
     public List<Suspicion> suspicions() {
         return watched.values().stream().filter(Watched::isSuspected)
             .map(peer -> peer.verification.status(peer.peer)).toList();
@@ -303,6 +309,14 @@ public final class FailureDetector {
         }
         long nowMs = host.nowMs();
         begin(peer, hinted ? Verification.hinted(why, nowMs, links.resendTimerMs(peer.peer), settings) : Verification.silent(why, nowMs, settings));
+        if (peer.verification != null && hasExited(peer)) {
+            becomeDead(peer, false, why.endsWith(ENDED) ? why : why + ENDED);
+        }
+    }
+
+    /** Returns true if a durable peer's process on this machine has exited. No probe can be answered then, but the next process may resume. */
+    private boolean hasExited(Watched peer) {
+        return peer.runsHere && host.processState(peer.peer.process()) == Host.ProcessState.ENDED;
     }
 
     /** Takes the place of a verification after missed heartbeats, whose deadline it keeps, but not of one after a crash hint. */
@@ -376,6 +390,7 @@ public final class FailureDetector {
         peer.crashed = knownEnded || peer.verification != null && peer.verification.hinted;
         endVerification(peer);
         peer.dead = true;
+        peer.runsHere &= !peer.crashed;
         peer.knownEnded = knownEnded;
         trace("dead", peer, peer.peer + " is dead: " + why + (isSeenToEnd(peer) ? TraceEvent.KNOWN_ENDED : ""));
         listener.onDead(peer.peer, knownEnded, why);
@@ -487,7 +502,7 @@ public final class FailureDetector {
 
     /** A slow network and a slow observer both lengthen the wait (Lifeguard). */
     private long patienceMs(Watched peer) {
-        return settings.patienceMs() + 4 * links.roundTripMicros(peer.peer) / 1_000 + 2 * beat.slownessMs() + allowanceMs(peer);
+        return settings.patienceMs() + 4 * links.roundTripMicros(peer.peer) / 1_000 + graceMs() + allowanceMs(peer);
     }
 
     /** However slow a peer has been, it gets no longer than one whose heartbeats are missing. */

@@ -25,6 +25,8 @@ final class Watched {
     boolean dead;
     boolean knownEnded;
     boolean saidGoodbye;
+    /** Whether the process that the peer's reference names was seen running on this machine, and has not crashed since. */
+    boolean runsHere;
     /** Whether the last verdict rested on more than silence. */
     boolean crashed;
     /** Whether a majority that included witnesses reached the last verdict. */

@@ -432,6 +432,11 @@ public final class AuctionGroup {
 
     private final class LogEvents implements GroupListener {
         @Override
+        public long graceMs() {
+            return context.watchlist().graceMs();
+        }
+
+        @Override
         public void onServing(long epoch) {
             if (auctioneer() != null && !context.isSelf(auctioneer())) {
                 clock.lose(); // This node was elected before it noticed that its predecessor is gone.

@@ -64,6 +64,11 @@ public final class Watchlist {
         return detector.presumedDeadAlone(uid);
     }
 
+    /** See {@link FailureDetector#graceMs}. */
+    public long graceMs() {
+        return detector.graceMs();
+    }
+
     /** See {@link FailureDetector#probe}. */
     public void probe(NodeRef node, Runnable onAnswer) {
         detector.probe(node, onAnswer);

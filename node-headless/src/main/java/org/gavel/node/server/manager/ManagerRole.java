@@ -348,6 +348,7 @@ public final class ManagerRole {
     private void watchForBetterOne() {
         boolean busy = ring.state().auctionOf(context.self().uid()).isPresent();
         boolean better = ring.view().nodes().stream().filter(n -> !context.isSelf(n) && !ring.isDead(n.uid()) && ring.state().auctionOf(n.uid()).isEmpty())
+            .filter(n -> !context.watchlist().isDoubted(n))
             .anyMatch(n -> busy || n.uid().compareTo(context.self().uid()) > 0);
         betterBeats = better && !ring.isPaused() ? betterBeats + 1 : 0;
         if (betterBeats >= BETTER_BEATS && !draining && context.host().nowMs() - lastYieldMs >= YIELD_PERIOD_MS) {

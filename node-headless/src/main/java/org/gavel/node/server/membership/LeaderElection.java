@@ -92,7 +92,7 @@ public abstract class LeaderElection {
     }
 
     private long waitMs() {
-        return retry.delayMs() + Math.floorMod(context.host().random(), retry.jitterMs());
+        return retry.delayMs() + context.watchlist().graceMs() + Math.floorMod(context.host().random(), retry.jitterMs());
     }
 
     /** Ends the election because a leader serves, which may be another node. */
@@ -181,6 +181,11 @@ public abstract class LeaderElection {
         @Override
         public long highestEpoch() {
             return group.highestEpoch();
+        }
+
+        @Override
+        public long graceMs() {
+            return context.watchlist().graceMs();
         }
 
         @Override

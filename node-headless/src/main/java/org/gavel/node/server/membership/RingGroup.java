@@ -324,6 +324,11 @@ public final class RingGroup {
 
     private final class Applied implements GroupListener {
         @Override
+        public long graceMs() {
+            return context.watchlist().graceMs();
+        }
+
+        @Override
         public void onServing(long epoch) {
             leader = context.self().uid();
             pausedSentence = "";

@@ -42,6 +42,11 @@ public interface GroupListener {
     /** The group goes on by an operator's word ({@link org.gavel.protocol.identity.EpochGeneration}), from another log than this node's: its copy counts nowhere any more. */
     default void onOverruled() { }
 
+    /** Returns how much longer than usual a failover may take, because this machine is slow. */
+    default long graceMs() {
+        return 0;
+    }
+
     /** How late it is for this group, as far as this node was told; goes with each promise. */
     default long groupTimeMs() {
         return 0;

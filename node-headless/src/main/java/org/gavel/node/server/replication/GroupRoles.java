@@ -38,6 +38,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     private PeerId followedLeader;
     private long highestEpoch;
     private boolean endOfPassDue;
+    private long promisesTimeoutMs;
 
     GroupRoles(long group, NodeRef self, long logId, Host host, GroupLinks links, StateMachine machine, GroupListener listener,
                GroupSettings settings) {
@@ -126,7 +127,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
 
     @Override
     public void fetchedMore() {
-        timers.set(TimerKey.TAKE_OVER, settings.takeOverTimeoutMs());
+        awaitPromises();
     }
 
     /** Nominated: asks for promises, unless it cannot be. */
@@ -161,7 +162,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         TakeOver attempt = new TakeOver(epoch, self, replica, links, new Quorum(links.ended(), leftOut), listener, settings, this);
         takeOver = attempt;
         trace("candidate", Uid.NOBODY, "asks for promises for epoch " + epoch, epoch, replica.committedIndex());
-        timers.set(TimerKey.TAKE_OVER, settings.takeOverTimeoutMs());
+        awaitPromises();
         replica.promise(epoch, self.peer(), () -> {
             if (takeOver == attempt) {
                 attempt.ownPromiseStored();
@@ -304,9 +305,14 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         }
     }
 
+    private void awaitPromises() {
+        promisesTimeoutMs = settings.takeOverTimeoutMs() + listener.graceMs();
+        timers.set(TimerKey.TAKE_OVER, promisesTimeoutMs);
+    }
+
     private void onTimer(TimerKey key) {
         switch (key) {
-            case TAKE_OVER -> becomeFailed("no majority within " + settings.takeOverTimeoutMs() + " ms: " + takeOver.missing());
+            case TAKE_OVER -> becomeFailed("no majority within " + promisesTimeoutMs + " ms: " + takeOver.missing());
             case COMMIT -> leadership.tellCommit();
             case SPARE -> wake();
             case STALL -> {

@@ -23,6 +23,7 @@ class SlowMachinesTest {
     private static final long POLL_MS = 500;
     private static final long OBSERVED_MS = 300_000;
     private static final long PATIENCE_MS = 60_000;
+    private static final long FAILOVER_MS_MAX = 15_000;
     private static final long ANSWER_MS_MAX = 5_000;
 
     private World world;
@@ -84,12 +85,17 @@ class SlowMachinesTest {
         slowDown(world.nodes());
         world.run(PATIENCE_MS);
         SimulatedNode auctioneer = world.active(auctionId);
+
         auctioneer.powerOff();
-        assertThat(world.runUntil(() -> isLedByOtherThan(auctioneer), 20_000)).isTrue();
-
+        assertThat(world.runUntil(() -> isLedByOtherThan(auctioneer), FAILOVER_MS_MAX)).isTrue();
+        world.run(FAILOVER_MS_MAX);
         world.manager().powerOff();
+        assertThat(world.runUntil(() -> world.manager() != null, FAILOVER_MS_MAX)).isTrue();
+        world.run(FAILOVER_MS_MAX);
 
-        assertThat(world.runUntil(() -> world.manager() != null, 20_000)).isTrue();
+        // Each failover may need a second election.
+        assertThat(world.active(auctionId).inside().auctionGroup().epoch()).isLessThanOrEqualTo(3);
+        assertThat(world.manager().inside().ringGroup().epoch()).isLessThanOrEqualTo(3);
     }
 
     private boolean isLedByOtherThan(SimulatedNode former) {
