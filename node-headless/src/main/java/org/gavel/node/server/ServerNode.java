@@ -313,6 +313,11 @@ public final class ServerNode {
         }
 
         @Override
+        public void onSuspicionWithdrawn(NodeRef node) {
+            api.status().changed();
+        }
+
+        @Override
         public void onDead(NodeRef node, boolean confirmedDead, String reason) {
             onNodeDead(new Message.Verdict(node, reason, detector.hasCrashed(node.peer())), confirmedDead);
         }

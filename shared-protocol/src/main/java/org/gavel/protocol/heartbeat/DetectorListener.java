@@ -24,6 +24,11 @@ public interface DetectorListener {
     /** {@code peer} answered, or was heard again after it had been declared dead. */
     void onCleared(NodeRef peer);
 
+    /** This node has stalled, and so no longer suspects {@code peer}. That is no sign of life. */
+    default void onSuspicionWithdrawn(NodeRef peer) {
+        onCleared(peer);
+    }
+
     /**
      * The verdict. It stays watched (and silent) until forgotten.
      *

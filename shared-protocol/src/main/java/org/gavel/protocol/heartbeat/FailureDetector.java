@@ -548,7 +548,7 @@ public final class FailureDetector {
             endVerification(peer);
             if (wasReported) {
                 trace("cleared", peer, "does not suspect " + peer.peer + ": the local timer fired " + latenessMs + " ms late");
-                listener.onCleared(peer.peer);
+                listener.onSuspicionWithdrawn(peer.peer);
             }
             if (asked++ < PROBES_AFTER_LATENESS_MAX) {
                 prober.probeOnce(peer);
