@@ -309,7 +309,7 @@ public final class FailureDetector {
         }
         long nowMs = host.nowMs();
         begin(peer, hinted ? Verification.hinted(why, nowMs, links.resendTimerMs(peer.peer), settings) : Verification.silent(why, nowMs, settings));
-        if (peer.verification != null && hasExited(peer)) {
+        if (hinted && peer.verification != null && hasExited(peer)) {
             becomeDead(peer, false, why.endsWith(ENDED) ? why : why + ENDED);
         }
     }
@@ -390,7 +390,7 @@ public final class FailureDetector {
         peer.crashed = knownEnded || peer.verification != null && peer.verification.hinted;
         endVerification(peer);
         peer.dead = true;
-        peer.runsHere &= !peer.crashed;
+        peer.runsHere = false;
         peer.knownEnded = knownEnded;
         trace("dead", peer, peer.peer + " is dead: " + why + (isSeenToEnd(peer) ? TraceEvent.KNOWN_ENDED : ""));
         listener.onDead(peer.peer, knownEnded, why);
@@ -505,10 +505,10 @@ public final class FailureDetector {
         return settings.patienceMs() + 4 * links.roundTripMicros(peer.peer) / 1_000 + graceMs() + allowanceMs(peer);
     }
 
-    /** However slow a peer has been, it gets no longer than one whose heartbeats are missing. */
+    /** However slow a peer has been, it gets less time than one whose heartbeats are missing. */
     private long allowanceMs(Watched peer) {
         Uid uid = peer.peer.uid();
-        return Math.min(settings.silenceMs() - settings.verdictMs(), listener.couldReplace(peer.peer) ? tardiness.allowanceAsSuccessorMs(uid) : tardiness.allowanceMs(uid));
+        return Math.min(settings.silenceMs() * 3 / 4, listener.couldReplace(peer.peer) ? tardiness.allowanceAsSuccessorMs(uid) : tardiness.allowanceMs(uid));
     }
 
     private void decideByMajority(Watched peer, Verification v) {

@@ -43,7 +43,8 @@ final class Bench {
         List<String> options = settings.hints() ? List.of() : List.of("--no-crash-hints");
         try (BenchGroup group = new BenchGroup(program, settings.jvmFlags(), options, settings.data(), settings.sealed())) {
             report.begin("Gavel bench: 1 manager + 1 auctioneer + 3 followers + 1 client on loopback, replicas " + (settings.data() == null ? "in memory" : "on disk with fsync") + (settings.sealed() ? ", encrypted datagrams" : "") + ", bids of about 200 bytes, " + settings.warmupMs() / 1_000
-                + " s of warm-up, " + settings.measureMs() / 1_000 + " s per measurement" + (settings.hints() ? "" : ", without crash hints"), Machine.here(), settings.jvmFlags());
+                + " s of warm-up, " + settings.measureMs() / 1_000 + " s per measurement" + (settings.hints() ? "" : ", without crash hints")
+                + (settings.freeze() ? ", with frozen auctioneers" : ""), Machine.here(), settings.jvmFlags());
             group.startNodes();
             ItemInfo item = group.item();
             StartResult auction = group.startAuction(item);
@@ -100,15 +101,21 @@ final class Bench {
      * From the kill to the accepted answer that ends the silence. (What the dead active had answered before it died may still arrive
      * within the first moments: that is why the end of the longest silence counts, not the first answer.)
      */
-    private static long killOnce(BenchGroup group, Load load, String auctionId, Uid active) throws InterruptedException {
+    private long killOnce(BenchGroup group, Load load, String auctionId, Uid active) throws InterruptedException {
         LocalNode victim = group.process(active);
         load.startMeasuring();
+        if (settings.freeze()) {
+            group.freeze(active, TAKE_OVER_MS);
+        }
         long killedNs = System.nanoTime();
-        victim.kill();
+        if (!settings.freeze()) {
+            victim.kill();
+        }
         while (System.nanoTime() - killedNs < TimeUnit.MILLISECONDS.toNanos(TAKE_OVER_MS)) {
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
             long endNs = load.longestSilenceEndNs(FLOWING_MS);
             if (endNs != 0 && group.hasOtherActive(auctionId, active)) {
+                victim.kill();
                 return TimeUnit.NANOSECONDS.toMillis(endNs - killedNs);
             }
         }

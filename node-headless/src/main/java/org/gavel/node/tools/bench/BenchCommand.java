@@ -44,6 +44,9 @@ public final class BenchCommand extends BoundedCommand {
     @Option(names = "--kills", paramLabel = "N", defaultValue = "5", description = "how many times to kill the auctioneer under load (default: ${DEFAULT-VALUE})")
     int kills;
 
+    @Option(names = "--freeze", description = "freeze the auctioneer, and kill it only after its successor has taken over")
+    boolean freeze;
+
     @Option(names = "--no-crash-hints", description = "detect failures by silence only, as when a whole machine fails rather than a process")
     boolean noCrashHints;
 
@@ -85,7 +88,7 @@ public final class BenchCommand extends BoundedCommand {
             List<String> flags = flags(JvmFlags.FULL_SPEED);
             try (HistoryRecorder recorder = new HistoryRecorder(history == null ? Writer.nullWriter() : Files.newBufferedWriter(history),
                     () -> System.currentTimeMillis() * 1_000, "bench", false)) {
-                new Bench(new BenchSettings(warmupSeconds * 1_000, seconds * 1_000, depths, kills, !noCrashHints, flags, data, sealed), report,
+                new Bench(new BenchSettings(warmupSeconds * 1_000, seconds * 1_000, depths, kills, freeze, !noCrashHints, flags, data, sealed), report,
                     history == null ? null : recorder).run(OwnProgram.current());
             }
         }

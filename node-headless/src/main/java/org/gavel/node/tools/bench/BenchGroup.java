@@ -166,6 +166,11 @@ final class BenchGroup implements AutoCloseable {
         }
     }
 
+    /** Returns when the node has acknowledged the command, which it does just before it freezes. */
+    void freeze(Uid uid, long forMs) throws InterruptedException {
+        Waiting.on(operator.fault(uid.toString(), "pause", forMs));
+    }
+
     LocalNode process(Uid uid) {
         return processes.byUid(uid).orElseThrow(() -> new NodeFailedException("node " + uid + " exited unexpectedly", null));
     }

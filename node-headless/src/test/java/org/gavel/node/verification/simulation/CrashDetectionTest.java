@@ -8,6 +8,8 @@ import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a verdict rests on, and what takes it back. */
 class CrashDetectionTest {
@@ -48,10 +50,15 @@ class CrashDetectionTest {
         assertThat(verdicts.get(0).sentence()).contains("no answer within");
     }
 
-    @Test
-    void shouldNotHoldAnEarlierProcessAgainstANodeThatHasResumed() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotHoldAnEarlierProcessAgainstANodeThatHasResumed(boolean hangsFirst) {
         startOn("laptop", "laptop", "laptop");
         SimulatedNode idle = world.nodes().get(2);
+        if (hangsFirst) {
+            idle.pause(SETUP_MS);
+            assertThat(world.runUntil(() -> !verdicts.isEmpty(), SETUP_MS)).isTrue();
+        }
         idle.kill();
         assertThat(world.runUntil(() -> !verdicts.isEmpty(), SETUP_MS)).isTrue();
         world.restart(idle, true, true);
@@ -62,5 +69,35 @@ class CrashDetectionTest {
         world.run(SETUP_MS);
 
         assertThat(verdicts).isEmpty();
+    }
+
+    /** Without a manager, the observer monitors every member anew, and so suspects one that it has presumed dead. */
+    @Test
+    void shouldKeepAVerdictWhenTheObserverStallsDuringALaterSuspicion() {
+        startOn("a", "b", "c", "d", "e");
+        SimulatedNode observer = world.nodes().get(1);
+        SimulatedNode dead = world.nodes().get(4);
+        dead.kill();
+        assertThat(world.runUntil(() -> observer.inside().missingMembers() == 1, SETUP_MS))
+                .isTrue();
+        world.nodes().get(0).kill();
+        world.nodes().get(2).kill();
+        assertThat(world.runUntil(() -> suspects(observer, dead), SETUP_MS)).isTrue();
+        List<TraceEvent> withdrawals = new ArrayList<>();
+        world.traces(event -> {
+            if (event.kind().equals("cleared") && event.subject().equals(dead.uid())) {
+                withdrawals.add(event);
+            }
+        });
+        int missing = observer.inside().missingMembers();
+
+        observer.pause(2_000);
+
+        assertThat(world.runUntil(() -> !withdrawals.isEmpty(), SETUP_MS)).isTrue();
+        assertThat(observer.inside().missingMembers()).isGreaterThanOrEqualTo(missing);
+    }
+
+    private static boolean suspects(SimulatedNode observer, SimulatedNode suspect) {
+        return observer.status().suspicions().contains(suspect.uid().toString());
     }
 }

@@ -215,6 +215,9 @@ public final class ServerCalls {
         boolean allPlaced = true;
         boolean used = false;
         for (Call call : calls.values()) {
+            if (quorum && isOfOwnRing(reply) && POLLS.contains(call.kind) && !reply.inm().peer().equals(call.heldBy)) {
+                call.placed = false; // It may have gone to the former manager alone.
+            }
             if (!call.placed && !isOfAnotherRing(reply, call.sinceMs) && !mayFindBetterThan(reply)) {
                 place(call, reply.inm(), servers, reply.view().foundation());
                 foundation = reply.view().foundation();
