@@ -9,6 +9,7 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkCounters;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.ring.RingView;
@@ -89,6 +90,11 @@ public final class NodeInspection {
     /** Leads its ring, or tries to, and reaches no majority. */
     public boolean isRingPaused() {
         return node.ring() != null && node.ring().isPaused();
+    }
+
+    /** Returns true if this node counts that member of its view as dead. */
+    public boolean presumesDead(Uid member) {
+        return view() != null && node.ring().isDead(member);
     }
 
     /** Members of the view that are not here. */

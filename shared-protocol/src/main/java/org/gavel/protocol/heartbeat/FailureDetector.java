@@ -54,7 +54,7 @@ public final class FailureDetector {
         this.responder = new ProbeResponder(self.peer(), host, links);
         this.prober = new Prober(host, links, this::isDoubtful);
         this.tardiness = new Tardiness(host);
-        this.beat = new Beat(host, settings, tardiness, listener::onBeat, this::checkAll, this::takeAllBack);
+        this.beat = new Beat(host, settings, tardiness, this::onBeat, this::checkAll, this::takeAllBack);
         this.steps = new Timers<>(host, this::onStep);
     }
 
@@ -525,6 +525,12 @@ public final class FailureDetector {
     }
 
     // ---------------------------------------------------------------- clocks
+
+    /** A peer may be restarted unnoticed, and the exit of its former process then says nothing about it. */
+    private void onBeat() {
+        watched.values().stream().filter(this::hasExited).forEach(peer -> peer.runsHere = false);
+        listener.onBeat();
+    }
 
     private void checkAll() {
         long nowMs = host.nowMs();

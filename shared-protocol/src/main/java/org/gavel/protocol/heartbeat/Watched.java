@@ -25,7 +25,7 @@ final class Watched {
     boolean dead;
     boolean knownEnded;
     boolean saidGoodbye;
-    /** Whether the process that the peer's reference names was seen running on this machine, and was never presumed dead. */
+    /** Whether the process that the peer's reference names was running on this machine at the last heartbeat, and was never presumed dead. */
     boolean runsHere;
     /** Whether the last verdict rested on more than silence. */
     boolean crashed;

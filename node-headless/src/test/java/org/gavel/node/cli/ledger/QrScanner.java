@@ -58,11 +58,17 @@ final class QrScanner {
         image.setRegion(x * PIXELS_PER_MODULE, y * PIXELS_PER_MODULE, modules * PIXELS_PER_MODULE, PIXELS_PER_MODULE);
     }
 
+    /** Tries four angles, as a camera would. From one angle, ZXing mistakes some data for a finder pattern. */
     private static String decode(BitMatrix image) {
-        try {
-            return new Decoder().decode(new Detector(image).detect().getBits()).getText();
-        } catch (ReaderException e) {
-            throw new AssertionError("the code cannot be read:\n" + image, e);
+        ReaderException failure = null;
+        for (int turns = 0; turns < 4; turns++) {
+            try {
+                return new Decoder().decode(new Detector(image).detect().getBits()).getText();
+            } catch (ReaderException e) {
+                failure = e;
+                image.rotate90();
+            }
         }
+        throw new AssertionError("the code cannot be read:\n" + image, failure);
     }
 }

@@ -78,10 +78,11 @@ class CrashDetectionTest {
         SimulatedNode observer = world.nodes().get(1);
         SimulatedNode dead = world.nodes().get(4);
         dead.kill();
-        assertThat(world.runUntil(() -> observer.inside().missingMembers() == 1, SETUP_MS))
-                .isTrue();
+        assertThat(world.runUntil(() -> !verdicts.isEmpty(), SETUP_MS)).isTrue();
+        world.run(10); // The notice is delivered, but the next view is not proposed yet.
         world.nodes().get(0).kill();
         world.nodes().get(2).kill();
+        assertThat(world.runUntil(() -> observer.inside().inm() == null, SETUP_MS)).isTrue();
         assertThat(world.runUntil(() -> suspects(observer, dead), SETUP_MS)).isTrue();
         List<TraceEvent> withdrawals = new ArrayList<>();
         world.traces(event -> {
@@ -89,12 +90,11 @@ class CrashDetectionTest {
                 withdrawals.add(event);
             }
         });
-        int missing = observer.inside().missingMembers();
 
         observer.pause(2_000);
 
         assertThat(world.runUntil(() -> !withdrawals.isEmpty(), SETUP_MS)).isTrue();
-        assertThat(observer.inside().missingMembers()).isGreaterThanOrEqualTo(missing);
+        assertThat(observer.inside().presumesDead(dead.uid())).isTrue();
     }
 
     private static boolean suspects(SimulatedNode observer, SimulatedNode suspect) {
