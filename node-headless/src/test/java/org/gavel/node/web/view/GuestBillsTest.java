@@ -37,7 +37,7 @@ class GuestBillsTest {
         return new SaleResult(id, id, "€", 0, false, true, List.of(), lots);
     }
 
-    /** Records a change, and returns the guests who are told. */
+    /** Records a change, and returns the guests whose accounts are sent again. */
     private List<Uid> record(Function<Changes, Change> change) {
         List<LedgerEntry> entries = new ArrayList<>(ledger.entries());
         entries.add(new LedgerEntry(entries.size() + 1, new Uid(7), "", 0, "", change.apply(ledger.changes())));
