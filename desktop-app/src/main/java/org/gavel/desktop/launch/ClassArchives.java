@@ -21,8 +21,8 @@ import org.gavel.node.tools.processes.OwnProgram;
 /**
  * The class-data sharing archives of a {@link CachedCopy}, which hold classes in the form that the JVM needs.
  *
- * <p>A process that has no archive lists the classes that it loads. Once the start is over, the launcher has Java make an
- * archive from that list, for the next start.
+ * <p>A process that has no archive lists the classes that it loads. Once the start is over, the launcher has Java make
+ * an archive from that list, for the next start.
  */
 final class ClassArchives implements AutoCloseable {
     /** Each kind of process has an archive of its own, so that a node does not pay for JavaFX in memory. */
@@ -97,7 +97,9 @@ final class ClassArchives implements AutoCloseable {
         long listedBytes = 0;
         while (!due.isEmpty() && !app.waitFor(SETTLE_MS, TimeUnit.MILLISECONDS)) {
             long before = listedBytes;
-            listedBytes = work.files().stream().mapToLong(file -> file.toFile().length()).sum();
+            listedBytes = work.files().stream()
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
             if (listedBytes == before) {
                 makeListed(due, app);
             }

@@ -39,7 +39,8 @@ class ClassArchivesIT {
             WaitForAsyncUtils.waitFor(
                     ARCHIVING_S,
                     TimeUnit.SECONDS,
-                    () -> finished("node.jsa").isPresent() && finished("window.jsa").isPresent());
+                    () -> finished("node.jsa").isPresent()
+                            && finished("window.jsa").isPresent());
             first.awaitChildren(PROCESSES);
             end(first);
         }
