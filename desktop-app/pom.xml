@@ -121,10 +121,6 @@
                       <arg value="--add-modules"/><arg value="${dist.modules},jdk.charsets,jdk.crypto.ec,jdk.localedata"/>
                       <arg value="--jlink-options"/><arg value="--strip-debug --no-header-files --no-man-pages"/>
                     </exec>
-                    <!-- jlink leaves out the JDK's class-data sharing archive, without which every start is slower. -->
-                    <exec executable="${dist.folder}/gavel/lib/runtime/bin/java" os="Linux" failonerror="true">
-                      <arg value="-Xshare:dump"/>
-                    </exec>
                     <exec executable="${java.home}/bin/java" failonerror="true">
                       <arg file="packaging/CopyManual.java"/>
                       <arg file="${project.basedir}/.."/>
