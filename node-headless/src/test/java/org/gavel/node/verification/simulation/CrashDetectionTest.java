@@ -77,12 +77,9 @@ class CrashDetectionTest {
         startOn("a", "b", "c", "d", "e");
         SimulatedNode observer = world.nodes().get(1);
         SimulatedNode dead = world.nodes().get(4);
-        dead.kill();
-        assertThat(world.runUntil(() -> !verdicts.isEmpty(), SETUP_MS)).isTrue();
-        world.run(10); // The notice is delivered, but the next view is not proposed yet.
+        world.nodes().subList(2, 5).forEach(SimulatedNode::kill); // The rest are too few to change the view.
+        assertThat(world.runUntil(() -> observer.inside().presumesDead(dead.uid()), SETUP_MS)).isTrue();
         world.nodes().get(0).kill();
-        world.nodes().get(2).kill();
-        assertThat(world.runUntil(() -> observer.inside().inm() == null, SETUP_MS)).isTrue();
         assertThat(world.runUntil(() -> suspects(observer, dead), SETUP_MS)).isTrue();
         List<TraceEvent> withdrawals = new ArrayList<>();
         world.traces(event -> {
