@@ -1,10 +1,13 @@
 package org.gavel.node.runtime.warmup;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.ServerNode;
 import org.gavel.node.server.context.NodeSettings;
@@ -26,6 +29,7 @@ public final class WarmUp {
     private static final long TIMEOUT_MS = 60_000;
     private static final long AUCTION_MS = 600_000;
     private static final long INCREMENT_CENTS = 10_000;
+    private static final long IDLE_CPU_MS_PER_SECOND = 30;
     /** After each step, the thread sleeps for this multiple of the time that the step took. */
     private static final int SLEEP_FACTOR = 1;
 
@@ -44,14 +48,34 @@ public final class WarmUp {
         network.afterStep(betweenSteps);
     }
 
-    /** Runs the whole simulation on the caller's thread. It sleeps between steps so that real bids take priority. */
+    /**
+     * Runs the whole simulation on the caller's thread, once the process is idle. It sleeps between steps so that real
+     * bids take priority.
+     */
     public static void play() {
+        awaitIdle(WarmUp::processCpuMs, () -> LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1)));
         long[] since = {System.nanoTime()};
         new WarmUp(() -> {
                     LockSupport.parkNanos(SLEEP_FACTOR * (System.nanoTime() - since[0]));
                     since[0] = System.nanoTime();
                 })
                 .playAll();
+    }
+
+    /**
+     * Returns after a second in which the process did almost nothing. Before that, the warm-up and its compilations
+     * would slow down the bids, and a real failover too.
+     */
+    static void awaitIdle(LongSupplier cpuMs, Runnable waitASecond) {
+        long beforeMs;
+        do {
+            beforeMs = cpuMs.getAsLong();
+            waitASecond.run();
+        } while (cpuMs.getAsLong() - beforeMs > IDLE_CPU_MS_PER_SECOND);
+    }
+
+    private static long processCpuMs() {
+        return ProcessHandle.current().info().totalCpuDuration().map(Duration::toMillis).orElse(0L);
     }
 
     void playAll() {

@@ -2,6 +2,9 @@ package org.gavel.node.runtime.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -12,5 +15,15 @@ class WarmUpTest {
         AtomicLong steps = new AtomicLong();
         new WarmUp(steps::incrementAndGet).playAll();
         assertThat(steps.get()).isBetween(500L, 100_000L);
+    }
+
+    @Test
+    void shouldWaitForASecondInWhichTheProcessIsIdle() {
+        Deque<Long> cpuMsPerSecond = new ArrayDeque<>(List.of(900L, 200L, 50L, 10L, 700L));
+        long[] cpuMs = {0};
+
+        WarmUp.awaitIdle(() -> cpuMs[0], () -> cpuMs[0] += cpuMsPerSecond.remove());
+
+        assertThat(cpuMsPerSecond).containsExactly(700L);
     }
 }
