@@ -63,6 +63,21 @@ test("a bid and the stream leave an unplugged machine within 2 s, and the next b
   assert.deepEqual(asked.bids, ["east", "west", "west"]);
 });
 
+test("a bid is sent again after a search that found no server", async (context) => {
+  const { time, east, west, north, servers, answers, bid } = await openPage(context);
+  for (const machine of [east, west, north]) machine.isUnplugged = true;
+  servers.reconsider("east");
+  bid();
+  await time.advance(10000);
+  for (const machine of [east, west, north]) machine.isUnplugged = false;
+  bid();
+  await time.advance(2000);
+  assert.deepEqual(
+    answers.map(([status]) => status),
+    [0, 200],
+  );
+});
+
 test("a guest who only watches leaves an unplugged machine when a beat is late", async (context) => {
   const { time, east, servers, asked } = await openPage(context);
   follow(context, servers);

@@ -297,7 +297,8 @@ public final class ServerNode {
         /** A slow manager is not worth replacing, because the highest node ID gets that role back. */
         @Override
         public boolean couldReplace(NodeRef node) {
-            NodeRef auctioneer = auctions.current() == null ? null : auctions.current().auctioneer();
+            NodeRef auctioneer =
+                    auctions.current() == null ? null : auctions.current().auctioneer();
             return auctioneer != null && auctioneer.sameStart(node);
         }
 

@@ -81,8 +81,8 @@ class SlowMachinesMeasurement {
     /** The first node has the highest ID, so it stays the manager. No node gets Java options. */
     private void startNodes(ProcessCluster cluster) throws InterruptedException {
         for (int i = 1; i <= NODES; i++) {
-            List<String> options = new ArrayList<>(
-                    List.of("--data", folder.resolve("disk" + i).toString()));
+            List<String> options =
+                    new ArrayList<>(List.of("--data", folder.resolve("disk" + i).toString()));
             if (i <= WEB_NODES) {
                 options.addAll(List.of("--web", "0"));
             }

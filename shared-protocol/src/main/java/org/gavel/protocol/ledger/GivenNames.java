@@ -1,6 +1,7 @@
 package org.gavel.protocol.ledger;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.identity.Uid;
@@ -14,11 +15,18 @@ public final class GivenNames {
         Map<Uid, String> names = new HashMap<>();
         for (LedgerEntry entry : LedgerEntry.inEffect(entries)) {
             if (entry.change() instanceof Change.Naming naming) {
-                for (Change.NewName given : naming.names()) {
-                    if (given.bidder().isClient() || given.bidder().saleId().equals(Bidder.GUEST_LIST)) {
-                        names.put(given.bidder().id(), given.name());
-                    }
-                }
+                names.putAll(of(naming));
+            }
+        }
+        return names;
+    }
+
+    /** Returns the names that one entry gives, in its order. */
+    public static Map<Uid, String> of(Change.Naming naming) {
+        Map<Uid, String> names = new LinkedHashMap<>();
+        for (Change.NewName given : naming.names()) {
+            if (given.bidder().isClient() || given.bidder().saleId().equals(Bidder.GUEST_LIST)) {
+                names.put(given.bidder().id(), given.name());
             }
         }
         return names;

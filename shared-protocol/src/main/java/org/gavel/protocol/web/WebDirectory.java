@@ -1,5 +1,6 @@
 package org.gavel.protocol.web;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,14 +25,32 @@ public final class WebDirectory {
     private final DirectoryPage.Position position;
     private final List<WebAddress> addresses;
     private final List<String> earlierUrls;
-    private final Map<Integer, WebGuest> byPaddle = new TreeMap<>();
-    private final Map<Uid, WebGuest> byUid = new HashMap<>();
-    private final Map<String, WebGuest> byTokenHash = new HashMap<>();
+    private final Map<Integer, WebGuest> byPaddle;
+    private final Paddles paddles;
     private final Map<String, Map<String, String>> pictures = new HashMap<>();
     private final Set<String> pictureIds = new HashSet<>();
 
+    /** Finds a guest's paddle. Directories share it while no guest arrives and no token changes. */
+    private record Paddles(Map<Uid, Integer> byUid, Map<String, Integer> byTokenHash) {
+        static Paddles of(Collection<WebGuest> guests) {
+            Paddles paddles = new Paddles(new HashMap<>(), new HashMap<>());
+            for (WebGuest guest : guests) {
+                paddles.byUid.put(guest.uid(), guest.paddle());
+                guest.tokenHashes().forEach(hash -> paddles.byTokenHash.put(hash, guest.paddle()));
+            }
+            return paddles;
+        }
+    }
+
     private WebDirectory(
-            String joinCode, DirectoryPage.Position position, List<WebAddress> addresses, List<String> earlierUrls) {
+            String joinCode,
+            DirectoryPage.Position position,
+            List<WebAddress> addresses,
+            List<String> earlierUrls,
+            Map<Integer, WebGuest> byPaddle,
+            Paddles paddles) {
+        this.byPaddle = byPaddle;
+        this.paddles = paddles;
         this.joinCode = joinCode;
         this.position = position;
         this.addresses = addresses.stream().sorted(WebAddress.ORDER).toList();
@@ -40,7 +59,8 @@ public final class WebDirectory {
 
     /** Returns the directory before anything was read. The join code is empty in an open cluster. */
     public static WebDirectory empty(String joinCode) {
-        return new WebDirectory(joinCode, DirectoryPage.Position.START, List.of(), List.of());
+        return new WebDirectory(
+                joinCode, DirectoryPage.Position.START, List.of(), List.of(), Map.of(), Paddles.of(List.of()));
     }
 
     /** Returns a directory with this content, for code that has no cluster to read one from. */
@@ -55,27 +75,31 @@ public final class WebDirectory {
         if (page.next().equals(position)) {
             return this;
         }
-        WebDirectory next = new WebDirectory(joinCode, page.next(), page.addresses(), page.earlierUrls());
-        if (page.next().isSameEpoch(position)) {
-            next.byPaddle.putAll(byPaddle);
+        boolean continues = page.next().isSameEpoch(position);
+        Map<Integer, WebGuest> guests = new TreeMap<>();
+        guests.putAll(continues ? byPaddle : Map.of());
+        page.guests().forEach(guest -> guests.put(guest.paddle(), guest));
+        Paddles index =
+                continues && page.guests().stream().allMatch(this::isIndexed) ? paddles : Paddles.of(guests.values());
+        WebDirectory next =
+                new WebDirectory(joinCode, page.next(), page.addresses(), page.earlierUrls(), guests, index);
+        if (continues) {
             pictures.forEach((subject, lots) -> next.pictures.put(subject, new LinkedHashMap<>(lots)));
         }
-        page.guests().forEach(guest -> next.byPaddle.put(guest.paddle(), guest));
         for (LotPicture picture : page.pictures()) {
             next.pictures
                     .computeIfAbsent(picture.subject(), subject -> new LinkedHashMap<>())
                     .compute(picture.lot(), (lot, old) -> picture.isRemoved() ? null : picture.id());
         }
-        next.index();
+        next.pictures.values().forEach(lots -> next.pictureIds.addAll(lots.values()));
         return next;
     }
 
-    private void index() {
-        for (WebGuest guest : byPaddle.values()) {
-            byUid.put(guest.uid(), guest);
-            guest.tokenHashes().forEach(hash -> byTokenHash.put(hash, guest));
-        }
-        pictures.values().forEach(lots -> pictureIds.addAll(lots.values()));
+    private boolean isIndexed(WebGuest guest) {
+        WebGuest known = byPaddle.get(guest.paddle());
+        return known != null
+                && known.uid().equals(guest.uid())
+                && known.tokenHashes().equals(guest.tokenHashes());
     }
 
     public DirectoryPage.Position position() {
@@ -98,7 +122,7 @@ public final class WebDirectory {
     }
 
     public Optional<WebGuest> guest(Uid uid) {
-        return Optional.ofNullable(byUid.get(uid));
+        return Optional.ofNullable(paddles.byUid().get(uid)).map(byPaddle::get);
     }
 
     public Optional<WebGuest> guest(int paddle) {
@@ -107,7 +131,8 @@ public final class WebDirectory {
 
     /** Returns the guest whom this token signs in. */
     public Optional<WebGuest> guestOfToken(String token) {
-        return Optional.ofNullable(byTokenHash.get(Tokens.hash(token)));
+        return Optional.ofNullable(paddles.byTokenHash().get(Tokens.hash(token)))
+                .map(byPaddle::get);
     }
 
     /** Returns the addresses of the ring's web nodes, ordered by IP address and port, with loopback last. */

@@ -75,7 +75,11 @@ public final class WarmUp {
     }
 
     private static long processCpuMs() {
-        return ProcessHandle.current().info().totalCpuDuration().map(Duration::toMillis).orElse(0L);
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .map(Duration::toMillis)
+                .orElse(0L);
     }
 
     void playAll() {

@@ -92,7 +92,9 @@ public abstract class LeaderElection {
     }
 
     private long waitMs() {
-        return retry.delayMs() + context.watchlist().graceMs() + Math.floorMod(context.host().random(), retry.jitterMs());
+        return retry.delayMs()
+                + context.watchlist().graceMs()
+                + Math.floorMod(context.host().random(), retry.jitterMs());
     }
 
     /** Ends the election because a leader serves, which may be another node. */

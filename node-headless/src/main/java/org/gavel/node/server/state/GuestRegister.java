@@ -26,11 +26,11 @@ final class GuestRegister {
     private final LongSupplier nextVersion;
     private final Map<Uid, Versioned<WebGuest>> guests = new LinkedHashMap<>();
     private final Map<String, Uid> byTokenHash = new HashMap<>();
-    private Map<Uid, String> givenNames;
+    private final Map<Uid, String> givenNames;
 
     GuestRegister(LongSupplier nextVersion, Map<Uid, String> givenNames) {
         this.nextVersion = nextVersion;
-        this.givenNames = givenNames;
+        this.givenNames = new HashMap<>(givenNames);
     }
 
     boolean isEmpty() {
@@ -130,8 +130,15 @@ final class GuestRegister {
                 .map(Versioned::value)
                 .filter(guest -> !Objects.equals(names.get(guest.uid()), givenNames.get(guest.uid())))
                 .toList();
-        givenNames = names;
+        givenNames.clear();
+        givenNames.putAll(names);
         renamed.forEach(this::put);
+    }
+
+    void onNameGiven(Uid guest, String name) {
+        if (!name.equals(givenNames.put(guest, name))) {
+            stored(guest).ifPresent(this::put);
+        }
     }
 
     private void revokeTokens(WebGuest guest) {

@@ -60,12 +60,10 @@ public final class LedgerEntries {
         return GivenNames.of(entries);
     }
 
-    /** Returns true if a change that was appended gives names or takes them back. */
-    boolean concernsNames(Change change) {
-        return (change instanceof Change.Reversal it
-                        ? entries.get(it.number() - 1).change()
-                        : change)
-                instanceof Change.Naming;
+    /** Returns true if a change that was appended takes names back. */
+    boolean revokesNames(Change change) {
+        return change instanceof Change.Reversal it
+                && entries.get(it.number() - 1).change() instanceof Change.Naming;
     }
 
     /** Appends an entry, or returns the reason why it cannot follow the earlier ones. */

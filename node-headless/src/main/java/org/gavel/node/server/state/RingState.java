@@ -14,7 +14,9 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryRules;
+import org.gavel.protocol.ledger.GivenNames;
 import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
@@ -190,7 +192,9 @@ public final class RingState implements StateMachine {
 
     private RingOutcome enter(RingCommand.Enter command) {
         Optional<String> refusal = dissolved ? Optional.of(MERGING) : ledger.append(command);
-        if (refusal.isEmpty() && ledger.concernsNames(command.change())) {
+        if (refusal.isEmpty() && command.change() instanceof Change.Naming naming) {
+            GivenNames.of(naming).forEach(web::onNameGiven);
+        } else if (refusal.isEmpty() && ledger.revokesNames(command.change())) {
             web.onNamesGiven(ledger.givenNames());
         }
         return outcome(command, refusal);

@@ -123,6 +123,10 @@ public final class WebState {
         guests.onNamesGiven(names);
     }
 
+    void onNameGiven(Uid guest, String name) {
+        guests.onNameGiven(guest, name);
+    }
+
     void onNamesErased() {
         guests.onNamesErased();
     }

@@ -99,7 +99,10 @@ export class Servers extends EventTarget {
    * @returns {ReturnType<typeof send>}
    */
   async request(path, options) {
-    if (!(await this.choose())) return { status: 0, body: {} };
+    if (!(await this.choose())) {
+      this.reconsider();
+      return { status: 0, body: {} };
+    }
     const waiting = new AbortController();
     this.#checkDuring(waiting.signal);
     const answer = await this.#firstAnswer(path, options, waiting.signal);

@@ -63,7 +63,9 @@ final class QrScanner {
         ReaderException failure = null;
         for (int turns = 0; turns < 4; turns++) {
             try {
-                return new Decoder().decode(new Detector(image).detect().getBits()).getText();
+                return new Decoder()
+                        .decode(new Detector(image).detect().getBits())
+                        .getText();
             } catch (ReaderException e) {
                 failure = e;
                 image.rotate90();

@@ -71,14 +71,15 @@ class CrashDetectionTest {
         assertThat(verdicts).isEmpty();
     }
 
-    /** Without a manager, the observer monitors every member anew, and so suspects one that it has presumed dead. */
+    /** Without a manager, the observer monitors every member again, and so suspects one that it has presumed dead. */
     @Test
     void shouldKeepAVerdictWhenTheObserverStallsDuringALaterSuspicion() {
         startOn("a", "b", "c", "d", "e");
         SimulatedNode observer = world.nodes().get(1);
         SimulatedNode dead = world.nodes().get(4);
         world.nodes().subList(2, 5).forEach(SimulatedNode::kill); // The rest are too few to change the view.
-        assertThat(world.runUntil(() -> observer.inside().presumesDead(dead.uid()), SETUP_MS)).isTrue();
+        assertThat(world.runUntil(() -> observer.inside().presumesDead(dead.uid()), SETUP_MS))
+                .isTrue();
         world.nodes().get(0).kill();
         assertThat(world.runUntil(() -> suspects(observer, dead), SETUP_MS)).isTrue();
         List<TraceEvent> withdrawals = new ArrayList<>();

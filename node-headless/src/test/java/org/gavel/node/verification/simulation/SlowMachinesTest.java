@@ -87,10 +87,12 @@ class SlowMachinesTest {
         SimulatedNode auctioneer = world.active(auctionId);
 
         auctioneer.powerOff();
-        assertThat(world.runUntil(() -> isLedByOtherThan(auctioneer), FAILOVER_MS_MAX)).isTrue();
+        assertThat(world.runUntil(() -> isLedByOtherThan(auctioneer), FAILOVER_MS_MAX))
+                .isTrue();
         world.run(FAILOVER_MS_MAX);
         world.manager().powerOff();
-        assertThat(world.runUntil(() -> world.manager() != null, FAILOVER_MS_MAX)).isTrue();
+        assertThat(world.runUntil(() -> world.manager() != null, FAILOVER_MS_MAX))
+                .isTrue();
         world.run(FAILOVER_MS_MAX);
 
         // Each failover may need a second election.

@@ -4,7 +4,7 @@ import java.util.SplittableRandom;
 
 /**
  * Gives a simulated node a twentieth of a core. Each datagram costs time, and so does an occasional garbage collection
- * or compilation. The node then stands still until it has earned that time, so more traffic means longer stalls.
+ * or compilation. The node is then frozen until it has earned that time, so more traffic means longer stalls.
  */
 final class SlowProcessor {
     private static final long SLOWDOWN = 20;
