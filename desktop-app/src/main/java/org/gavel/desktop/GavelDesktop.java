@@ -2,9 +2,11 @@ package org.gavel.desktop;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.desktop.launch.DesktopOptions;
 import org.gavel.desktop.launch.Display;
 import org.gavel.desktop.launch.NativeCache;
@@ -19,6 +21,9 @@ import org.gavel.node.text.SystemText;
 /** The window's program. Not itself a JavaFX application class: those cannot be started from the class path. */
 public final class GavelDesktop {
     private static final int USAGE = 2;
+
+    /** These arguments end the program, so it need not copy itself first. */
+    private static final Set<String> NEED_NO_WINDOW = Set.of("", "-h", "--help", "-V", "--version");
 
     private GavelDesktop() { }
 
@@ -40,6 +45,9 @@ public final class GavelDesktop {
             }
         }
         if (SecondProcess.isWanted()) {
+            if (Arrays.stream(args).anyMatch(NEED_NO_WINDOW::contains)) {
+                parse(args);
+            }
             // The second process reads the options and reports mistakes, so that the window need not wait for that twice.
             startAgain(args, environment);
         } else {

@@ -47,7 +47,7 @@ public final class LockedFolder implements AutoCloseable {
     public static Optional<LockedFolder> share(Path path) {
         try {
             FileChannel lock = FileChannel.open(path.resolve(LOCK));
-            if (lock.tryLock(0, Long.MAX_VALUE, true) != null) {
+            if (lock.tryLock(0, Long.MAX_VALUE, true) != null && Files.exists(path.resolve(LOCK))) {
                 return Optional.of(new LockedFolder(path, lock));
             }
             lock.close();

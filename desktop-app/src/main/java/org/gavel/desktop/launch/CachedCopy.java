@@ -118,7 +118,9 @@ final class CachedCopy implements AutoCloseable {
     private static Optional<CachedCopy> find(Path cache, String prefix) throws IOException {
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(cache, prefix + "*")) {
             for (Path path : folders) {
-                Optional<CachedCopy> copy = LockedFolder.share(path).map(CachedCopy::new);
+                // The user's group may be able to write to the cache folder, but not to a copy that the user has made.
+                Optional<CachedCopy> copy =
+                        isOwn(path) ? LockedFolder.share(path).map(CachedCopy::new) : Optional.empty();
                 if (copy.isPresent() && copy.get().readIndex()) {
                     return copy;
                 }

@@ -5,21 +5,27 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
+import java.io.File;
 import java.time.ZoneId;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Sends the log to standard error. Logback finds this class as a service. A configuration file with a pattern would do
  * the same, but reading it costs a web node a sixth of its start.
  */
+@ConfiguratorRank(ConfiguratorRank.FALLBACK)
 public final class LogSetup extends ContextAwareBase implements Configurator {
     /** This system property names the lowest level that is logged. The default is WARN. */
     public static final String LEVEL = "gavel.log.level";
+
+    private static final Pattern URL = Pattern.compile("(file|jar|https?):");
 
     @Override
     public ExecutionStatus configure(LoggerContext log) {
@@ -39,7 +45,12 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     /** An operator, or a program that uses the Java client, may bring a configuration of its own. */
     private static boolean hasConfigurationFile() {
         ClassLoader loader = LogSetup.class.getClassLoader();
-        return System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null
+        String named = System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY);
+        // Without a configuration, Logback would log everything to standard output.
+        return named != null
+                        && (URL.matcher(named).lookingAt()
+                                || new File(named).isFile()
+                                || loader.getResource(named) != null)
                 || loader.getResource(ClassicConstants.AUTOCONFIG_FILE) != null
                 || loader.getResource(ClassicConstants.TEST_AUTOCONFIG_FILE) != null;
     }

@@ -14,6 +14,8 @@ import javax.management.NotificationEmitter;
 public final class SmallHeap {
     /** A heap of this size is left alone. */
     private static final long SMALL_BYTES = 96L << 20;
+    /** G1 cannot do with fewer regions, and on a machine with much memory they are larger than a small heap. */
+    private static final int REGIONS_MIN = 10;
     /** A larger heap may be this many times its content, which is twice what a cycle leaves, so cycles stay rare. */
     private static final int SIZE_PER_USED_MAX = 4;
     /** A marking cycle leaves at most this share of the heap free. */
@@ -24,9 +26,13 @@ public final class SmallHeap {
     private static final int HURRIED_MS = 100;
 
     private final HotSpotDiagnosticMXBean options;
+    private final long smallBytes;
 
     private SmallHeap(HotSpotDiagnosticMXBean options) {
         this.options = options;
+        long regionBytes =
+                Long.parseLong(options.getVMOption("G1HeapRegionSize").getValue());
+        smallBytes = Math.max(SMALL_BYTES, REGIONS_MIN * regionBytes);
     }
 
     /**
@@ -54,7 +60,7 @@ public final class SmallHeap {
     private void onCollection() {
         long sizeBytes = Runtime.getRuntime().totalMemory();
         long usedBytes = sizeBytes - Runtime.getRuntime().freeMemory();
-        boolean isTooLarge = sizeBytes > Math.max(SMALL_BYTES, SIZE_PER_USED_MAX * usedBytes);
+        boolean isTooLarge = sizeBytes > Math.max(smallBytes, SIZE_PER_USED_MAX * usedBytes);
         options.setVMOption("G1PeriodicGCInterval", Integer.toString(isTooLarge ? HURRIED_MS : 0));
     }
 }
