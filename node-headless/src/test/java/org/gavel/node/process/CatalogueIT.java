@@ -154,7 +154,8 @@ class CatalogueIT {
             awaitWaitingResult(seller);
             shop.killManager();
             awaitWaitingResult(seller);
-            Polling.until("a new manager reports the outage", () -> catalogue(seller).downSinceMs() > 0);
+            Polling.until(
+                    "a new manager reports the outage", () -> catalogue(seller).downSinceMs() > 0);
             assertThat(cluster.run(folder, "status").out()).contains("(unavailable since ", "1 result is waiting");
             Polling.until("the metrics report the outage", () -> shop.metrics()
                     .lines()
