@@ -26,4 +26,14 @@ class WarmUpTest {
 
         assertThat(cpuMsPerSecond).containsExactly(700L);
     }
+
+    @Test
+    void shouldNotWaitForEverInABusyProcess() {
+        long[] seconds = {0};
+
+        WarmUp.awaitIdle(
+                () -> 1_000 * seconds[0], () -> assertThat(++seconds[0]).isLessThan(100));
+
+        assertThat(seconds[0]).isGreaterThan(1);
+    }
 }
