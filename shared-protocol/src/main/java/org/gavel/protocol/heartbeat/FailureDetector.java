@@ -327,9 +327,9 @@ public final class FailureDetector {
             return;
         }
         peer.overdueQuietUntilMs = nowMs + Watched.HINTS_QUIET_MS;
-        long aloneAtMs = running != null ? running.verdictDueMs() : Math.max(peer.lastHeardMs + settings.silenceMs(), nowMs + settings.verdictMs() + allowanceMs(peer));
+        long aloneAtMs = running != null ? running.verdictDueMs() : Math.max(peer.lastHeardMs + settings.silenceMs(), nowMs + settings.verdictMs() - settings.patienceMs() + basePatienceMs(peer));
         begin(peer, Verification.overdue(running != null ? running.why : why, nowMs, new Poll(host.random(), firstHand, aloneAtMs),
-            settings.patienceMs() + allowanceMs(peer)));
+            basePatienceMs(peer)));
     }
 
     private void begin(Watched peer, Verification v) {
@@ -500,15 +500,16 @@ public final class FailureDetector {
         }
     }
 
-    /** A slow network and a slow observer both lengthen the wait (Lifeguard). */
+    /** A slow network lengthens the wait. The observer's lateness (Lifeguard) and the peer's estimate the same stall, so the longer one counts. */
     private long patienceMs(Watched peer) {
-        return settings.patienceMs() + 4 * links.roundTripMicros(peer.peer) / 1_000 + graceMs() + allowanceMs(peer);
+        return Math.max(basePatienceMs(peer), 4 * beat.slownessMs()) + 4 * links.roundTripMicros(peer.peer) / 1_000;
     }
 
-    /** However slow a peer has been, it gets less time than one whose heartbeats are missing. */
-    private long allowanceMs(Watched peer) {
+    /** A peer that has been slow gets longer, but still less time than one whose heartbeats are missing. */
+    private long basePatienceMs(Watched peer) {
         Uid uid = peer.peer.uid();
-        return Math.min(settings.silenceMs() * 3 / 4, listener.couldReplace(peer.peer) ? tardiness.allowanceAsSuccessorMs(uid) : tardiness.allowanceMs(uid));
+        long expectedMs = listener.couldReplace(peer.peer) ? tardiness.toleratedAsSuccessorMs(uid) : tardiness.toleratedMs(uid);
+        return Math.max(settings.patienceMs(), Math.min(settings.silenceMs() * 5 / 6, expectedMs));
     }
 
     private void decideByMajority(Watched peer, Verification v) {

@@ -6,8 +6,8 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * Remembers how late this node and its peers have been in the last minutes, and derives from it how much longer than
- * usual to wait for a peer (protocol.md section 5).
+ * Remembers how late this node and its peers have been in the last minutes, and derives from it how long a stall
+ * to tolerate from a peer (protocol.md section 5).
  */
 final class Tardiness {
     /** A delay is forgotten gradually over this time. */
@@ -15,9 +15,9 @@ final class Tardiness {
 
     private static final int PEERS_MAX = 256;
     /** A peer's next stall may be this much longer than those that were seen, which were cut short by chance. */
-    private static final int PEER_FACTOR = 4;
+    private static final int PEER_FACTOR = 5;
     /** An idle node has less work than a leader, so it stalls less on an equally slow machine. */
-    private static final int OWN_FACTOR = 8;
+    private static final int OWN_FACTOR = 9;
 
     /** The longest recent delay, and when it happened. */
     private record Peak(long delayMs, long atMs) {
@@ -49,13 +49,13 @@ final class Tardiness {
         peers.put(peer, peers.getOrDefault(peer, Peak.NONE).with(ms, host.nowMs()));
     }
 
-    /** Returns how much longer to wait for a peer that has been late before. */
-    long allowanceMs(Uid peer) {
+    /** Returns the stall that is tolerated from a peer because it has been late before. */
+    long toleratedMs(Uid peer) {
         return PEER_FACTOR * peers.getOrDefault(peer, Peak.NONE).at(host.nowMs());
     }
 
     /** Returns the same for a leader whose work this node could take over. A punctual node would do better. */
-    long allowanceAsSuccessorMs(Uid leader) {
-        return Math.min(allowanceMs(leader), OWN_FACTOR * own.at(host.nowMs()));
+    long toleratedAsSuccessorMs(Uid leader) {
+        return Math.min(toleratedMs(leader), OWN_FACTOR * own.at(host.nowMs()));
     }
 }

@@ -30,6 +30,23 @@ class OverduePeerTest {
     }
 
     @Test
+    void shouldNotAddUpBriefDelaysOfBothSides() {
+        DetectorPair pair = new DetectorPair(2);
+        pair.watch(2);
+        pair.member(2).party.pause();
+        pair.hint(2, HintKind.UNACKNOWLEDGED);
+        pair.network.runFor(140);
+        pair.member(2).party.resume();
+        pair.member(1).party.pause();
+        pair.network.runFor(140);
+        pair.member(1).party.resume();
+        pair.network.runFor(100);
+
+        assertThat(pair.member(1).told).contains("suspected 2", "cleared 2");
+        assertThat(timeToVerdictMs(pair)).isBetween(500L, 750L);
+    }
+
+    @Test
     void shouldNotReportAPeerThatAnswersTheFirstProbe() {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
