@@ -1,6 +1,7 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -100,6 +102,27 @@ class SaleOfManyLotsTest {
                 .usingRecursiveComparison()
                 .ignoringFields("timeMs", "you")
                 .isEqualTo(await(clara.client.sale(EVENING)));
+    }
+
+    /** Each reading of the ledger asks for the running sales, so building their lots again would slow the checkout. */
+    @Test
+    void shouldReuseTheLotsWhileOnlyTheClockMoves() {
+        begin(SaleWay.LIVE, 3);
+        for (SaleWord command : List.of(SaleWord.bid("1", 5_00, 7), SaleWord.pause(), SaleWord.resume())) {
+            assertThat(send(clara, command).accepted()).isTrue();
+            SaleInfo before = await(clara.client.sale(EVENING));
+            cluster.run(2_000);
+            SaleInfo after = await(clara.client.sale(EVENING));
+
+            assertThat(after.lots()).isSameAs(before.lots());
+            assertThat(after.bidders()).isSameAs(before.bidders());
+            assertThat(after.timeMs() - before.timeMs())
+                    .isCloseTo(after.phase() == SalePhase.PAUSED ? 0 : 2_000, within(100L));
+            assertThat(after)
+                    .usingRecursiveComparison()
+                    .ignoringFields("timeMs", "you")
+                    .isEqualTo(await(cluster.bidder("late" + after.seq()).client.sale(EVENING)));
+        }
     }
 
     /** The bid arrives but the auctioneer's reply is lost, so another node reports the sale's result. */

@@ -363,6 +363,11 @@ public final class AuctionState {
         return sale == null ? json : SaleRecord.with(json, snapshot().asRecord().toJson());
     }
 
+    /** Returns the time on the lots' clock, which stops while a sale is paused. */
+    public long lotTimeMs(long auctionTimeMs) {
+        return sale == null ? auctionTimeMs : sale.lotTime(auctionTimeMs);
+    }
+
     public AuctionSnapshot snapshot() {
         return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants(), sale == null ? null : sale.snapshot(), highBid,
                 relayed.snapshot());

@@ -148,7 +148,7 @@ final class Sale {
     }
 
     /** Returns the time on the lots' clock, which stops during a pause. */
-    private long lotTime(long timeMs) {
+    long lotTime(long timeMs) {
         return pausedAtMs < 0 ? timeMs : pausedAtMs;
     }
 

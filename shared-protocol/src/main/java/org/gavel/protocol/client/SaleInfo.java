@@ -175,21 +175,28 @@ public record SaleInfo(
      * @param guests the names of the event's guests by paddle
      */
     public SaleInfo withGuestNames(Map<Integer, String> guests) {
-        List<LotInfo> named =
-                lots.stream().map(lot -> lot.withGuestNames(guests)).toList();
+        return with(timeMs, lots.stream().map(lot -> lot.withGuestNames(guests)).toList());
+    }
+
+    /** Returns the same state at another time on the sale's clock. It shares this one's lists. */
+    public SaleInfo at(long otherTimeMs) {
+        return otherTimeMs == timeMs ? this : with(otherTimeMs, lots);
+    }
+
+    private SaleInfo with(long otherTimeMs, List<LotInfo> otherLots) {
         return new SaleInfo(
                 saleId,
                 title,
                 way,
                 state,
                 seq,
-                timeMs,
+                otherTimeMs,
                 front,
                 premiumPermille,
                 currency,
                 clerks,
                 you,
-                named,
+                otherLots,
                 bidders,
                 deskClosed,
                 acceptPrices,

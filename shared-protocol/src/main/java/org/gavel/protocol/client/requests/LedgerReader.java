@@ -55,7 +55,7 @@ public final class LedgerReader {
 
     /** The last state of a sale that was read, and its result. */
     private record Known(SaleInfo sale, SaleResult result) {
-        /** Returns true if only the clock has moved on. */
+        /** Returns true if only the clock has moved on. A session then returns the same lists, so this is quick. */
         boolean isStill(SaleInfo now) {
             return now.seq() == sale.seq()
                     && now.phase() == sale.phase()

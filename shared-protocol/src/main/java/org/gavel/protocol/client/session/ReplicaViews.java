@@ -27,7 +27,9 @@ final class ReplicaViews {
     private final List<CompletableFuture<SaleInfo>> salesAsked = new ArrayList<>();
     private final List<CompletableFuture<Quote>> quotesAsked = new ArrayList<>();
     private final LotInfoCache lots = new LotInfoCache();
+    /** The sale as of the replica's last change, or null. Until the next change, only its clock moves. */
     private SaleInfo last;
+
     private long timeMs;
     private long receivedAtMs;
     private boolean hasSnapshot;
@@ -48,6 +50,7 @@ final class ReplicaViews {
     }
 
     void onApplied() {
+        last = null;
         onAuctionTime(state.timeMs());
         answerQuotes();
         changed();
@@ -144,12 +147,13 @@ final class ReplicaViews {
     private SaleInfo info() {
         long seq = replica.commandIndex();
         long nowMs = timeMs + (state.phase().isOver() ? 0 : Math.max(0, host.nowMs() - receivedAtMs));
-        if (last == null || last.seq() != seq || last.timeMs() != nowMs) {
-            last = state.isSale()
-                    ? SaleInfo.of(state.snapshot(), seq, nowMs, bidder, lots)
-                    : SingleSale.of(state, seq, nowMs, bidder);
+        if (!state.isSale()) {
+            return SingleSale.of(state, seq, nowMs, bidder);
         }
-        return last;
+        if (last == null) {
+            last = SaleInfo.of(state.snapshot(), seq, nowMs, bidder, lots);
+        }
+        return last.at(state.lotTimeMs(nowMs));
     }
 
     /**
