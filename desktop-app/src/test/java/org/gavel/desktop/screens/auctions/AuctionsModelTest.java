@@ -284,7 +284,7 @@ class AuctionsModelTest {
         assertThat(row().mine()).isEqualTo(Mine.NOTHING);
         lamp.onEvent(Auctions.event("lamp-1", 9, 300, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{},\"participants\":[]}"));
         tick(4_000);
-        assertThat(model.single("lamp-1").orElseThrow().bidderNames()).as("left while nothing was heard").isEmpty();
+        assertThat(model.single("lamp-1").orElseThrow().bidderNames()).as("left while the cluster was unreachable").isEmpty();
     }
 
     @Test
