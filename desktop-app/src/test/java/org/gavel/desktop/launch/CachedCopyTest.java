@@ -150,6 +150,18 @@ class CachedCopyTest {
         assertThat(shared).isEmptyDirectory();
     }
 
+    /** Only root could give the copy to another user, so this makes it writable instead. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldNotUseACopyThatOthersCouldHaveChanged() throws IOException {
+        Path earlier = Files.setPosixFilePermissions(earlierRun(), PosixFilePermissions.fromString("rwxrwxrwx"));
+
+        try (CachedCopy copy = open()) {
+            assertThat(copy.jar().getParent()).isNotEqualTo(earlier);
+            assertThat(copy.has(Kind.WINDOW.archive())).isFalse();
+        }
+    }
+
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void shouldUseEachSystemsPlaceForCaches() {

@@ -127,6 +127,15 @@ class WindowProcessIT {
     }
 
     @Test
+    void shouldPrintHelpWithoutFillingTheCache() throws Exception {
+        try (WindowProcess window = WindowProcess.start(home, true, "--help")) {
+            assertThat(window.awaitExit()).isZero();
+            assertThat(window.output()).contains("--snapshot");
+        }
+        assertThat(WindowProcess.cache(home)).doesNotExist();
+    }
+
+    @Test
     void shouldNameAWrongCardInsteadOfDrawingAnEmptyWindow() throws Exception {
         Path picture = home.resolve("nothing.png");
         try (WindowProcess window = WindowProcess.start(home, false, "--snapshot", picture.toString(), "--bind", "nosuch0")) {

@@ -2,13 +2,19 @@ package org.gavel.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.ClassicConstants;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.Configurator.ExecutionStatus;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 class LogSetupTest {
@@ -17,6 +23,24 @@ class LogSetupTest {
     @Test
     void shouldBeFoundByLogbackWhoseOwnDefaultIsToLogEverything() {
         assertThat(logger.getEffectiveLevel()).isEqualTo(Level.WARN);
+    }
+
+    @Test
+    void shouldGiveWayOnlyToAConfigurationFileThatExists(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("own.xml");
+        assertThat(configureWith(file)).isEqualTo(ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY);
+
+        Files.writeString(file, "<configuration/>");
+        assertThat(configureWith(file)).isEqualTo(ExecutionStatus.INVOKE_NEXT_IF_ANY);
+    }
+
+    private static ExecutionStatus configureWith(Path file) {
+        System.setProperty(ClassicConstants.CONFIG_FILE_PROPERTY, file.toString());
+        try {
+            return new LogSetup().configure(new LoggerContext());
+        } finally {
+            System.clearProperty(ClassicConstants.CONFIG_FILE_PROPERTY);
+        }
     }
 
     @Test

@@ -26,13 +26,11 @@ public final class SmallHeap {
     private static final int HURRIED_MS = 100;
 
     private final HotSpotDiagnosticMXBean options;
-    private final long smallBytes;
+    private final long regionBytes;
 
     private SmallHeap(HotSpotDiagnosticMXBean options) {
         this.options = options;
-        long regionBytes =
-                Long.parseLong(options.getVMOption("G1HeapRegionSize").getValue());
-        smallBytes = Math.max(SMALL_BYTES, REGIONS_MIN * regionBytes);
+        regionBytes = Long.parseLong(options.getVMOption("G1HeapRegionSize").getValue());
     }
 
     /**
@@ -60,7 +58,12 @@ public final class SmallHeap {
     private void onCollection() {
         long sizeBytes = Runtime.getRuntime().totalMemory();
         long usedBytes = sizeBytes - Runtime.getRuntime().freeMemory();
-        boolean isTooLarge = sizeBytes > Math.max(smallBytes, SIZE_PER_USED_MAX * usedBytes);
-        options.setVMOption("G1PeriodicGCInterval", Integer.toString(isTooLarge ? HURRIED_MS : 0));
+        int intervalMs = isTooLarge(sizeBytes, usedBytes, regionBytes) ? HURRIED_MS : 0;
+        options.setVMOption("G1PeriodicGCInterval", Integer.toString(intervalMs));
+    }
+
+    static boolean isTooLarge(long sizeBytes, long usedBytes, long regionBytes) {
+        long smallBytes = Math.max(SMALL_BYTES, REGIONS_MIN * regionBytes);
+        return sizeBytes > Math.max(smallBytes, SIZE_PER_USED_MAX * usedBytes);
     }
 }
