@@ -13,6 +13,7 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.ShellSyntax;
 import org.gavel.node.cli.command.Surroundings;
+import org.gavel.node.cli.event.EventCommands;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.options.Mistakes;
 import org.gavel.node.cli.options.Settings;
@@ -23,6 +24,7 @@ import org.gavel.node.cli.shell.Shell;
 import org.gavel.node.cli.shell.WaitCommand;
 import org.gavel.node.client.identity.AccountFolders;
 import org.gavel.node.client.identity.IdentityException;
+import org.gavel.node.event.EventException;
 import org.gavel.node.runtime.launcher.ProgramInMemory;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.processes.NodeFailedException;
@@ -179,6 +181,10 @@ public final class GavelNode {
     }
 
     private static int onFailure(CommandContext context, Exception failure, ParseResult parsed) {
+        if (failure instanceof EventException ofEvent) {
+            context.lines().err(failure.getMessage());
+            return EventCommands.exitCode(ofEvent);
+        }
         if (failure instanceof LedgerException) {
             context.lines().err(PlainText.line(failure.getMessage()));
             return ExitCode.REFUSED;

@@ -25,6 +25,7 @@ import org.gavel.node.cli.bidding.LeaveCommand;
 import org.gavel.node.cli.bidding.ListCommand;
 import org.gavel.node.cli.bidding.StartCommand;
 import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.event.EventCommands;
 import org.gavel.node.cli.item.ItemCommands;
 import org.gavel.node.cli.ledger.CardsCommand;
 import org.gavel.node.cli.ledger.ChargeCommand;
@@ -54,6 +55,7 @@ import picocli.CommandLine.HelpCommand;
  */
 enum Subcommand {
     NODE(Place.PROGRAM),
+    EVENT(Place.PROGRAM),
     STATUS(Place.ALSO_IN_SHELL),
     CLIENT(Place.PROGRAM),
     CLUSTERS(Place.ALSO_IN_SHELL),
@@ -138,6 +140,7 @@ enum Subcommand {
     Object create(CommandContext context) {
         return switch (this) {
             case NODE -> new NodeCommand();
+            case EVENT -> EventCommands.group(context);
             case STATUS -> new StatusCommand();
             case CLIENT -> new ShellCommand(new GavelNode.Syntax());
             case CLUSTERS -> new ClustersCommand();

@@ -30,6 +30,7 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
@@ -208,6 +209,11 @@ public interface AuctionHouse extends AutoCloseable {
     /** Sets the picture IDs of these lots; an empty ID removes a picture. It needs a clerk or the seller. */
     default CompletableFuture<Void> setPictures(String saleOrItemId, Map<String, String> idsByLot) {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Changes the profile of a hosted event, which {@link WebDirectory#event} shows. It needs a clerk. */
+    default CompletableFuture<Void> changeEvent(EventChange change) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support events"));
     }
 
     private CompletableFuture<Ledger> recordPrepared(Function<Ledger, Change> prepare, String reason) {

@@ -36,6 +36,7 @@ import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
@@ -217,6 +218,11 @@ public class ConfinedClient implements AuctionHouse {
     @Override
     public CompletableFuture<Void> setPictures(String saleOrItemId, Map<String, String> idsByLot) {
         return call(c -> c.web().setPictures(saleOrItemId, idsByLot));
+    }
+
+    @Override
+    public CompletableFuture<Void> changeEvent(EventChange change) {
+        return call(c -> c.web().changeEvent(change));
     }
 
     @Override

@@ -65,7 +65,9 @@ public record NodeConfig(
             int founders,
             long extendWindowMs,
             boolean allowFaults,
-            boolean crashHints) {}
+            boolean crashHints,
+ boolean bootstraps,
+ String eventTitle) {}
 
     /**
      * Says what the node reports about itself.
@@ -97,6 +99,8 @@ public record NodeConfig(
                 protocol.founders,
                 protocol.extendWindowMs,
                 protocol.allowFaults,
-                protocol.crashHints);
+                protocol.crashHints,
+ protocol.bootstraps,
+ protocol.eventTitle);
     }
 }

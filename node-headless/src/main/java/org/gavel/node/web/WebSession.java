@@ -28,6 +28,7 @@ final class WebSession implements AutoCloseable {
     private final LiveModel model;
     private final WebPictures pictures;
     private final Announcer announcer;
+    private final PhoneArrivals phones;
     private final ScheduledThreadPoolExecutor streamThread = singleThread("web-streams");
     private final List<HttpRoute> routes = new ArrayList<>();
 
@@ -49,8 +50,9 @@ final class WebSession implements AutoCloseable {
                 bind, settings.discoveryPort(), peers, clientSettings, settings.admission(), news -> {});
         model = LiveModel.start(client);
         announcer = new Announcer(url, () -> client.announceWebAddress(node, url));
+        phones = new PhoneArrivals(url, client::changeEvent);
         String joinCode = JoinCode.of(settings.admission().key());
-        WebApi api = new WebApi(model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused);
+        WebApi api = new WebApi(model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused, phones::onAdmitted);
         routes.addAll(api.routes());
         pictures = WebPictures.open(dataFolder, client, model::directory, () -> url);
         routes.addAll(pictures.routes());
@@ -85,8 +87,9 @@ final class WebSession implements AutoCloseable {
         return client;
     }
 
-    /** Returns a warning for the node's user, if there is a new one. */
+    /** Tells the ring what it lacks about this node. It returns a warning for the node's user, if there is a new one. */
     Optional<String> announce() {
+        phones.check(model.directory());
         return announcer.check(model.event(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 

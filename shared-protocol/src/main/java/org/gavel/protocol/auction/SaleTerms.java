@@ -38,10 +38,15 @@ public record SaleTerms(
         if (premiumPermille < 0 || premiumPermille > PREMIUM_PERMILLE_MAX) {
             return Optional.of("the premium must be 0 to 100 %");
         }
-        if (currency.length() > CURRENCY_CHARS_MAX || currency.chars().anyMatch(Character::isISOControl)) {
+        if (!isCurrency(currency)) {
             return Optional.of("the currency must be a symbol or a short code, such as EUR");
         }
         return steps.complaint();
+    }
+
+    /** Returns true if a sale can have this currency. */
+    public static boolean isCurrency(String currency) {
+        return currency.length() <= CURRENCY_CHARS_MAX && currency.chars().noneMatch(Character::isISOControl);
     }
 
     /** Returns the buyer's premium on this price, rounded half up. */

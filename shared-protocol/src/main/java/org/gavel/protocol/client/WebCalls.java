@@ -18,6 +18,7 @@ import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.Tokens;
@@ -171,6 +172,11 @@ public final class WebCalls {
                 pictures,
                 WebLimits.PICTURES_PER_REQUEST_MAX,
                 batch -> call("pictures", Json.object("pictures", Json.array(batch, LotPicture::toJson)))));
+    }
+
+    /** Changes the profile of a hosted event. */
+    public CompletableFuture<Void> changeEvent(EventChange change) {
+        return call("event", change.toJson()).thenApply(body -> null);
     }
 
     /** Sends one batch after the other, and stops at the first that fails. */

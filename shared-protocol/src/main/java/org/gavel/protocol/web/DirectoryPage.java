@@ -15,6 +15,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param more whether further pages follow
  * @param addresses all addresses, unless nothing has changed
  * @param earlierUrls the addresses that have stopped serving, latest first, unless nothing has changed
+ * @param event the whole profile, unless nothing has changed
  */
 public record DirectoryPage(
         Position next,
@@ -22,7 +23,19 @@ public record DirectoryPage(
         List<WebGuest> guests,
         List<LotPicture> pictures,
         List<WebAddress> addresses,
-        List<String> earlierUrls) {
+        List<String> earlierUrls,
+        EventProfile event) {
+    /** Creates a page of a cluster that is not a hosted event. */
+    public DirectoryPage(
+            Position next,
+            boolean more,
+            List<WebGuest> guests,
+            List<LotPicture> pictures,
+            List<WebAddress> addresses,
+            List<String> earlierUrls) {
+        this(next, more, guests, pictures, addresses, earlierUrls, EventProfile.NONE);
+    }
+
     /**
      * How far a client has read. Versions are comparable only within one epoch of one ring, because an operator who
      * forgets nodes may lose the latest changes. A client therefore starts again in each epoch.
@@ -70,7 +83,8 @@ public record DirectoryPage(
                 "addresses",
                 addresses.isEmpty() ? null : Json.array(addresses, WebAddress::toJson),
                 "earlierUrls",
-                earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url));
+                earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url),
+ "event", event.toJson());
     }
 
     /** Reads what {@link #toJson} wrote. */
@@ -81,6 +95,7 @@ public record DirectoryPage(
                 in.list("guests", WebLimits.PAGE_ENTRIES_MAX, WebGuest::fromJson),
                 in.list("pictures", WebLimits.PAGE_ENTRIES_MAX, LotPicture::fromJson),
                 in.list("addresses", RingView.MEMBERS_MAX, WebAddress::fromJson),
-                WebAddress.earlierUrls(in));
+                WebAddress.earlierUrls(in),
+ EventProfile.within(in));
     }
 }

@@ -18,7 +18,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param url the address without a path, such as {@code http://192.168.1.20:8080}
  */
 public record WebAddress(Uid node, long incarnation, String url) {
-    private static final int URL_CHARS_MAX = 300;
+    static final int URL_CHARS_MAX = 300;
     private static final Pattern URL = Pattern.compile("http://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[0-9]{1,5}");
     private static final Pattern LOOPBACK = Pattern.compile("http://(127\\.|localhost:|\\[[0:]+:1])");
     private static final int NUMBER_CHARS = 5;

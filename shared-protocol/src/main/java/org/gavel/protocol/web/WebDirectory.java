@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * A client's copy of the guests, the web nodes' addresses and the pictures' IDs. It is immutable, and a client returns
+ * A client's copy of the guests, the web nodes' addresses, the pictures' IDs and the event's profile. It is immutable, and a client returns
  * the same object until something changes.
  */
 public final class WebDirectory {
@@ -25,6 +25,7 @@ public final class WebDirectory {
     private final DirectoryPage.Position position;
     private final List<WebAddress> addresses;
     private final List<String> earlierUrls;
+    private final EventProfile event;
     private final Map<Integer, WebGuest> byPaddle;
     private final Paddles paddles;
     private final Map<String, Map<String, String>> pictures = new HashMap<>();
@@ -44,23 +45,22 @@ public final class WebDirectory {
 
     private WebDirectory(
             String joinCode,
-            DirectoryPage.Position position,
-            List<WebAddress> addresses,
-            List<String> earlierUrls,
+            DirectoryPage latest,
             Map<Integer, WebGuest> byPaddle,
             Paddles paddles) {
         this.byPaddle = byPaddle;
         this.paddles = paddles;
         this.joinCode = joinCode;
-        this.position = position;
-        this.addresses = addresses.stream().sorted(WebAddress.ORDER).toList();
-        this.earlierUrls = List.copyOf(earlierUrls);
+        position = latest.next();
+        addresses = latest.addresses().stream().sorted(WebAddress.ORDER).toList();
+        earlierUrls = List.copyOf(latest.earlierUrls());
+        event = latest.event();
     }
 
     /** Returns the directory before anything was read. The join code is empty in an open cluster. */
     public static WebDirectory empty(String joinCode) {
         return new WebDirectory(
-                joinCode, DirectoryPage.Position.START, List.of(), List.of(), Map.of(), Paddles.of(List.of()));
+                joinCode, DirectoryPage.unchanged(DirectoryPage.Position.START), Map.of(), Paddles.of(List.of()));
     }
 
     /** Returns a directory with this content, for code that has no cluster to read one from. */
@@ -82,7 +82,7 @@ public final class WebDirectory {
         Paddles index =
                 continues && page.guests().stream().allMatch(this::isIndexed) ? paddles : Paddles.of(guests.values());
         WebDirectory next =
-                new WebDirectory(joinCode, page.next(), page.addresses(), page.earlierUrls(), guests, index);
+                new WebDirectory(joinCode, page, guests, index);
         if (continues) {
             pictures.forEach((subject, lots) -> next.pictures.put(subject, new LinkedHashMap<>(lots)));
         }
@@ -114,6 +114,16 @@ public final class WebDirectory {
     /** Returns the code that guests need in a secured cluster, or an empty string in an open one. */
     public String joinCode() {
         return joinCode;
+    }
+
+    /** Returns the profile of a hosted event, or {@link EventProfile#NONE} in any other cluster. */
+    public EventProfile event() {
+        return event;
+    }
+
+    /** Returns true if a phone has opened a hosted event's page at an address that is still served. */
+    public boolean isReachedByPhone() {
+        return urls().contains(event.get(EventField.PHONE_URL));
     }
 
     /** Returns all guests in the order of their paddles. */

@@ -6,8 +6,18 @@ package org.gavel.protocol.wire;
  * @param nodes the members that the answering node can reach
  * @param machines the machines on which those run
  * @param compatible whether its nodes speak this version's protocol
+ * @param title the title of a hosted event, or null for any other cluster
  */
-public record ClusterListing(String name, int nodes, int machines, boolean secured, boolean compatible) {
+public record ClusterListing(String name, int nodes, int machines, boolean secured, boolean compatible, String title) {
+    /** Describes a cluster that is not a hosted event. */
+    public ClusterListing(String name, int nodes, int machines, boolean secured, boolean compatible) {
+        this(name, nodes, machines, secured, compatible, null);
+    }
+
+    public boolean isEvent() {
+        return title != null;
+    }
+
     /** Describes the size, as in "6 nodes on 3 machines". */
     public String size() {
         return count(nodes, "node") + (machines > 1 ? " on " + count(machines, "machine") : "");

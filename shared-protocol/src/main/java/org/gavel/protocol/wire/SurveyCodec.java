@@ -13,10 +13,15 @@ import org.gavel.protocol.text.Names;
  * question: magic (2) | 1 | nonce (8) | zeroes, up to the length of the longest answer
  * answer:   magic (2) | 2 | nonce (8) | version (1) | secured (1) | nodes (2) | machines (2) | name in UTF-8
  * </pre>
+ *
+ * <p>A hosted event adds a line feed and its title to the name.
  */
 public final class SurveyCodec {
     /** The most characters in a cluster's name. */
     public static final int NAME_CHARS_MAX = 64;
+
+    /** The most characters in an event's title. At three bytes each, they fit beside the event's name. */
+    public static final int TITLE_CHARS_MAX = 60;
 
     private static final short MAGIC = 0x6A7F;
     private static final byte QUESTION = 1;
@@ -50,7 +55,7 @@ public final class SurveyCodec {
     }
 
     public static byte[] answer(long nonce, ClusterListing listing) {
-        byte[] name = listing.name().getBytes(StandardCharsets.UTF_8);
+        byte[] name = (listing.name() + (listing.isEvent() ? "\n" + listing.title() : "")).getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(Math.min(QUESTION_BYTES, NAME_AT + name.length))
                 .putShort(MAGIC)
                 .put(ANSWER)
@@ -72,9 +77,10 @@ public final class SurveyCodec {
         boolean compatible = in.get() == DatagramCodec.VERSION;
         boolean secured = in.get() != 0;
         try {
-            String name =
-                    Names.parse(new String(survey, NAME_AT, length - NAME_AT, StandardCharsets.UTF_8), NAME_CHARS_MAX);
-            return Optional.of(new ClusterListing(name, in.getChar(), in.getChar(), secured, compatible));
+            String[] lines = new String(survey, NAME_AT, length - NAME_AT, StandardCharsets.UTF_8).split("\n", 2);
+            String name = Names.parse(lines[0], NAME_CHARS_MAX);
+            String title = lines.length == 1 ? null : Names.parse(lines[1], TITLE_CHARS_MAX);
+            return Optional.of(new ClusterListing(name, in.getChar(), in.getChar(), secured, compatible, title));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

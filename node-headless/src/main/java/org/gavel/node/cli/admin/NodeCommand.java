@@ -111,6 +111,12 @@ public final class NodeCommand extends BoundedCommand {
             description = "number of nodes that must have joined before auctions can start (default: derived from --machines and --nodes, and at least 3)")
     Integer founders;
 
+    @Option(names = "--no-bootstrap", description = "never create a cluster, and only join one that other nodes have created")
+    boolean noBootstrap;
+
+    @Option(names = "--event-title", hidden = true, description = "list the cluster on the network as an event with this title")
+    String eventTitle;
+
     @Option(names = "--extend-window", paramLabel = "TIME", converter = DurationConverter.OrZero.class, preprocessor = DurationConverter.OrZero.class, defaultValue = "0s",
             description = "soft close: a bid accepted within this time of the end extends the auction; 0s turns this off (default: ${DEFAULT-VALUE})")
     long extendWindowMs;
@@ -223,7 +229,7 @@ public final class NodeCommand extends BoundedCommand {
                 new NodeConfig.Network(bind, cluster.port(), plan.listen(listen), cluster.peers(), cluster.admission(context.in())),
                 new NodeConfig.Storage(plan.data(data), plan.firstFolder(name), storesNothing, moved, context.environment()),
                 new NodeConfig.Protocol(heartbeatMs, minFollowers, founders(bind), extendWindowMs,
-                        allowFaults == null ? bind.isLoopback() : allowFaults, !noCrashHints),
+                        allowFaults == null ? bind.isLoopback() : allowFaults, !noCrashHints, !noBootstrap, eventTitle),
                 new NodeConfig.Reporting(status, verbose, plan.metrics(metrics), ProgramVersion.number()), plan.web(web),
                 exitWithParent || nodeNumber != null ? context.in() : null);
     }

@@ -46,7 +46,7 @@ public final class Question {
      *
      * @throws CliException if the person gives nothing
      */
-    static String secret(CommandContext context, String question) {
+    public static String secret(CommandContext context, String question) {
         context.lines().err(question);
         Console console = context.in() == System.in ? System.console() : null;
         char[] typed = console == null ? StandardInput.readLine(context.in()).toCharArray() : console.readPassword();

@@ -14,6 +14,7 @@ import org.gavel.node.cli.options.RangeConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.PrintedAddress;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.text.SystemText;
@@ -83,6 +84,7 @@ public final class CardsCommand extends PersonalCommand {
         if (paddles != null) {
             notes.addAll(save(paddles, "paddle card", await(CardPage.ofPaddles(house, ledger.title(), cards, web))));
         }
+        web.ifPresent(links -> await(PrintedAddress.record(house, links)));
         if (!noCodes) {
             notes.forEach(context.lines()::err);
         }

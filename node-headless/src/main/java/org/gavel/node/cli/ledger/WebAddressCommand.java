@@ -12,6 +12,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.StandardLines;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.PrintedAddress;
 import org.gavel.node.client.web.QrCode;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.client.web.WebLinks;
@@ -80,6 +81,7 @@ public final class WebAddressCommand extends PersonalCommand {
             String title = auction == null ? await(house.ledger()).title() : target.title();
             String page = ScanPoster.html(title, link, links.url(), links.joinCode());
             files.save(context, poster, () -> ExportFile.writePage(poster, page));
+            await(PrintedAddress.record(house, links));
         }
         if (json()) {
             out(GSON.toJson(toJson(link, links, living, signIn)));

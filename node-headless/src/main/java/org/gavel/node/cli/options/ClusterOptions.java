@@ -54,14 +54,23 @@ public final class ClusterOptions {
 
     @Option(names = "--port", paramLabel = "PORT", defaultValue = "" + UdpHostSettings.DISCOVERY_PORT, description = "UDP port on which nodes are discovered by broadcast (default: ${DEFAULT-VALUE})")
     void port(int number) {
+        checkPort(command, number);
+        port = number;
+    }
+
+    /** Refuses a value of {@code --port} that is no port. */
+    public static void checkPort(CommandSpec command, int number) {
         if (number < 1 || number > 65_535) {
             throw new ParameterException(command.commandLine(), "--port must be 1 to 65535, not " + number);
         }
-        port = number;
     }
 
     @Option(names = {"--passphrase-file", "--class-file"}, paramLabel = "FILE", description = "file with the passphrase of a secured cluster, as 'phrase' prints it; - reads it from standard input")
     Path classFile;
+
+    /** {@link Settings} turns this option into the defaults of the others. */
+    @Option(names = "--event", paramLabel = "NAME", description = "an event of this computer, as 'event list' shows it; it stands for --cluster, --bind, --port, --peer and --passphrase-file")
+    String event;
 
     @Option(names = "--config", paramLabel = "FILE", description = "settings file with defaults for options, in lines such as 'cluster = hall'; 'config' shows the settings")
     Path config;
@@ -69,10 +78,15 @@ public final class ClusterOptions {
     @Option(names = "--peer", paramLabel = "HOST[:PORT]", split = ",", converter = PeerConverter.class,
             description = "a machine whose nodes are contacted directly, for networks that block broadcasts or their answers; may be repeated")
     void peers(List<Address> addresses) {
+        checkPeers(command, addresses);
+        peers = addresses;
+    }
+
+    /** Refuses too many values of {@code --peer}. */
+    public static void checkPeers(CommandSpec command, List<Address> addresses) {
         if (addresses.size() > PEERS_MAX) {
             throw new ParameterException(command.commandLine(), "--peer may be given " + PEERS_MAX + " times at most");
         }
-        peers = addresses;
     }
 
     public String cluster() {

@@ -15,10 +15,15 @@ import java.util.stream.Stream;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.node.event.EventException;
+import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.SavedEvent;
+import org.gavel.node.event.SavedEvents;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedText;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.identity.Address;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -26,7 +31,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * Supplies the values of options that are not on the command line. Environment variables such as {@code GAVEL_CLUSTER}
  * come first, then files with lines such as {@code cluster = hall}. The file named by {@code --config} or
- * {@code GAVEL_CONFIG} is read if there is one, and otherwise the user's file and the machine's.
+ * {@code GAVEL_CONFIG} is read if there is one, and otherwise the user's file and the machine's. An event that is named with {@code --event} comes before all of these.
  */
 public final class Settings implements IDefaultValueProvider {
     static final String PREFIX = "GAVEL_";
@@ -36,6 +41,7 @@ public final class Settings implements IDefaultValueProvider {
     /** These options apply to a single run. As settings they would be harmful or useless. */
     private static final Set<String> COMMAND_LINE_ONLY = Set.of(
             "config",
+            "event",
             "help",
             "version",
             "moved",
@@ -96,6 +102,7 @@ public final class Settings implements IDefaultValueProvider {
 
     private final Map<String, String> environment;
     private final Map<String, Given> fromFiles = new LinkedHashMap<>();
+    private final Map<String, Given> fromEvent = new LinkedHashMap<>();
 
     /**
      * Reads the settings.
@@ -107,7 +114,7 @@ public final class Settings implements IDefaultValueProvider {
         this.environment = environment.entrySet().stream()
                 .filter(one -> !one.getValue().isBlank())
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
-        String named = named(args);
+        String named = named("--config", args);
         String file = named == null ? environment.getOrDefault(FILE, "") : named;
         if (file.isEmpty()) {
             Stream.of(IdentityFile.directory(environment, osName, home).resolve("config"), MACHINE_FILE)
@@ -116,14 +123,38 @@ public final class Settings implements IDefaultValueProvider {
         } else if (!file.equals(NONE)) {
             read(SystemText.path(file));
         }
+        String event = named("--event", args);
+        if (event != null) {
+            try {
+                readEvent(SavedEvents.ofUser(environment, osName, home).find(event));
+            } catch (EventException e) {
+                throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+            }
+        }
     }
 
-    private static String named(String... args) {
+    private void readEvent(EventFolder folder) {
+        SavedEvent event = folder.read();
+        Map.of(
+                        "cluster", event.name(),
+                        "bind", folder.bind(),
+                        "port", Integer.toString(event.network().port()),
+                        "peer", event.network().peers().stream().map(Address::toString).collect(Collectors.joining(",")),
+                        "passphrase-file", SystemText.name(folder.passphraseFile()),
+                        "currency", event.currency())
+                .forEach((name, value) -> {
+                    if (!value.isEmpty()) {
+                        fromEvent.put(name, new Given(name, value, "the event " + event.name()));
+                    }
+                });
+    }
+
+    private static String named(String option, String... args) {
         for (int i = 0; i < args.length; i++) {
-            if (args[i].equalsIgnoreCase("--config") && i + 1 < args.length) {
+            if (args[i].equalsIgnoreCase(option) && i + 1 < args.length) {
                 return args[i + 1];
             }
-            if (args[i].toLowerCase(Locale.ROOT).startsWith("--config=")) {
+            if (args[i].toLowerCase(Locale.ROOT).startsWith(option + "=")) {
                 return args[i].substring(args[i].indexOf('=') + 1);
             }
         }
@@ -213,6 +244,10 @@ public final class Settings implements IDefaultValueProvider {
             return null;
         }
         String name = name(option);
+        // At the checkout, a currency leaves the guest's other bills unpaid.
+        if (fromEvent.containsKey(name) && !(name.equals("currency") && option.command().name().equals("checkout"))) {
+            return fromEvent.get(name);
+        }
         Stream<String> aliases =
                 ALIASES.keySet().stream().filter(alias -> mainName(alias).equals(name));
         return Stream.concat(Stream.of(name), aliases)

@@ -39,7 +39,7 @@ public final class Shell implements ShellSession {
     private static final long SEARCH_MS = 500;
 
     /** Options of every command that belong to the connection. */
-    public static final List<String> FIXED = List.of("--cluster", "--port", "--bind", "--peer", "--as", "--timeout", "--history", "--passphrase-file");
+    public static final List<String> FIXED = List.of("--cluster", "--port", "--bind", "--peer", "--as", "--timeout", "--history", "--passphrase-file", "--event");
 
     private final ShellSyntax syntax;
     private final boolean json;

@@ -27,6 +27,7 @@ enum RequestKind {
     BLOCK("block"),
     SIGN_OUT("sign-out"),
     PICTURES("pictures"),
+    EVENT("event"),
     WEB_ADDRESS("web-address"),
     /** Comes from a node, not from a client. */
     NO_WEB_ADDRESS("no-web-address"),

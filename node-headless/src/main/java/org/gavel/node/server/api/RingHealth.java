@@ -105,7 +105,8 @@ public final class RingHealth {
                 reachable.size(),
                 machines,
                 context.host().isSealed(),
-                true);
+                true,
+                context.settings().eventTitle());
     }
 
     /** Returns the members of the view that are not reachable. */

@@ -18,12 +18,21 @@ import org.gavel.protocol.identity.Uid;
  * @param extendWindowMs  soft close; 0 is off
  * @param allowFaults     obey kill, pause, isolate
  * @param crashHints      use port-unreachable as a reason to verify at once
+ * @param bootstraps      whether the node may create a ring; if not, it only joins one
+ * @param eventTitle      the title under which a hosted event is listed on the network, or null
  */
 public record NodeSettings(String cluster, Uid uid, long incarnation, String name, ProcessIdentity process, long heartbeatMs,
-                           int minFollowers, int founders, long extendWindowMs, boolean allowFaults, boolean crashHints) {
+                           int minFollowers, int founders, long extendWindowMs, boolean allowFaults, boolean crashHints,
+                           boolean bootstraps, String eventTitle) {
     public static final long HEARTBEAT_MS = 2_000;
     public static final int MIN_FOLLOWERS = 2;
     public static final int FOUNDERS = 3;
+
+    /** Creates the settings of a node that may bootstrap a ring and belongs to no hosted event. */
+    public NodeSettings(String cluster, Uid uid, long incarnation, String name, ProcessIdentity process, long heartbeatMs,
+                        int minFollowers, int founders, long extendWindowMs, boolean allowFaults, boolean crashHints) {
+        this(cluster, uid, incarnation, name, process, heartbeatMs, minFollowers, founders, extendWindowMs, allowFaults, crashHints, true, null);
+    }
 
     /** Returns the failure timeouts that follow from the heartbeat period. */
     public HeartbeatSettings timeouts() {

@@ -11,7 +11,7 @@ import org.gavel.protocol.seal.Operators;
 
 /**
  * Decides who may do a clerk's work for the whole event. Operators and the event's clerks always may. Anybody else may
- * only in a cluster without operators, and only while the desk is open.
+ * only in a cluster without operators, and only while the desk is open. In a hosted event it always is.
  */
 final class ClerkAccess {
     private final NodeContext context;
@@ -43,7 +43,7 @@ final class ClerkAccess {
                     ? Optional.empty()
                     : Optional.of("only this cluster's operator (" + operators.names() + ") and " + clerks);
         }
-        return desk.isClosed() ? Optional.of("the desk is closed, so only " + clerks) : Optional.empty();
+        return desk.isClosed() && !ring.state().web().event().isEvent() ? Optional.of("the desk is closed, so only " + clerks) : Optional.empty();
     }
 
     /** A sale that is over cannot be joined, so the newcomer is admitted by ID, through any such sale. */

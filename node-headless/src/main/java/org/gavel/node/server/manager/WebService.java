@@ -87,7 +87,7 @@ public final class WebService {
         propose(node, request, new WebChange.Withdraw(node.uid()));
     }
 
-    /** Adds or revokes tokens, blocks or unblocks a guest, or sets pictures. */
+    /** Adds or revokes tokens, blocks or unblocks a guest, sets pictures, or changes the event's profile. */
     public void onChange(NodeRef client, Message.Request request) {
         if (answers.giveDecided(client, request.requestId())
                 || !isFounded(client, request, "guests and pictures can be changed")) {
@@ -96,7 +96,7 @@ public final class WebService {
         WebChange change = read(request, in -> WebChange.read(request.kind(), in));
         Optional<String> refusal = change instanceof WebChange.Pictures set
                 ? pictureRefusal(client, request.client(), set.pictures())
-                : access.refusal(client, request.client(), "block guests and give out sign-in codes");
+                : access.refusal(client, request.client(), change instanceof WebChange.OfEvent ? "change the event" : "block guests and give out sign-in codes");
         if (refusal.isPresent()) {
             answers.decide(
                     client,

@@ -359,7 +359,7 @@ public final class Membership {
 
     /** A founding token: whoever gets one takes part with whom it has heard. */
     public void onElection(PeerId from, Message message) {
-        if (phase == Phase.SEARCHING && !ringHeard && listener.boundTo() == 0 && message instanceof Message.Token) {
+        if (phase == Phase.SEARCHING && !ringHeard && mayBootstrap() && message instanceof Message.Token) {
             becomeFounding();
         }
         boolean election = switch (message.type()) {
@@ -401,12 +401,16 @@ public final class Membership {
         }
     }
 
+    private boolean mayBootstrap() {
+        return context.settings().bootstraps() && listener.boundTo() == 0;
+    }
+
     private void foundOrTryAgain() {
         if (phase == Phase.SEARCHING && listener.boundTo() != 0) {
             context.trace("discovery", "bound", Links.NODE_GROUP, Uid.NOBODY, "stores users' data and waits for the ring that it belongs to");
             ownRingSilent = true;
             timers.set(Timer.FOUND, SILENCE_MS);
-        } else if (phase == Phase.SEARCHING) {
+        } else if (phase == Phase.SEARCHING && mayBootstrap()) {
             becomeFounding();
         } else if (phase == Phase.FOUNDING) {
             // The winner may have died or never heard us: forget whom we heard and listen again.

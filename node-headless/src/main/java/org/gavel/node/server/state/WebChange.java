@@ -5,6 +5,7 @@ import java.util.List;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebAddress;
@@ -101,6 +102,14 @@ public sealed interface WebChange {
         }
     }
 
+    /** Changes the profile of a hosted event. */
+    record OfEvent(EventChange change) implements WebChange {
+        @Override
+        public JsonObject toJson() {
+            return Json.add(change.toJson(), "kind", "event");
+        }
+    }
+
     /** Reads what {@link #toJson} wrote. */
     static WebChange fromJson(JsonFields in) throws MalformedException {
         return read(in.text("kind", RingCommand.TEXT_CHARS_MAX), in);
@@ -121,6 +130,7 @@ public sealed interface WebChange {
             case "no-web-address" -> new Withdraw(in.uid("node"));
             case "pictures" ->
                 new Pictures(in.list("pictures", WebLimits.PICTURES_PER_REQUEST_MAX, LotPicture::fromJson));
+            case "event" -> new OfEvent(EventChange.fromJson(in));
             default -> throw new MalformedException("unknown change of the web directory");
         };
     }

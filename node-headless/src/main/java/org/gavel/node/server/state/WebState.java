@@ -12,6 +12,8 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.DirectoryPage;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebGuest;
@@ -21,7 +23,7 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The web directory as part of the ring's state. Every change of a guest, a picture or the addresses raises its
+ * The web directory as part of the ring's state. Every change of a guest, a picture, the addresses or the event's profile raises its
  * version, so that a client can ask for what has changed since it last read.
  */
 public final class WebState {
@@ -30,6 +32,7 @@ public final class WebState {
     private final Map<PeerId, WebAddress> addresses = new LinkedHashMap<>();
 
     private List<String> earlierUrls = List.of();
+    private EventProfile event = EventProfile.NONE;
     private long version;
 
     /** Creates an empty directory, given the names in the ledger. */
@@ -47,7 +50,11 @@ public final class WebState {
 
     /** Returns true if something would be lost with this ring. Web nodes announce their addresses to any ring. */
     boolean hasLastingData() {
-        return hasGuests() || !pictures.isEmpty();
+        return hasGuests() || !pictures.isEmpty() || !event.equals(EventProfile.NONE);
+    }
+
+    public EventProfile event() {
+        return event;
     }
 
     public boolean hasAddress(PeerId node) {
@@ -74,11 +81,23 @@ public final class WebState {
             return guests.signOut(signOut.paddle(), paddles);
         } else if (change instanceof WebChange.Pictures set) {
             return pictures.set(set.pictures());
+        } else if (change instanceof WebChange.OfEvent ofEvent) {
+            return changeEvent(ofEvent.change());
         } else if (change instanceof WebChange.Withdraw withdrawal) {
             dropAddresses(node -> node.uid().equals(withdrawal.node()));
             return Optional.empty();
         }
         return announce(((WebChange.Announce) change).address(), view);
+    }
+
+    private Optional<String> changeEvent(EventChange change) {
+        try {
+            event = event.with(change);
+            nextVersion();
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
     }
 
     private Optional<String> announce(WebAddress address, RingView view) {
@@ -154,7 +173,8 @@ public final class WebState {
                 upTo(changedGuests, end),
                 upTo(changedPictures, end),
                 List.copyOf(addresses.values()),
-                earlierUrls);
+                earlierUrls,
+ event);
     }
 
     private static <T> List<T> upTo(List<Versioned<T>> entries, long end) {
@@ -173,7 +193,8 @@ public final class WebState {
                         "guests", guests.toJson(),
                         "pictures", pictures.toJson(),
                         "addresses", Json.array(addresses.values(), WebAddress::toJson),
-                        "earlierUrls", earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url));
+                        "earlierUrls", earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url),
+ "event", event.toJson());
     }
 
     static WebState fromJson(JsonFields in, Map<Uid, String> givenNames) throws MalformedException {
@@ -185,6 +206,7 @@ public final class WebState {
             restored.addresses.put(peer(address), address);
         }
         restored.earlierUrls = WebAddress.earlierUrls(in);
+        restored.event = EventProfile.within(in);
         return restored;
     }
 }

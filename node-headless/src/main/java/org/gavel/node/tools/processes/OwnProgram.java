@@ -62,7 +62,7 @@ public record OwnProgram(String java, String classPath, String mainClass) {
     }
 
     /** What a process that this one starts is told by its surroundings, beside its own command line. */
-    static List<String> inheritedFlags(Map<String, String> environment) {
+    public static List<String> inheritedFlags(Map<String, String> environment) {
         return OPTION_VARIABLES.stream().filter(environment::containsKey).flatMap(variable -> Stream.of(environment.get(variable).strip().split("\\s+"))).toList();
     }
 

@@ -1,8 +1,10 @@
 package org.gavel.node.web.api;
 
+import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.node.web.http.Call;
@@ -23,9 +25,11 @@ final class Credentials {
     private final Cluster cluster;
     private final String joinCode;
     private final RateLimit mistakes;
+    private final Consumer<InetAddress> onAdmitted;
 
     /** The join code is empty in an open cluster. */
-    Credentials(WebModel model, Cluster cluster, String joinCode, Limits limits) {
+    Credentials(WebModel model, Cluster cluster, String joinCode, Limits limits, Consumer<InetAddress> onAdmitted) {
+        this.onAdmitted = onAdmitted;
         this.model = model;
         this.cluster = cluster;
         this.joinCode = joinCode;
@@ -46,7 +50,11 @@ final class Credentials {
                     mistakes.take(call.address());
                     return unauthorized(
                             "unknown-token", "This token was revoked or is from another event. Ask at the desk.");
-                }));
+                }))
+                .thenApply(guest -> {
+                    onAdmitted.accept(call.address());
+                    return guest;
+                });
     }
 
     /** Returns a check that fails once the call's token has been revoked, for a stream that outlasts the token. */
@@ -100,6 +108,7 @@ final class Credentials {
             mistakes.take(call.address());
             throw unauthorized("wrong-join-code", "The join code is wrong. Scan the organiser's QR code again.");
         }
+        onAdmitted.accept(call.address());
     }
 
     private static Problem unauthorized(String code, String detail) {

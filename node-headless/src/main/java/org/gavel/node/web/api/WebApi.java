@@ -2,9 +2,11 @@ package org.gavel.node.web.api;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gavel.node.web.http.Body;
 import org.gavel.node.web.http.HttpRoute;
@@ -33,6 +35,7 @@ public final class WebApi {
      * @param joinCode the cluster's join code, or an empty string if the cluster is open
      * @param streamThread the single thread that writes to event streams; it must discard tasks once it is shut down
      * @param isPaused says whether the event streams are to stay silent
+     * @param onAdmitted receives the address of each request with a valid join code or token
      */
     public WebApi(
             WebModel model,
@@ -40,11 +43,12 @@ public final class WebApi {
             String joinCode,
             Limits limits,
             ScheduledExecutorService streamThread,
-            BooleanSupplier isPaused) {
+            BooleanSupplier isPaused,
+ Consumer<InetAddress> onAdmitted) {
         this.model = model;
         this.clusterName = clusterName;
         Cluster cluster = new Cluster(model, limits.answerMs());
-        credentials = new Credentials(model, cluster, joinCode, limits);
+        credentials = new Credentials(model, cluster, joinCode, limits, onAdmitted);
         sales = new SaleRoutes(model, cluster, credentials);
         guests = new GuestRoutes(model, cluster, credentials, limits);
         Streams streams = new Streams(model, limits, streamThread, isPaused);

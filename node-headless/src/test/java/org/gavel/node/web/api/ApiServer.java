@@ -44,7 +44,7 @@ final class ApiServer implements AutoCloseable {
 
     ApiServer(String joinCode, Limits limits, List<HttpRoute> otherRoutes) throws IOException {
         port = HttpPort.open(new InetSocketAddress("127.0.0.1", 0), limits);
-        routes.addAll(new WebApi(model, "hall", joinCode, limits, thread, port::isPaused).routes());
+        routes.addAll(new WebApi(model, "hall", joinCode, limits, thread, port::isPaused, address -> {}).routes());
         routes.addAll(otherRoutes);
         port.start(routes);
         stranger = new Phone("http://127.0.0.1:" + port.port(), openApi);

@@ -1,0 +1,34 @@
+package org.gavel.node.cli.event;
+
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.Events;
+import org.gavel.protocol.wire.Json;
+
+/** Hosts a new event. */
+@Command(name = "create", description = "Creates an event, starts this computer's nodes in the background, and prints the event's name and passphrase.")
+final class CreateEventCommand extends EventCommand {
+    @Parameters(paramLabel = "TITLE", arity = "1..*", description = "the title that guests see")
+    List<String> title;
+
+    @Option(names = "--currency", paramLabel = "SIGN", defaultValue = "", description = "the currency of its sales, such as EUR")
+    String currency;
+
+    @Mixin
+    NetworkOptions where;
+
+    @Override
+    void run(Events events) throws InterruptedException {
+        EventFolder folder = events.create(String.join(" ", title), currency, where.network());
+        String passphrase = folder.passphrase().toString();
+        printStarted(
+                folder,
+                Json.add(toJson(folder), "passphrase", passphrase),
+                "On other computers, run 'gavel-node event join " + folder.read().name() + "' and type these five words:",
+                passphrase);
+    }
+}

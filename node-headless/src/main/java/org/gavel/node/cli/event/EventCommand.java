@@ -1,0 +1,66 @@
+package org.gavel.node.cli.event;
+
+import com.google.gson.JsonObject;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.Events;
+import org.gavel.node.event.LocalChecks;
+import org.gavel.node.event.SavedEvent;
+import org.gavel.node.text.SystemText;
+import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.wire.Json;
+
+/** What the subcommands of {@code event} share. */
+abstract class EventCommand implements Callable<Integer> {
+    @ParentCommand
+    CommandContext context;
+
+    @Option(names = "--json", description = "print one JSON object per line (see docs/reference/json.md)")
+    boolean json;
+
+    @Override
+    public final Integer call() throws InterruptedException {
+        run(new Events(OwnProgram.current(), context.environment(), System.getProperty("os.name"), SystemText.home()));
+        return ExitCode.DONE;
+    }
+
+    abstract void run(Events events) throws InterruptedException;
+
+    final void print(JsonObject forPrograms, String... forPeople) {
+        if (json) {
+            context.lines().out(ClientCommand.GSON.toJson(forPrograms));
+        } else {
+            Stream.of(forPeople).map(PlainText::line).forEach(context.lines()::out);
+        }
+    }
+
+    static JsonObject toJson(EventFolder folder) {
+        SavedEvent event = folder.read();
+        return Json.object(
+                "name", event.name(),
+                "title", event.title(),
+                "currency", event.currency(),
+                "runsNodes", event.runsNodes(),
+                "running", folder.isRunning(),
+                "lastUsedMs", event.lastUsedMs(),
+                "passphraseFile", SystemText.name(folder.passphraseFile()));
+    }
+
+    /** Says that the event can be used now, and warns of this computer's problems. */
+    final void printStarted(EventFolder folder, JsonObject forPrograms, String... more) {
+        SavedEvent event = folder.read();
+        String first = event.runsNodes()
+                ? "'" + event.title() + "' runs in the background until 'gavel-node event stop " + event.name() + "'."
+                : "This computer is a desk of '" + event.title() + "', without nodes.";
+        String second = "Add --event " + event.name() + " to other commands.";
+        print(forPrograms, Stream.concat(Stream.of(first, second), Stream.of(more)).toArray(String[]::new));
+        LocalChecks.problems(folder).forEach(context.lines()::err);
+    }
+}

@@ -1,0 +1,45 @@
+package org.gavel.node.cli.event;
+
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.event.EventException;
+import org.gavel.protocol.client.NoClusterException;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Groups the subcommands of {@code event}. */
+public final class EventCommands {
+    private EventCommands() {}
+
+    /** Returns the group. It wraps the context, because every subcommand expects that as its parent. */
+    public static CommandLine group(CommandContext context) {
+        CommandSpec group = CommandSpec.wrapWithoutInspection(context).name("event");
+        group.usageMessage()
+                .description("Hosts an event: a secured cluster that this computer remembers and runs in the background.")
+                .footer(
+                        "",
+                        "Examples:",
+                        "  gavel-node event create \"Spring auction\" --currency EUR",
+                        "  gavel-node event join \"Spring auction\" --passphrase-file words.txt",
+                        "  gavel-node sell lots.xlsx --way live --event \"Spring auction\"",
+                        "  gavel-node event stop \"Spring auction\"");
+        return new CommandLine(group)
+                .addSubcommand(new CreateEventCommand())
+                .addSubcommand(new JoinEventCommand())
+                .addSubcommand(new SavedEventCommand.Resume())
+                .addSubcommand(new SavedEventCommand.Stop())
+                .addSubcommand(new ListEventsCommand())
+                .addSubcommand(new EventStatusCommand())
+                .addSubcommand(new RemoveComputerCommand())
+                .addSubcommand(new SavedEventCommand.Serve());
+    }
+
+    /** Returns the exit code for a failure. */
+    public static int exitCode(EventException failure) {
+        return switch (failure.kind()) {
+            case LOCAL -> ExitCode.USAGE;
+            case UNREACHABLE -> new NoClusterException("").exitCode();
+            case WRONG_PASSPHRASE, REFUSED -> ExitCode.REFUSED;
+        };
+    }
+}

@@ -1,0 +1,57 @@
+package org.gavel.node.cli.event;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+import org.gavel.node.cli.options.ClusterOptions;
+import org.gavel.node.cli.options.PeerConverter;
+import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.event.EventNetwork;
+import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.host.udp.UdpHostSettings;
+import org.gavel.protocol.identity.Address;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Says where a new or joined event runs. The event remembers these options. */
+final class NetworkOptions {
+    @Spec(Spec.Target.MIXEE)
+    CommandSpec command;
+
+    @Option(
+            names = "--bind",
+            paramLabel = "WHERE",
+            defaultValue = EventNetwork.LAN,
+            description = "the network to prefer: lan (the default), loopback, or the name or address of an interface")
+    String bind;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            defaultValue = "" + UdpHostSettings.DISCOVERY_PORT,
+            description = "UDP port on which nodes are discovered by broadcast (default: ${DEFAULT-VALUE})")
+    int port;
+
+    @Option(
+            names = "--peer",
+            paramLabel = "HOST[:PORT]",
+            split = ",",
+            converter = PeerConverter.class,
+            description = "a computer that is contacted directly, for networks that block broadcasts; may be repeated")
+    List<Address> peers = new ArrayList<>();
+
+    EventNetwork network() {
+        ClusterOptions.checkPort(command, port);
+        ClusterOptions.checkPeers(command, peers);
+        if (!bind.equals(EventNetwork.LAN)) {
+            try {
+                BindAddress.resolve(bind);
+            } catch (IllegalArgumentException e) {
+                throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+            }
+        }
+        return new EventNetwork(bind, port, peers);
+    }
+}

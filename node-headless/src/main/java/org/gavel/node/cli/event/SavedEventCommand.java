@@ -1,0 +1,56 @@
+package org.gavel.node.cli.event;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.EventService;
+import org.gavel.node.event.Events;
+
+/** A command about one event that this computer remembers. */
+abstract class SavedEventCommand extends EventCommand {
+    @Parameters(index = "0", paramLabel = "NAME", description = "the event's name or title, as 'event list' shows it")
+    String name;
+
+    @Override
+    final void run(Events events) throws InterruptedException {
+        run(events, events.saved().find(name));
+    }
+
+    abstract void run(Events events, EventFolder folder) throws InterruptedException;
+
+    /** Starts an event again. */
+    @Command(name = "resume", description = "Starts this computer's nodes of an event again, in the background.")
+    static final class Resume extends SavedEventCommand {
+        @Override
+        void run(Events events, EventFolder folder) throws InterruptedException {
+            events.resume(folder);
+            printStarted(folder, toJson(folder));
+        }
+    }
+
+    /** Stops an event on this computer. */
+    @Command(name = "stop", description = "Stops this computer's nodes of an event. Their data stays.")
+    static final class Stop extends SavedEventCommand {
+        @Override
+        void run(Events events, EventFolder folder) throws InterruptedException {
+            events.stop(folder);
+            print(toJson(folder), "'" + folder.read().title() + "' is stopped on this computer.");
+        }
+    }
+
+    /** Is the background process that the other commands start. */
+    @Command(name = "run", hidden = true, description = "Runs this computer's nodes of an event in the foreground.")
+    static final class Serve extends SavedEventCommand {
+        /** {@code Settings} reads this option. */
+        @Option(names = "--config", hidden = true)
+        String config;
+
+        @Override
+        void run(Events events, EventFolder folder) throws InterruptedException {
+            new EventService(folder, line -> context.lines().out(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line)).run();
+        }
+    }
+}

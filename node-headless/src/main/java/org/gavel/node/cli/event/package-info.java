@@ -1,0 +1,2 @@
+/** The subcommands of {@code event}. */
+package org.gavel.node.cli.event;

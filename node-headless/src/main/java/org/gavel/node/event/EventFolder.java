@@ -1,0 +1,182 @@
+package org.gavel.node.event;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import org.gavel.node.client.Passphrases;
+import org.gavel.node.text.AtomicFile;
+import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.SavedJson;
+import org.gavel.node.text.SavedText;
+import org.gavel.node.text.SystemText;
+import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/** Reads and writes the files of one event (docs/reference/storage-formats.md). Only their owner can read them. */
+public final class EventFolder {
+    /** A process loses its lock on a file when it closes any channel to it, so one thread at a time may look. */
+    private static final Object LOCK_TEST = new Object();
+
+    private final Path path;
+
+    EventFolder(Path path) {
+        this.path = path;
+    }
+
+    Path path() {
+        return path;
+    }
+
+    public Path passphraseFile() {
+        return path.resolve("passphrase.txt");
+    }
+
+    /** Returns the file that receives the messages of the service and its nodes. */
+    public Path log() {
+        return path.resolve("service.log");
+    }
+
+    Path nodeData() {
+        return path.resolve("nodes");
+    }
+
+    private Path eventFile() {
+        return path.resolve("event.json");
+    }
+
+    private Path stateFile() {
+        return path.resolve("service.json");
+    }
+
+    private Path stopFile() {
+        return path.resolve("service.stop");
+    }
+
+    boolean exists() {
+        return Files.exists(eventFile());
+    }
+
+    /** Returns what this computer remembers about the event. */
+    public SavedEvent read() {
+        try {
+            return SavedEvent.fromJson(JsonFields.ofFile(SavedJson.parse(SavedText.read(eventFile())), "the event"));
+        } catch (IOException e) {
+            throw unreadable(FileTrouble.reason(e), e);
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw unreadable(e.getMessage(), e);
+        }
+    }
+
+    private EventException unreadable(String reason, Exception cause) {
+        return new EventException(
+                EventException.Kind.LOCAL,
+                "The event in " + SystemText.name(eventFile()) + " cannot be read (" + reason
+                        + "). Use the newest version of Gavel, or join the event again from another of its computers.",
+                cause);
+    }
+
+    /** Returns the five words. */
+    public Phrase passphrase() {
+        try {
+            return Passphrases.read(passphraseFile());
+        } catch (IllegalArgumentException e) {
+            throw unreadable(e.getMessage(), e);
+        }
+    }
+
+    /** Writes the passphrase first, because the event exists as soon as its own file does. */
+    void create(SavedEvent event, Phrase passphrase) {
+        try {
+            Files.createDirectories(path);
+            PosixFileAttributeView permissions = Files.getFileAttributeView(path, PosixFileAttributeView.class);
+            if (permissions != null) {
+                permissions.setPermissions(PosixFilePermissions.fromString("rwx------"));
+            }
+            AtomicFile.write(passphraseFile(), passphrase + "\n");
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+        write(event);
+    }
+
+    void write(SavedEvent event) {
+        try {
+            AtomicFile.write(eventFile(), event.toJson() + "\n");
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    EventException unwritable(IOException cause) {
+        return new EventException(
+                EventException.Kind.LOCAL,
+                "Gavel cannot save the event in " + SystemText.name(path) + " (" + FileTrouble.reason(cause)
+                        + "). Free some disk space or allow writing to that folder, and try again.",
+                cause);
+    }
+
+    /** Opens the file that the service keeps locked. The system releases the lock however the service ends. */
+    FileChannel openLock() throws IOException {
+        return FileChannel.open(path.resolve("service.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /** Returns true if the event's service runs on this computer. The service itself must not call this. */
+    public boolean isRunning() {
+        synchronized (LOCK_TEST) {
+            try (FileChannel channel = openLock();
+                    FileLock lock = channel.tryLock()) {
+                return lock == null;
+            } catch (OverlappingFileLockException e) {
+                return true;
+            } catch (IOException e) {
+                return false; // No service can have opened the file either.
+            }
+        }
+    }
+
+    /** Returns the service's latest report, or nothing if it is not running or has not reported yet. */
+    public Optional<ServiceState> state() {
+        return isRunning() ? lastState() : Optional.empty();
+    }
+
+    /** Returns the latest report, even if the service has ended. */
+    Optional<ServiceState> lastState() {
+        try {
+            return Optional.of(ServiceState.fromJson(JsonFields.parse(Files.readAllBytes(stateFile()), "the state")));
+        } catch (IOException | MalformedException e) {
+            return Optional.empty();
+        }
+    }
+
+    void report(ServiceState state) throws IOException {
+        AtomicFile.write(stateFile(), state.toJson() + "\n");
+    }
+
+    /** Returns the network on which this computer's programs find the event, in the form of {@code --bind}. */
+    public String bind() {
+        return state().map(ServiceState::bind).orElseGet(() -> read().network().availableBind());
+    }
+
+    /** Windows has no signal that asks a process to end, so the request is a file on every system. */
+    void requestStop() throws IOException {
+        Files.write(stopFile(), new byte[0]);
+    }
+
+    boolean isStopRequested() {
+        return Files.exists(stopFile());
+    }
+
+    /** Deletes what an earlier service has left behind. */
+    void resetService() throws IOException {
+        Files.deleteIfExists(stopFile());
+        Files.deleteIfExists(stateFile());
+    }
+}

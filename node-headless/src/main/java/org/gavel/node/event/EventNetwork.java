@@ -1,0 +1,44 @@
+package org.gavel.node.event;
+
+import java.util.List;
+import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.host.udp.UdpHostSettings;
+import org.gavel.protocol.identity.Address;
+
+/**
+ * Where an event's computers look for each other.
+ *
+ * @param bind the preferred network, in the form of {@code --bind}
+ * @param port the discovery port
+ * @param peers computers that are asked directly
+ */
+public record EventNetwork(String bind, int port, List<Address> peers) {
+    /** The local network, whichever that is at the time. */
+    public static final String LAN = "lan";
+
+    public static final String LOOPBACK = "loopback";
+    public static final EventNetwork DEFAULT = new EventNetwork(LAN, UdpHostSettings.DISCOVERY_PORT, List.of());
+
+    public EventNetwork {
+        peers = List.copyOf(peers);
+    }
+
+    /** Returns the network to use now: the preferred one, else any local network, else this computer alone. */
+    public String availableBind() {
+        return exists(bind) ? bind : exists(LAN) ? LAN : LOOPBACK;
+    }
+
+    /** Returns true if a computer that uses this network does so only because it has no other. */
+    boolean isFallback(String used) {
+        return used.equals(LOOPBACK) && !bind.equals(LOOPBACK);
+    }
+
+    private static boolean exists(String network) {
+        try {
+            BindAddress.resolve(network);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package org.gavel.node.event;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.gavel.node.text.SystemText;
+import org.gavel.node.tools.processes.JvmFlags;
+import org.gavel.node.tools.processes.NodeSupervisor;
+import org.gavel.node.tools.processes.RepeatedCommand;
+import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * Runs this computer's nodes of an event. Nobody watches a terminal, so a node is started again whatever ended it, and
+ * resumes by itself once a full disk has room again.
+ */
+final class EventNodes implements AutoCloseable {
+    /** A manager and the three nodes of a sale let one computer work alone. */
+    static final int COUNT = 4;
+
+    static final int FIRST_WEB_PORT = 8080;
+    static final int LAST_WEB_PORT = 8089;
+
+    private static final Pattern READY = Pattern.compile("ready uid=([0-9a-f]{16}) .*");
+
+    private final EventFolder folder;
+    private final SavedEvent event;
+    private final String bind;
+    private final Consumer<String> log;
+    private final List<Node> nodes = new ArrayList<>();
+
+    /** Starts the nodes, and returns at once. */
+    EventNodes(EventFolder folder, SavedEvent event, String bind, Consumer<String> log) {
+        this.folder = folder;
+        this.event = event;
+        this.bind = bind;
+        this.log = log;
+        for (int number = 1; number <= COUNT; number++) {
+            nodes.add(new Node(number));
+        }
+        nodes.forEach(node -> node.thread.start());
+    }
+
+    /** Returns the IDs of all nodes, or none until each has been listening. */
+    List<Uid> ids() {
+        return nodes.stream().allMatch(node -> node.id != null)
+                ? nodes.stream().map(node -> node.id).toList()
+                : List.of();
+    }
+
+    /** Says why a node has stopped or could not start, or returns an empty string. */
+    String problem() {
+        return nodes.stream()
+                .map(node -> node.problem)
+                .filter(problem -> !problem.isEmpty())
+                .findFirst()
+                .map(problem -> "Gavel cannot run on this computer: " + problem + ".")
+                .orElse("");
+    }
+
+    /** Stops one node for good. */
+    void stop(Uid id) {
+        nodes.stream().filter(node -> id.equals(node.id)).forEach(Node::stop);
+    }
+
+    /** Stops all nodes together, so that none of them starts a failover for another. */
+    @Override
+    public void close() {
+        nodes.stream()
+                .map(node -> CompletableFuture.runAsync(node::stop, task -> new Thread(task, "stop-node").start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private List<String> options(int number) {
+        List<String> options = new ArrayList<>(List.of(
+                "--config=none",
+                "--cluster=" + event.name(),
+                "--event-title=" + event.title(),
+                "--passphrase-file=" + SystemText.name(folder.passphraseFile()),
+                "--bind=" + bind,
+                "--port=" + event.network().port(),
+                "--data=" + SystemText.name(folder.nodeData()),
+                "--founders=" + COUNT,
+                "--no-allow-faults"));
+        event.network().peers().forEach(peer -> options.add("--peer=" + peer));
+        if (event.role() != SavedEvent.Role.CREATING) {
+            options.add("--no-bootstrap");
+        }
+        if (number == 1) {
+            options.add("--web=" + freeWebPort());
+        }
+        return options;
+    }
+
+    /** Prefers the same port every time, because printed cards name it. Port 0 lets the system choose. */
+    private int freeWebPort() {
+        for (int port = FIRST_WEB_PORT; port <= LAST_WEB_PORT; port++) {
+            try (ServerSocket probe = new ServerSocket(port, 1, ownAddress())) {
+                return probe.getLocalPort();
+            } catch (IOException e) {
+                log.accept("TCP port " + port + " cannot be used (" + e.getMessage() + ")");
+            }
+        }
+        return 0;
+    }
+
+    private InetAddress ownAddress() throws IOException {
+        try {
+            return BindAddress.resolve(bind).local();
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the network is gone", e);
+        }
+    }
+
+    /** One node, with the thread that keeps it running. */
+    private final class Node {
+        private final int number;
+        private final Thread thread = new Thread(this::keepRunning, "event-node");
+        private final CountDownLatch stopping = new CountDownLatch(1);
+        private NodeSupervisor supervisor;
+        private volatile Uid id;
+        private volatile String lastNotice = "";
+        private volatile String problem = "";
+
+        Node(int number) {
+            this.number = number;
+            thread.setDaemon(true);
+        }
+
+        private void keepRunning() {
+            try {
+                do {
+                    newSupervisor().run(1);
+                    problem = stopping.getCount() == 0 ? "" : lastNotice;
+                } while (!stopping.await(NodeSupervisor.RESTART_DELAY_MS, TimeUnit.MILLISECONDS));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        private synchronized NodeSupervisor newSupervisor() {
+            supervisor = new NodeSupervisor(
+                    (only, restart) -> new RepeatedCommand(options(number), null, JvmFlags.WEB_NODE).start(number, restart),
+                    NodeSupervisor.RESTART_DELAY_MS,
+                    this::onOutput,
+                    this::onNotice);
+            if (stopping.getCount() == 0) {
+                supervisor.stop();
+            }
+            return supervisor;
+        }
+
+        private void onOutput(String line) {
+            log.accept("node " + number + ": " + line);
+            Matcher ready = READY.matcher(line);
+            if (ready.matches()) {
+                id = Uid.parseHex(ready.group(1));
+                problem = "";
+            }
+        }
+
+        /** Each supervisor has one node, which it calls node 1. */
+        private void onNotice(String line) {
+            log.accept(line.replaceFirst("^node 1", "node " + number));
+            if (line.startsWith("node 1: ")) {
+                lastNotice = line.substring("node 1: ".length());
+            }
+        }
+
+        synchronized void stop() {
+            stopping.countDown();
+            if (supervisor != null) {
+                supervisor.stop();
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package org.gavel.node.event;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.util.function.Consumer;
+import org.gavel.node.client.GavelClient;
+import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
+
+/**
+ * The background process of an event on one computer. It outlives the window or the command that started it, runs the
+ * nodes on whichever network the computer has, and keeps the computer awake.
+ */
+public final class EventService {
+    private static final long TICK_MS = 200;
+    private static final long CHECK_MS = 2_000;
+    /** The nodes wait out a shorter loss of the network, because restarting them takes longer. */
+    private static final long NETWORK_LOSS_MS = 20_000;
+
+    private static final long ADMISSION_MS = 45_000;
+    /** Another program holds the lock for a moment whenever it looks for this service. */
+    private static final int LOCK_ATTEMPTS = 10;
+
+    private final EventFolder folder;
+    private final Consumer<String> log;
+    private final Computer.Platform platform = Computer.Platform.of(System.getProperty("os.name"));
+    private volatile EventNodes nodes;
+    private volatile boolean removed;
+    private ServiceState reported;
+
+    public EventService(EventFolder folder, Consumer<String> log) {
+        this.folder = folder;
+        this.log = log;
+    }
+
+    /** Runs until a stop is requested or the computer has left the event. It returns at once if one already runs. */
+    public void run() throws InterruptedException {
+        try (FileChannel lock = folder.openLock()) {
+            if (acquire(lock)) {
+                Runtime.getRuntime().addShutdownHook(new Thread(this::stopNodes, "stop-nodes"));
+                try (StayAwake awake = new StayAwake(platform)) {
+                    while (isWanted()) {
+                        runOn(folder.read().network().availableBind(), awake);
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw folder.unwritable(e);
+        }
+    }
+
+    private static boolean acquire(FileChannel lock) throws IOException, InterruptedException {
+        for (int attempt = 0; attempt < LOCK_ATTEMPTS; attempt++) {
+            if (lock.tryLock() != null) {
+                return true;
+            }
+            Thread.sleep(TICK_MS);
+        }
+        return false;
+    }
+
+    private boolean isWanted() {
+        return !removed && !folder.isStopRequested();
+    }
+
+    private void stopNodes() {
+        if (nodes != null) {
+            nodes.close();
+        }
+    }
+
+    /** Runs the nodes until the service ends or they must move to another network. */
+    private void runOn(String bind, StayAwake awake) throws InterruptedException {
+        SavedEvent event = folder.read();
+        log.accept("starting the nodes of " + event.name() + " on the network '" + bind + "'");
+        nodes = new EventNodes(folder, event, bind, log);
+        Thread enrolment = new Thread(() -> stayEnrolled(event, bind), "enrolment");
+        enrolment.setDaemon(true);
+        enrolment.start();
+        try {
+            watch(event.network(), bind, awake);
+        } finally {
+            enrolment.interrupt();
+            stopNodes();
+        }
+    }
+
+    private void watch(EventNetwork network, String bind, StayAwake awake) throws InterruptedException {
+        long listeningMs = 0;
+        long outdatedMs = 0;
+        long limitMs = network.isFallback(bind) ? CHECK_MS : NETWORK_LOSS_MS;
+        ServiceState.Phase phase = ServiceState.Phase.STARTING;
+        for (long ms = 0; isWanted() && outdatedMs <= limitMs; ms += TICK_MS) {
+            if (phase != ServiceState.Phase.RUNNING && !nodes.ids().isEmpty()) {
+                listeningMs += TICK_MS;
+                phase = folder.read().role() == SavedEvent.Role.MEMBER
+                        ? ServiceState.Phase.RUNNING
+                        : listeningMs < ADMISSION_MS ? ServiceState.Phase.JOINING : ServiceState.Phase.NOT_ADMITTED;
+            }
+            report(new ServiceState(phase, bind, awake.isWorking(), nodes.problem()));
+            if (ms % CHECK_MS == 0) {
+                outdatedMs = network.availableBind().equals(bind) ? 0 : outdatedMs + CHECK_MS;
+            }
+            Thread.sleep(TICK_MS);
+        }
+    }
+
+    /** A full disk must not end the service, so a report that cannot be written is tried again. */
+    private void report(ServiceState state) {
+        try {
+            if (!state.equals(reported)) {
+                folder.report(state);
+                reported = state;
+            }
+        } catch (IOException e) {
+            reported = null;
+        }
+    }
+
+    private void stayEnrolled(SavedEvent event, String bind) {
+        EventNodes own = nodes;
+        try {
+            while (own.ids().isEmpty()) {
+                Thread.sleep(TICK_MS);
+            }
+            while (!removed) {
+                try (GavelClient client = EventClients.open(event.name(), folder.passphrase(), event.network(), bind)) {
+                    serve(new Enrolment(folder, client, platform), own);
+                } catch (ClientException | EventException e) {
+                    log.accept("the event has not answered: " + e.getMessage());
+                    Thread.sleep(CHECK_MS);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A computer that was removed leaves one node at a time, so that every group keeps its quorum. */
+    private void serve(Enrolment enrolment, EventNodes own) throws InterruptedException {
+        while (enrolment.update(own.ids())) {
+            Thread.sleep(folder.read().role() == SavedEvent.Role.MEMBER ? CHECK_MS : TICK_MS);
+        }
+        log.accept("this computer was removed from the event, so its nodes leave");
+        for (Uid node : own.ids()) {
+            own.stop(node);
+            do {
+                Thread.sleep(CHECK_MS);
+            } while (!enrolment.isReplaced(node));
+        }
+        folder.write(folder.read().withRole(SavedEvent.Role.DESK));
+        removed = true;
+    }
+}

@@ -1,0 +1,236 @@
+package org.gavel.node.event;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.gavel.node.client.ClusterSearch;
+import org.gavel.node.client.GavelClient;
+import org.gavel.node.client.Waiting;
+import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.EventField;
+import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.wire.ClusterListing;
+import org.gavel.protocol.wire.SurveyCodec;
+
+/**
+ * Creates, joins, resumes and stops events on this computer. Every method may block for many seconds, and throws an
+ * {@link EventException} whose message can be shown as it is.
+ */
+public final class Events {
+    private final SavedEvents saved;
+    private final ServiceControl service;
+
+    /**
+     * Creates the access to a user's events.
+     *
+     * @param program the program that runs in the background, whose jar must outlast this process
+     */
+    public Events(OwnProgram program, Map<String, String> environment, String osName, String home) {
+        saved = SavedEvents.ofUser(environment, osName, home);
+        service = new ServiceControl(program, environment);
+    }
+
+    public SavedEvents saved() {
+        return saved;
+    }
+
+    /** Returns the title as it will be shown. */
+    public static String title(String typed) {
+        try {
+            return Names.parse(typed, SurveyCodec.TITLE_CHARS_MAX);
+        } catch (IllegalArgumentException e) {
+            throw new EventException(
+                    EventException.Kind.LOCAL,
+                    "Give the event a title of up to " + SurveyCodec.TITLE_CHARS_MAX
+                            + " ordinary characters, such as 'Spring auction'.",
+                    e);
+        }
+    }
+
+    /** Returns the currency as it will be shown. It may be empty. */
+    public static String currency(String typed) {
+        String currency = typed.strip();
+        if (!SaleTerms.isCurrency(currency)) {
+            throw new EventException(
+                    EventException.Kind.LOCAL, "The currency must be a sign or a short code, such as € or EUR.");
+        }
+        return currency;
+    }
+
+    /** Creates an event, and returns once it runs in the background. If it cannot start, it can be resumed later. */
+    public EventFolder create(String typedTitle, String typedCurrency, EventNetwork network)
+            throws InterruptedException {
+        String title = title(typedTitle);
+        String currency = currency(typedCurrency);
+        requireNewTitle(title, network);
+        String name = SavedEvents.newName(title);
+        EventFolder folder = saved.folder(name);
+        LocalChecks.requireRoomAndPort(folder, network);
+        folder.create(
+                newEvent(name, title, currency, SavedEvent.Role.CREATING, network),
+                Phrase.draw(new SecureRandom()::nextInt));
+        service.start(folder);
+        return folder;
+    }
+
+    private static SavedEvent newEvent(
+            String name, String title, String currency, SavedEvent.Role role, EventNetwork network) {
+        return new SavedEvent(name, title, currency, role, EventClients.newId(), network, System.currentTimeMillis());
+    }
+
+    /** Two events of one title could not be told apart in a list, and the second is usually a mistake. */
+    private void requireNewTitle(String title, EventNetwork network) throws InterruptedException {
+        String otherwise = ", or choose another title, for example with the year.";
+        if (saved.all(message -> {}).stream().anyMatch(event -> Names.isSame(event.title(), title))) {
+            throw new EventException(
+                    EventException.Kind.REFUSED,
+                    "This computer already has the event '" + title + "'. Resume that one" + otherwise);
+        }
+        if (search(network).stream().anyMatch(event -> Names.isSame(event.title(), title))) {
+            throw new EventException(
+                    EventException.Kind.REFUSED,
+                    "The event '" + title + "' is already running on this network. Join that one" + otherwise);
+        }
+    }
+
+    /** Searches the network for about a second, and returns the events that answer. */
+    public List<ClusterListing> search(EventNetwork network) throws InterruptedException {
+        try {
+            return ClusterSearch.find(BindAddress.resolve(network.availableBind()), network.port(), network.peers())
+                    .stream()
+                    .filter(listing -> listing.isEvent() && SavedEvents.isName(listing.name()))
+                    .toList();
+        } catch (IOException | IllegalArgumentException e) {
+            return List.of(); // The network has just gone.
+        }
+    }
+
+    /** Returns the event on the network that a user means by its name or its title. */
+    public ClusterListing find(String typed, EventNetwork network) throws InterruptedException {
+        List<ClusterListing> found = search(network);
+        List<ClusterListing> fitting = found.stream()
+                .filter(event -> Names.isSame(event.name(), typed) || Names.isSame(event.title(), typed))
+                .toList();
+        if (fitting.size() == 1) {
+            return fitting.get(0);
+        }
+        String names = (fitting.isEmpty() ? found : fitting)
+                .stream().map(ClusterListing::name).collect(Collectors.joining(", "));
+        String shown = "'" + PlainText.line(typed) + "'";
+        if (!fitting.isEmpty()) {
+            throw new EventException(
+                    EventException.Kind.LOCAL, "Several events have the title " + shown + ". Name one of " + names + ".");
+        }
+        throw found.isEmpty()
+                ? unreachable(shown, network, null)
+                : new EventException(
+                        EventException.Kind.UNREACHABLE,
+                        "No event " + shown + " is on this network. Name one of " + names + ".");
+    }
+
+    private static EventException unreachable(String event, EventNetwork network, Throwable cause) {
+        return new EventException(
+                EventException.Kind.UNREACHABLE,
+                network.isFallback(network.availableBind())
+                        ? LocalChecks.NO_NETWORK
+                        : "The event " + event + " does not answer. Check that it is running on another computer of"
+                                + " this network, and that the firewall there allows Gavel.",
+                cause);
+    }
+
+    /**
+     * Joins an event that runs on the network. Nothing is remembered unless the five words are right.
+     *
+     * @param withNodes whether this computer stores the event too, or serves only as a desk or a projector
+     */
+    public EventFolder join(ClusterListing listing, Phrase passphrase, boolean withNodes, EventNetwork network)
+            throws InterruptedException {
+        if (!listing.compatible() || !SavedEvents.isName(listing.name())) {
+            throw new EventException(
+                    EventException.Kind.REFUSED,
+                    "The event runs another version of Gavel. Install the same version on all computers.");
+        }
+        EventProfile profile = readProfile(listing, passphrase, network);
+        EventFolder folder = saved.folder(listing.name());
+        if (!isMember(folder)) {
+            if (withNodes) {
+                requireRoom(profile);
+                LocalChecks.requireRoomAndPort(folder, network);
+            }
+            SavedEvent.Role role = withNodes ? SavedEvent.Role.JOINING : SavedEvent.Role.DESK;
+            service.stop(folder);
+            folder.create(
+                    newEvent(listing.name(), listing.title(), profile.get(EventField.CURRENCY), role, network),
+                    passphrase);
+        }
+        resume(folder);
+        return folder;
+    }
+
+    /** A computer whose file is damaged joins anew, and its nodes resume from their data. */
+    private static boolean isMember(EventFolder folder) {
+        try {
+            return folder.exists() && folder.passphrase() != null && folder.read().role() == SavedEvent.Role.MEMBER;
+        } catch (EventException e) {
+            return false;
+        }
+    }
+
+    private static void requireRoom(EventProfile profile) {
+        if (profile.computers().size() >= EventProfile.COMPUTERS_MAX) {
+            throw new EventException(
+                    EventException.Kind.REFUSED,
+                    "The event is already stored on " + EventProfile.COMPUTERS_MAX
+                            + " computers, which is the limit. Join only as a desk or a projector.");
+        }
+    }
+
+    private static EventProfile readProfile(ClusterListing listing, Phrase passphrase, EventNetwork network)
+            throws InterruptedException {
+        String title = "'" + listing.title() + "'";
+        try (GavelClient client = EventClients.open(listing.name(), passphrase, network, network.availableBind())) {
+            EventProfile profile = Waiting.on(client.currentWebDirectory()).event();
+            if (!profile.isEvent()) {
+                throw new EventException(
+                        EventException.Kind.UNREACHABLE, "The event " + title + " is still starting. Try again in a moment.");
+            }
+            return profile;
+        } catch (RefusedException e) {
+            throw new EventException(
+                    EventException.Kind.WRONG_PASSPHRASE,
+                    "These are not the five words of " + title
+                            + ". Compare them, and their order, with those on the computer that hosts it.",
+                    e);
+        } catch (ClientException e) {
+            throw unreachable(title, network, e);
+        }
+    }
+
+    /** Starts this computer's nodes unless they are running. It does not wait for the other computers. */
+    public void resume(EventFolder folder) throws InterruptedException {
+        SavedEvent event = folder.read();
+        if (!folder.isRunning()) {
+            if (event.runsNodes()) {
+                LocalChecks.requireRoomAndPort(folder, event.network());
+            }
+            folder.write(event.usedAt(System.currentTimeMillis()));
+        }
+        if (event.runsNodes()) {
+            service.start(folder);
+        }
+    }
+
+    /** Stops this computer's nodes. Their data stays. */
+    public void stop(EventFolder folder) throws InterruptedException {
+        service.stop(folder);
+    }
+}

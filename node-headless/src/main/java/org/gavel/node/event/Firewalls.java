@@ -1,0 +1,23 @@
+package org.gavel.node.event;
+
+import org.gavel.protocol.web.Computer;
+
+/** Says what to click so that a computer's firewall lets Gavel through. */
+final class Firewalls {
+    private Firewalls() {}
+
+    /** Returns a clause in the imperative, without a capital or a full stop. */
+    static String advice(Computer.Platform platform, String computer) {
+        return switch (platform) {
+            case WINDOWS ->
+                "open Windows Security > Firewall & network protection > Allow an app through firewall on " + computer
+                        + ", and tick Private and Public for Gavel and for Java (OpenJDK Platform binary)";
+            case MACOS ->
+                "open System Settings > Network > Firewall > Options on " + computer
+                        + ", and allow incoming connections for Gavel and for java";
+            case LINUX ->
+                "allow UDP ports 45454 to 45554 and TCP ports " + EventNodes.FIRST_WEB_PORT + " to "
+                        + EventNodes.LAST_WEB_PORT + " in the firewall of " + computer;
+        };
+    }
+}

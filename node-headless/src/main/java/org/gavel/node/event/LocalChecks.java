@@ -1,0 +1,88 @@
+package org.gavel.node.event;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.gavel.protocol.web.Computer;
+
+/** Finds what on this computer keeps an event from running well. */
+public final class LocalChecks {
+    static final String NO_NETWORK = "This computer is not connected to a network. Connect it to the event's router by Wi-Fi or cable; the internet is not needed.";
+
+    /** The logs of four nodes and a few dozen photos fit in this space. */
+    private static final long START_MB_MIN = 32;
+
+    private static final long COMFORTABLE_MB_MIN = 200;
+    private static final long MB = 1_000_000;
+
+    private LocalChecks() {}
+
+    /** Refuses to start nodes that would fail at once. */
+    static void requireRoomAndPort(EventFolder folder, EventNetwork network) {
+        long freeMb = freeMb(folder.path());
+        if (freeMb < START_MB_MIN) {
+            throw new EventException(EventException.Kind.LOCAL, diskSentence(freeMb) + " Then try again.");
+        }
+        try (DatagramChannel probe = DatagramChannel.open(StandardProtocolFamily.INET)) {
+            probe.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(new InetSocketAddress(network.port()));
+        } catch (IOException e) {
+            throw new EventException(
+                    EventException.Kind.LOCAL,
+                    "Another program is using UDP port " + network.port()
+                            + ", which Gavel needs. Close that program or restart the computer, and try again.",
+                    e);
+        }
+    }
+
+    /** Returns a message with its remedy for each problem, the most serious first. It reads files, so it may block. */
+    public static List<String> problems(EventFolder folder) {
+        SavedEvent event = folder.read();
+        Optional<ServiceState> state = folder.state();
+        List<String> problems = new ArrayList<>();
+        long freeMb = freeMb(folder.path());
+        if (event.runsNodes() && freeMb < COMFORTABLE_MB_MIN) {
+            problems.add(diskSentence(freeMb));
+        }
+        if (freeMb >= START_MB_MIN) {
+            state.map(ServiceState::problem).filter(text -> !text.isEmpty()).ifPresent(problems::add);
+        }
+        if (event.network().isFallback(folder.bind())) {
+            problems.add(NO_NETWORK + " Until then, no phone or other computer can reach it.");
+        } else if (state.filter(it -> it.phase() == ServiceState.Phase.NOT_ADMITTED).isPresent()) {
+            problems.add(notAdmitted());
+        }
+        if (state.filter(it -> !it.awake()).isPresent()) {
+            problems.add("Gavel cannot keep this computer awake. Turn off sleep in its power settings.");
+        }
+        return problems;
+    }
+
+    static String notAdmitted() {
+        return "The event has not admitted this computer yet. Switch on all its other computers. If they are on, "
+                + Firewalls.advice(Computer.Platform.of(System.getProperty("os.name")), "this computer") + ".";
+    }
+
+    private static String diskSentence(long freeMb) {
+        return "This computer's disk has only " + freeMb + " MB free. Delete some files or empty the recycle bin.";
+    }
+
+    /** A folder that does not exist yet will be on the disk of its nearest parent. */
+    private static long freeMb(Path folder) {
+        Path existing = folder;
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        try {
+            return Files.getFileStore(existing).getUsableSpace() / MB;
+        } catch (IOException e) {
+            return Long.MAX_VALUE; // The size is unknown, and a write that fails is reported anyway.
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package org.gavel.node.event;
+
+import com.google.gson.JsonObject;
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Worded;
+
+/**
+ * What this computer remembers about an event, apart from its passphrase. The title and the currency are copies, for
+ * use while the event cannot be reached.
+ *
+ * @param name the cluster's name
+ * @param computer this computer's ID in the event
+ * @param lastUsedMs when this computer last created, joined or resumed the event, in ms since 1970
+ */
+public record SavedEvent(
+        String name, String title, String currency, Role role, Uid computer, EventNetwork network, long lastUsedMs) {
+    /** The format of {@code event.json}. */
+    static final int FORMAT = 1;
+
+    private static final int TEXT_CHARS_MAX = 256;
+    private static final int PEERS_MAX = 128;
+
+    /** This computer's part in the event. */
+    public enum Role implements Worded {
+        /** It has created the event, and has yet to bootstrap the ring and describe the event to it. */
+        CREATING,
+        /** It has yet to add itself to the event's computers. */
+        JOINING,
+        /** It is one of the event's computers. */
+        MEMBER,
+        /** It runs no nodes, and serves only as a desk or a projector. */
+        DESK
+    }
+
+    public boolean runsNodes() {
+        return role != Role.DESK;
+    }
+
+    SavedEvent withRole(Role other) {
+        return new SavedEvent(name, title, currency, other, computer, network, lastUsedMs);
+    }
+
+    SavedEvent usedAt(long atMs) {
+        return new SavedEvent(name, title, currency, role, computer, network, atMs);
+    }
+
+    JsonObject toJson() {
+        return Json.object(
+                "format", FORMAT,
+                "name", name,
+                "title", title,
+                "currency", currency,
+                "role", role.word(),
+                "computer", computer.toString(),
+                "bind", network.bind(),
+                "port", network.port(),
+                "peers", Json.array(network.peers(), peer -> Json.object("address", peer.toString())),
+                "lastUsedMs", lastUsedMs);
+    }
+
+    static SavedEvent fromJson(JsonFields in) throws MalformedException {
+        if (in.number("format") > FORMAT) {
+            throw new MalformedException("a newer version of Gavel has written it");
+        }
+        return new SavedEvent(
+                in.text("name", TEXT_CHARS_MAX),
+                in.text("title", TEXT_CHARS_MAX),
+                in.text("currency", TEXT_CHARS_MAX),
+                in.word("role", Role.class),
+                in.uid("computer"),
+                new EventNetwork(
+                        in.text("bind", TEXT_CHARS_MAX),
+                        (int) in.number("port"),
+                        in.list("peers", PEERS_MAX, peer -> Address.parse(peer.text("address", TEXT_CHARS_MAX)))),
+                in.number("lastUsedMs"));
+    }
+}

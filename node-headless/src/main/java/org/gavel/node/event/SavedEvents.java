@@ -1,0 +1,134 @@
+package org.gavel.node.event;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gavel.node.runtime.storage.NodeFolders;
+import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.SystemText;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.text.PlainText;
+
+/** Finds the events that this user has hosted or joined on this computer, and names new ones. */
+public final class SavedEvents {
+    private static final int SLUG_CHARS_MAX = 30;
+    /** These cannot be mistaken for each other. */
+    private static final String SUFFIX_LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
+
+    private static final int SUFFIX_CHARS = 4;
+    private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1," + SLUG_CHARS_MAX + "}-[a-z0-9]{" + SUFFIX_CHARS + "}");
+
+    private final Path root;
+
+    SavedEvents(Path root) {
+        this.root = root;
+    }
+
+    /** Returns the events that lie beside the user's default data folders. */
+    public static SavedEvents ofUser(Map<String, String> environment, String osName, String home) {
+        return new SavedEvents(NodeFolders.ofPerson(environment, osName, home).folder().resolve("events"));
+    }
+
+    /** Returns a new cluster name for a title. Its random end keeps this year's event apart from last year's. */
+    static String newName(String title) {
+        String slug = Normalizer.normalize(title, Normalizer.Form.NFD)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[\\p{M}'’]", "")
+                .replaceAll("[^a-z0-9]+", "-");
+        slug = slug.substring(0, Math.min(slug.length(), SLUG_CHARS_MAX)).replaceAll("^-|-$", "");
+        StringBuilder name = new StringBuilder(slug.isEmpty() ? "event" : slug).append('-');
+        new SecureRandom()
+                .ints(SUFFIX_CHARS, 0, SUFFIX_LETTERS.length())
+                .forEach(index -> name.append(SUFFIX_LETTERS.charAt(index)));
+        return name.toString();
+    }
+
+    /** Returns true if {@link #newName} can give this name. Any other name from the network must not become a path. */
+    static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
+
+    /** Returns the folder of the event with this cluster name, if this computer knows one. */
+    public Optional<EventFolder> named(String name) {
+        return isName(name) && root.isAbsolute()
+                ? Optional.of(folder(name)).filter(EventFolder::exists)
+                : Optional.empty();
+    }
+
+    /** Returns the folder for an event, which need not exist yet. */
+    EventFolder folder(String name) {
+        if (!root.isAbsolute()) {
+            throw new EventException(
+                    EventException.Kind.LOCAL, "This user has no home folder to keep an event in. Set HOME to one.");
+        }
+        return new EventFolder(root.resolve(name));
+    }
+
+    /**
+     * Returns the events, the one that was used last first.
+     *
+     * @param onUnreadable receives a message for each event that is left out
+     */
+    public List<SavedEvent> all(Consumer<String> onUnreadable) {
+        List<SavedEvent> events = new ArrayList<>();
+        for (String name : folderNames(onUnreadable)) {
+            try {
+                named(name).map(EventFolder::read).ifPresent(events::add);
+            } catch (EventException e) {
+                onUnreadable.accept(e.getMessage());
+            }
+        }
+        events.sort(Comparator.comparingLong(SavedEvent::lastUsedMs).reversed());
+        return events;
+    }
+
+    private List<String> folderNames(Consumer<String> onUnreadable) {
+        if (!Files.isDirectory(root)) {
+            return List.of();
+        }
+        try (Stream<Path> folders = Files.list(root)) {
+            return folders.map(folder -> folder.getFileName().toString()).toList();
+        } catch (IOException e) {
+            onUnreadable.accept(
+                    "The events in " + SystemText.name(root) + " cannot be listed (" + FileTrouble.reason(e) + ").");
+            return List.of();
+        }
+    }
+
+    /** Returns the folder of the event that a user means by its name or its title. */
+    public EventFolder find(String typed) {
+        return named(typed.strip().toLowerCase(Locale.ROOT)).orElseGet(() -> {
+            List<SavedEvent> all = all(message -> {});
+            List<SavedEvent> fitting =
+                    all.stream().filter(one -> Names.isSame(one.title(), typed)).toList();
+            if (fitting.size() == 1) {
+                return folder(fitting.get(0).name());
+            }
+            throw new EventException(EventException.Kind.LOCAL, notFound(PlainText.line(typed), fitting, all));
+        });
+    }
+
+    private static String notFound(String typed, List<SavedEvent> fitting, List<SavedEvent> all) {
+        if (!fitting.isEmpty()) {
+            return "Several events have the title '" + typed + "'. Name one of " + names(fitting) + ".";
+        }
+        return "This computer knows no event '" + typed + "'. "
+                + (all.isEmpty() ? "Create or join one first." : "Join it first, or name one of " + names(all) + ".");
+    }
+
+    private static String names(List<SavedEvent> events) {
+        return events.stream().map(SavedEvent::name).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,139 @@
+package org.gavel.node.event;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.gavel.node.text.SystemText;
+import org.gavel.node.tools.processes.JvmFlags;
+import org.gavel.node.tools.processes.OwnProgram;
+
+/** Starts and stops the background service of an event, and waits for the result. */
+final class ServiceControl {
+    private static final long POLL_MS = 100;
+    /** Five virtual machines start, perhaps on an old laptop beside a virus scanner. */
+    private static final long START_MS_MAX = 180_000;
+
+    private static final long STOP_MS_MAX = 30_000;
+    private static final long LOG_BYTES_MAX = 1_000_000;
+    private static final Path SETSID = Path.of("/usr/bin/setsid");
+    private static final Path NOHUP = Path.of("/usr/bin/nohup");
+
+    private final OwnProgram program;
+    private final Map<String, String> environment;
+
+    ServiceControl(OwnProgram program, Map<String, String> environment) {
+        this.program = program;
+        this.environment = environment;
+    }
+
+    /** Starts the service unless it is running, and returns once its nodes are listening and the event lists them. */
+    void start(EventFolder folder) throws InterruptedException {
+        SavedEvent event = folder.read();
+        if (folder.isStopRequested()) {
+            stop(folder);
+        }
+        Process process = null;
+        if (!folder.isRunning()) {
+            LocalChecks.requireRoomAndPort(folder, event.network());
+            process = launch(folder, event);
+        }
+        for (long ms = 0; ms < START_MS_MAX; ms += POLL_MS) {
+            Optional<ServiceState> state = folder.lastState();
+            if (state.isPresent() && isStarted(folder, state.get())) {
+                return;
+            }
+            if ((process == null || !process.isAlive()) && !folder.isRunning()) {
+                throw failure("Gavel stopped while it was starting the event.", folder);
+            }
+            Thread.sleep(POLL_MS);
+        }
+        throw failure("The event is taking too long to start. Close other programs, and try again.", folder);
+    }
+
+    private boolean isStarted(EventFolder folder, ServiceState state) throws InterruptedException {
+        if (state.phase() == ServiceState.Phase.STARTING && !state.problem().isEmpty()) {
+            stop(folder);
+            throw new EventException(EventException.Kind.LOCAL, state.problem());
+        }
+        if (state.phase() == ServiceState.Phase.NOT_ADMITTED) {
+            throw new EventException(
+                    EventException.Kind.UNREACHABLE, LocalChecks.notAdmitted() + " Gavel keeps trying.");
+        }
+        return state.phase() == ServiceState.Phase.RUNNING;
+    }
+
+    private static EventException failure(String sentence, EventFolder folder) {
+        return new EventException(
+                EventException.Kind.LOCAL, sentence + " The file " + SystemText.name(folder.log()) + " has the details.");
+    }
+
+    private Process launch(EventFolder folder, SavedEvent event) {
+        List<String> command = new ArrayList<>(detached());
+        List<String> flags = JvmFlags.beside(OwnProgram.inheritedFlags(environment), JvmFlags.WEB_NODE);
+        command.addAll(program.command(flags, List.of("event", "run", event.name(), "--config=none")));
+        ProcessBuilder builder = OwnProgram.process(command);
+        // The user's settings are meant for other clusters. The event's folder has everything that its nodes need.
+        builder.environment().putAll(placesOf(environment));
+        builder.environment().keySet().removeIf(name -> name.startsWith("GAVEL_"));
+        try {
+            folder.resetService();
+            File log = folder.log().toFile();
+            Process process = builder.redirectErrorStream(true)
+                    .redirectOutput(
+                            log.length() > LOG_BYTES_MAX
+                                    ? ProcessBuilder.Redirect.to(log)
+                                    : ProcessBuilder.Redirect.appendTo(log))
+                    .start();
+            process.getOutputStream().close();
+            return process;
+        } catch (IOException e) {
+            throw new EventException(
+                    EventException.Kind.LOCAL,
+                    "Gavel cannot start the event (" + e.getMessage() + "). Close other programs, and try again.",
+                    e);
+        }
+    }
+
+    /** Returns the variables that differ from this process's own, which the service inherits byte for byte. */
+    private static Map<String, String> placesOf(Map<String, String> environment) {
+        Map<String, String> own = SystemText.environment();
+        Map<String, String> different = new HashMap<>(environment);
+        different.entrySet().removeIf(variable -> variable.getValue().equals(own.get(variable.getKey())));
+        return different;
+    }
+
+    /** Returns the prefix that keeps a closing terminal from ending the service. Windows needs none. */
+    private static List<String> detached() {
+        return File.separatorChar != '/'
+                ? List.of()
+                : Stream.of(SETSID, NOHUP)
+                        .filter(Files::isExecutable)
+                        .limit(1)
+                        .map(Path::toString)
+                        .toList();
+    }
+
+    /** Stops the service if it is running, and returns once its nodes have exited. */
+    void stop(EventFolder folder) throws InterruptedException {
+        try {
+            if (folder.isRunning()) {
+                folder.requestStop();
+            }
+        } catch (IOException e) {
+            throw folder.unwritable(e);
+        }
+        for (long ms = 0; folder.isRunning(); ms += POLL_MS) {
+            if (ms >= STOP_MS_MAX) {
+                throw failure("The event has not stopped. Restart the computer; no bid will be lost.", folder);
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+}

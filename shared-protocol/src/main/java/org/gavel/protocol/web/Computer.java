@@ -1,0 +1,58 @@
+package org.gavel.protocol.web;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Worded;
+
+/**
+ * A computer that runs nodes for an event. The ring evicts the nodes of one that is off, but the event remembers it.
+ *
+ * @param id identifies the computer for as long as it belongs to the event
+ * @param name the name that staff see, such as "Desk 2"
+ */
+public record Computer(Uid id, String name, Platform platform, List<Uid> nodes) {
+    static final int NODES_MAX = 16;
+
+    /** The operating system, which decides what to click in a firewall. */
+    public enum Platform implements Worded {
+        WINDOWS,
+        MACOS,
+        LINUX;
+
+        /** Interprets Java's property {@code os.name}. */
+        public static Platform of(String osName) {
+            String name = osName.toLowerCase(Locale.ROOT);
+            return name.startsWith("windows") ? WINDOWS : name.startsWith("mac") ? MACOS : LINUX;
+        }
+    }
+
+    public Computer {
+        nodes = List.copyOf(nodes);
+    }
+
+    Computer withName(String other) {
+        return new Computer(id, other, platform, nodes);
+    }
+
+    JsonObject toJson() {
+        return Json.object(
+                "id", id.toString(),
+                "name", name,
+                "platform", platform.word(),
+                "nodes", Json.array(nodes, Uid::toString));
+    }
+
+    static Computer fromJson(JsonFields in) throws MalformedException {
+        return new Computer(
+                in.uid("id"),
+                in.text("name", Names.CHARS_MAX),
+                in.word("platform", Platform.class),
+                in.uids("nodes", NODES_MAX));
+    }
+}

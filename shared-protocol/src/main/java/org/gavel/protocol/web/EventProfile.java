@@ -1,0 +1,130 @@
+package org.gavel.protocol.web;
+
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/**
+ * What the ring knows about a hosted event besides its sales and its ledger, which has the title. It is immutable.
+ *
+ * @param fields the fields that are not empty
+ * @param computers the computers that run nodes, in the order in which they joined
+ */
+public record EventProfile(Map<EventField, String> fields, List<Computer> computers) {
+    /** The profile of a cluster that is not a hosted event. */
+    public static final EventProfile NONE = new EventProfile(Map.of(), List.of());
+
+    /** Their nodes, four on each, stay well within the size of a ring. */
+    public static final int COMPUTERS_MAX = 12;
+
+    public EventProfile {
+        fields = Map.copyOf(fields);
+        computers = List.copyOf(computers);
+    }
+
+    /** Returns true if the cluster is a hosted event. Such a cluster always keeps at least one computer. */
+    public boolean isEvent() {
+        return !computers.isEmpty();
+    }
+
+    public String get(EventField field) {
+        return fields.getOrDefault(field, "");
+    }
+
+    public Optional<Computer> computer(Uid id) {
+        return computers.stream().filter(one -> one.id().equals(id)).findFirst();
+    }
+
+    /**
+     * Returns the changed profile.
+     *
+     * @throws IllegalArgumentException with a message for the user if the change is not allowed
+     */
+    public EventProfile with(EventChange change) {
+        if (change instanceof EventChange.SetField set) {
+            Map<EventField, String> changed = new HashMap<>(fields);
+            changed.compute(set.field(), (field, old) -> set.value().isEmpty() ? null : set.value());
+            return new EventProfile(changed, computers);
+        } else if (change instanceof EventChange.AddComputer add) {
+            String name = computer(add.id()).map(Computer::name).orElseGet(this::nameForNewComputer);
+            return withComputer(new Computer(add.id(), name, add.platform(), add.nodes()));
+        } else if (change instanceof EventChange.RenameComputer rename) {
+            return withName(rename.id(), Names.parse(rename.name()));
+        }
+        return without(((EventChange.RemoveComputer) change).id());
+    }
+
+    private String nameForNewComputer() {
+        if (computers.size() >= COMPUTERS_MAX) {
+            throw new IllegalArgumentException("an event can have " + COMPUTERS_MAX
+                    + " computers that store it; remove one, or join only as a desk or projector");
+        }
+        return IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> "Desk " + number)
+                .filter(name -> named(name).isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Finds a computer by its name, whatever the letter case. */
+    public Optional<Computer> named(String name) {
+        return computers.stream().filter(one -> Names.isSame(one.name(), name)).findFirst();
+    }
+
+    private EventProfile withName(Uid id, String name) {
+        if (named(name).filter(other -> !other.id().equals(id)).isPresent()) {
+            throw new IllegalArgumentException("another computer is called " + name + "; choose another name");
+        }
+        return withComputer(computer(id)
+                .orElseThrow(() -> new IllegalArgumentException("this computer has been removed from the event"))
+                .withName(name));
+    }
+
+    private EventProfile withComputer(Computer computer) {
+        List<Computer> changed = new ArrayList<>(computers);
+        computer(computer.id())
+                .ifPresentOrElse(old -> changed.set(changed.indexOf(old), computer), () -> changed.add(computer));
+        return new EventProfile(fields, changed);
+    }
+
+    private EventProfile without(Uid id) {
+        List<Computer> others =
+                computers.stream().filter(one -> !one.id().equals(id)).toList();
+        if (others.isEmpty() && isEvent()) {
+            throw new IllegalArgumentException("this is the event's only computer; add another one first");
+        }
+        return new EventProfile(fields, others);
+    }
+
+    /** Returns the profile's JSON, or null for {@link #NONE}. */
+    public JsonObject toJson() {
+        if (equals(NONE)) {
+            return null;
+        }
+        JsonObject json = Json.object("computers", Json.array(computers, Computer::toJson));
+        new TreeMap<>(fields).forEach((field, value) -> json.addProperty(field.word(), value));
+        return json;
+    }
+
+    /** Reads the field {@code event} of an object, which may be absent. */
+    public static EventProfile within(JsonFields outer) throws MalformedException {
+        JsonFields in = outer.object("event", "the event");
+        Map<EventField, String> fields = new HashMap<>();
+        for (EventField field : EventField.values()) {
+            if (in.has(field.word())) {
+                fields.put(field, in.text(field.word(), field.charsMax()));
+            }
+        }
+        return new EventProfile(fields, in.list("computers", COMPUTERS_MAX, Computer::fromJson));
+    }
+}
