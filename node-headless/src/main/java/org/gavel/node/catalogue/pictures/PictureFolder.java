@@ -71,6 +71,18 @@ public final class PictureFolder {
         }
     }
 
+    /** Returns true if the file is named like a picture, even one that must be converted first. */
+    public static boolean isPicture(Path file) {
+        return Entry.of(file).isPresent();
+    }
+
+    /** Returns this folder without the pictures that are not among these files. */
+    public PictureFolder only(List<Path> files) {
+        return new PictureFolder(
+                path,
+                entries.stream().filter(entry -> files.contains(entry.file)).toList());
+    }
+
     public Path path() {
         return path;
     }
