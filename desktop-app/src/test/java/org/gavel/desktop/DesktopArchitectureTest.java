@@ -31,25 +31,26 @@ import org.junit.jupiter.api.Test;
 class DesktopArchitectureTest {
     /** Every package, from the bottom up. A package may import only those before it. The last is the root package. */
     private static final List<String> LAYERS = List.of(
-        "feed", "model.election", "model", "model.preferences", "model.replay",
+        "feed", "model.election", "model", "model.preferences", "model.replay", "model.event",
         "ui", "ui.glossary", "export",
-        "screens.bidform", "screens.ledger", "screens.phones", "screens.sale", "screens.auctions", "screens.checkout",
+        "screens.bidform", "screens.ledger", "screens.phones", "screens.hosting", "screens.overview", "screens.sale", "screens.auctions", "screens.checkout",
         "screens.ring", "screens.election",
         "screens.power", "screens.cluster", "screens.timeline", "screens.charts",
         "screens.settings", "screens.start", "screens.learn.lesson", "screens.learn",
         "shell.bars", "shell.help", "shell.snapshot", "shell", "launch", "");
     /** The sale and the bid form are parts of the Auctions screen. */
-    private static final List<String> SCREENS = List.of("cluster", "auctions", "timeline", "charts", "settings", "learn", "checkout");
+    private static final List<String> SCREENS = List.of("cluster", "auctions", "timeline", "charts", "settings", "learn", "checkout", "overview");
 
     /** What the app may use of the node module, and from which of its own packages. Lessons look inside simulated nodes. */
     private static final Map<String, List<String>> NODE_SURFACE = Map.ofEntries(
         Map.entry("client..", List.of(".")),
         Map.entry("text", List.of(".")),
         Map.entry("cli", List.of("", "launch", "feed", "screens.start")),
+        Map.entry("event", List.of("model.event", "screens.hosting", "screens.overview", "screens.start", "launch")),
         Map.entry("catalogue", List.of("model")),
         Map.entry("catalogue.lots..", List.of("screens.sale", "screens.checkout")),
         Map.entry("catalogue.merge", List.of("screens.sale")),
-        Map.entry("catalogue.pictures", List.of("screens.sale", "screens.bidform")),
+        Map.entry("catalogue.pictures", List.of("screens.sale", "screens.bidform", "screens.overview")),
         Map.entry("catalogue.results", List.of("screens.ledger")),
         Map.entry("tools.processes", List.of("feed", "launch", "shell", "screens.cluster")),
         Map.entry("tools.recording", List.of("model", "model.replay")),

@@ -66,7 +66,8 @@ class LaunchTest {
         TestWindow.open(FakeFeed.ringOf(1)).close();
         DesktopOptions options =
                 CommandLine.populateCommand(new DesktopOptions(), "--bind", "loopback", "--port", "46597");
-        Start start = new Start(options, Map.of("XDG_CONFIG_HOME", blocked.toString()), "Linux");
+        Start start = new Start(
+                options, Map.of("XDG_CONFIG_HOME", blocked.toString(), "XDG_STATE_HOME", blocked.toString()), "Linux");
         Stage stage = TestWindow.call(() -> start.open(FakeFeed.ringOf(1)));
         try {
             TestWindow.run(stage::show);

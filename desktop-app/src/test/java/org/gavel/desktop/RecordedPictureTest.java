@@ -47,7 +47,8 @@ class RecordedPictureTest {
         arguments.addAll(List.of(more));
         DesktopOptions options = new DesktopOptions();
         new CommandLine(options).parseArgs(arguments.toArray(String[]::new));
-        return new Start(options, Map.of("XDG_CONFIG_HOME", folder.toString()), "Linux");
+        return new Start(
+                options, Map.of("XDG_CONFIG_HOME", folder.toString(), "XDG_STATE_HOME", folder.toString()), "Linux");
     }
 
     /**

@@ -108,6 +108,7 @@ class WindowSaleMeasurement {
                         flags, OpenedSale.class, List.of("--cluster", CLUSTER, "--port", String.valueOf(port)))
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        builder.environment().put("XDG_STATE_HOME", home.toString());
         builder.environment().put("DISPLAY", ":0");
         Process process = builder.start();
         try (BufferedReader out = process.inputReader()) {

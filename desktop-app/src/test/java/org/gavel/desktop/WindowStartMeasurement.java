@@ -124,6 +124,7 @@ class WindowStartMeasurement {
         command.addAll(launch.options);
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        builder.environment().put("XDG_STATE_HOME", home.toString());
         builder.environment().put("XDG_CACHE_HOME", cache.toString());
         builder.environment().put("DISPLAY", ":0");
         return builder.start();

@@ -52,6 +52,9 @@ public final class DesktopOptions {
         cluster = clusterNamed ? name("--cluster", name, CLUSTER_CHARS_MAX) : cluster;
     }
 
+    @Option(names = "--event", paramLabel = "NAME", description = "open an event of this computer, by its title or its name")
+    String event;
+
     @Option(names = "--port", paramLabel = "PORT", description = "UDP port for discovery (default: from the preferences, initially 45454)")
     void port(int number) {
         require(number >= 1 && number <= 65_535, "--port must be between 1 and 65535, not " + number);
@@ -103,9 +106,10 @@ public final class DesktopOptions {
     @Option(names = "--snapshot", paramLabel = "FILE", description = "save a screen as FILE.png, or a page of notes as FILE.pdf, and exit; needs no display")
     public Path snapshot;
 
-    @Option(names = "--screen", paramLabel = "NAME", converter = ScreenConverter.class, defaultValue = "cluster",
-        description = "which screen to open: cluster, auctions, timeline, charts, preferences, learn or checkout (default: ${DEFAULT-VALUE})")
-    ScreenId screen = ScreenId.CLUSTER;
+    @Option(names = "--screen", paramLabel = "NAME", converter = ScreenConverter.class,
+        description = "which screen to open: cluster, auctions, timeline, charts, preferences, learn or checkout; in an event also overview or guests"
+            + " (default: cluster, or overview with --event)")
+    ScreenId screen;
 
     Boolean dark;
 
@@ -120,11 +124,17 @@ public final class DesktopOptions {
 
     /** Returns true if the options do not say what to show, so that the user chooses on the start screen. */
     boolean startsWithChoice() {
-        return !demo && !clusterNamed && replay == null && lesson == null && screen == ScreenId.CLUSTER;
+        return !demo && !clusterNamed && replay == null && lesson == null && event == null && screen() == ScreenId.CLUSTER;
+    }
+
+    /** Returns the first screen. */
+    ScreenId screen() {
+        return screen != null ? screen : event == null ? ScreenId.CLUSTER : ScreenId.OVERVIEW;
     }
 
     /** What no option can say by itself. */
     public void check() {
+        require(event == null || !demo && replay == null && lesson == null && snapshot == null, "--event cannot be combined with --demo, --replay, --lesson or --snapshot");
         require(atMs == null || replay != null, "--at is a position in a recording, so it needs --replay FILE");
     }
 
@@ -187,7 +197,7 @@ public final class DesktopOptions {
                     return screen;
                 }
             }
-            throw new TypeConversionException("--screen must be cluster, auctions, timeline, charts, preferences, learn or checkout, not '" + text + "'");
+            throw new TypeConversionException("--screen must be cluster, auctions, timeline, charts, preferences, learn, checkout, overview or guests, not '" + text + "'");
         }
     }
 

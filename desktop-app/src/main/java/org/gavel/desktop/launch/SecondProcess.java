@@ -33,6 +33,9 @@ public final class SecondProcess {
     private static final String SECOND = "gavel.second";
 
     private static final String ARGUMENTS = "gavel.arguments";
+    /** The class path of the first process, URL-encoded. */
+    private static final String ORIGINAL = "gavel.original";
+
     private static final String SEPARATOR = "&";
     private static final String ASCII = "ANSI_X3.4-1968";
     /** The process exits anyway if JavaFX has not shut down within this time. */
@@ -141,6 +144,7 @@ public final class SecondProcess {
         // has exited, even if this one is still a zombie.
         List<String> flags = flags(OwnProgram.machineFlags(), Runtime.version().feature());
         flags.addAll(copyFlags);
+        flags.add("-D" + ORIGINAL + "=" + pack(List.of(OwnProgram.current().classPath())));
         flags.add("-D" + ARGUMENTS + "=" + pack(arguments));
         ProcessBuilder second = OwnProgram.process(program.command(flags, List.of()))
                 .redirectOutput(Redirect.INHERIT)
@@ -185,6 +189,12 @@ public final class SecondProcess {
     public static String[] arguments(String... given) {
         String packed = System.getProperty(ARGUMENTS, "");
         return packed.isEmpty() ? given : unpack(packed);
+    }
+
+    /** Returns the program that the user started. Unlike the copy that runs now, it outlasts the app. */
+    static OwnProgram original() {
+        String packed = System.getProperty(ORIGINAL, "");
+        return packed.isEmpty() ? OwnProgram.current() : OwnProgram.of(unpack(packed)[0]);
     }
 
     static String[] unpack(String packed) {

@@ -3,6 +3,7 @@ package org.gavel.desktop.launch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,9 @@ import org.gavel.desktop.feed.FailedFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.Identities;
 import org.gavel.desktop.feed.LiveFeed;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.model.event.LocalEvents;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.preferences.PreferencesFile;
 import org.gavel.desktop.model.preferences.PreferencesStore;
@@ -36,6 +40,8 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.identity.AccountFolders;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.event.EventException;
+import org.gavel.node.event.Events;
 import org.gavel.node.text.Durations;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
@@ -55,6 +61,7 @@ public final class Start {
     private final PreferencesStore store;
     private final FeedSettings settings;
     private final FeedSource source;
+    private final Optional<KnownEvent> event;
     private final StorageWarnings warnings = new StorageWarnings();
 
     public Start(DesktopOptions options, Map<String, String> environment, String osName) {
@@ -62,7 +69,10 @@ public final class Start {
         String home = SystemText.home();
         AccountFolders.settingsWarning(environment, osName).ifPresent(warnings);
         Identities identities = new Identities(IdentityFile.ofPerson(environment, osName, home), warnings);
-        source = new LiveFeedSource(OwnProgram.current(), identities, options.port);
+        Optional<EventAccess> events = options.snapshot != null ? Optional.empty()
+            : Optional.of(new LocalEvents(new Events(SecondProcess.original(), environment, osName, home)));
+        source = new LiveFeedSource(OwnProgram.current(), identities, options.port, events);
+        event = events.filter(any -> options.event != null).map(access -> find(access, options.event));
         PreferencesStore file = new PreferencesFile(IdentityFile.directory(environment, osName, home).resolve(PreferencesFile.NAME),
             Preferences.defaults(), warnings);
         Preferences kept = file.load();
@@ -73,6 +83,14 @@ public final class Start {
         settings = new FeedSettings(options.cluster, options.port == null ? preferences.port() : options.port,
             options.bind == null ? preferences.bind() : options.bind, options.peers,
             identities.uidOf(name.isEmpty() ? IdentityFile.defaultName() : name), name, options.words);
+    }
+
+    private static KnownEvent find(EventAccess events, String name) {
+        try {
+            return events.find(name);
+        } catch (EventException e) {
+            throw new UncheckedIOException(e.getMessage(), new IOException(e));
+        }
     }
 
     public static void window(DesktopOptions options, Map<String, String> environment) {
@@ -133,8 +151,8 @@ public final class Start {
         stage.setWidth(options.pictureSize().width());
         stage.setHeight(options.pictureSize().height());
         stage.show();
-        Picture live = new Picture(options.demo, options.screen);
-        BooleanSupplier ready = ReplayControls.of(feed).map(recording -> (BooleanSupplier) new ReplayedPicture(recording, options.atMs == null ? recording.endMs() : recording.positionMs(), options.screen)::isReady)
+        Picture live = new Picture(options.demo, options.screen());
+        BooleanSupplier ready = ReplayControls.of(feed).map(recording -> (BooleanSupplier) new ReplayedPicture(recording, options.atMs == null ? recording.endMs() : recording.positionMs(), options.screen())::isReady)
             .orElse(() -> live.isReady(window.view().get(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - openedNs)));
         window.afterEachTick(() -> {
             if (!picture.isDone() && ready.getAsBoolean()) {
@@ -154,7 +172,7 @@ public final class Start {
             }
             return recording;
         }
-        return options.demo ? source.demo(settings) : source.live(settings);
+        return options.demo ? source.demo(settings) : source.live(event.map(known -> known.settingsFor(settings)).orElse(settings));
     }
 
     /** It stands still there. */
@@ -169,8 +187,10 @@ public final class Start {
     }
 
     private void openScreen(MainWindow window) {
-        if (options.lesson == null) {
-            window.open(options.screen);
+        if (event.isPresent()) {
+            window.openEvent(event.get(), options.screen());
+        } else if (options.lesson == null) {
+            window.open(options.screen());
         } else {
             window.open(ScreenId.LEARN, options.lesson);
         }

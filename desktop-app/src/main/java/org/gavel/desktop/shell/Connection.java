@@ -1,20 +1,27 @@
 package org.gavel.desktop.shell;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.event.EventStatus;
+import org.gavel.desktop.model.event.EventWatcher;
+import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Feeds;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.WebDirectory;
 
 /**
  * The app's connection to a cluster, and the bidder that it acts as. Only this class opens, replaces and closes feeds.
@@ -34,6 +41,8 @@ final class Connection implements Feeds {
     private int pending;
 
     private boolean closed;
+    /** Follows the event that the feed shows. It is null for any other cluster. */
+    private EventWatcher event;
 
     /**
      * Creates the connection.
@@ -66,6 +75,47 @@ final class Connection implements Feeds {
         return settings;
     }
 
+    Optional<EventStatus> event() {
+        return Optional.ofNullable(event).map(EventWatcher::status);
+    }
+
+    /**
+     * Connects to an event.
+     *
+     * @param onOpen runs once the feed shows the event, and not at all if the user decides to stay
+     */
+    void openEvent(KnownEvent known, Runnable onOpen) {
+        EventWatcher watcher = new EventWatcher(known, source.events().orElseThrow(), Background::run, pump);
+        Runnable adopt = () -> {
+            event = watcher;
+            onOpen.run();
+        };
+        desk.past().leave();
+        if (feed.isAt(known.settingsFor(settings))) {
+            settings = known.settingsFor(settings);
+            adopt.run();
+        } else {
+            confirmation.ask(false, () -> connectTo(known, adopt));
+        }
+    }
+
+    private void connectTo(KnownEvent known, Runnable onOpen) {
+        FeedSettings wanted = known.settingsFor(settings);
+        settings = wanted;
+        open(() -> source.live(wanted), onOpen);
+    }
+
+    /** Checks on the open event, and follows it when its service moves to another network. */
+    void watchEvent(ClusterView view, WebDirectory directory) {
+        if (event != null) {
+            event.update(feed.house(), view, directory);
+            KnownEvent known = event.status().local();
+            if (pending == 0 && !known.bind().equals(settings.bind())) {
+                connectTo(known, () -> {});
+            }
+        }
+    }
+
     /** Lets the feed start its own work. Call it once the window is visible. */
     void begin() {
         begun = true;
@@ -80,7 +130,7 @@ final class Connection implements Feeds {
 
     /** Asks for the passphrase if a secured cluster has refused the app. It is called after each tick. */
     void askForPassphrase() {
-        if (begun && pending == 0 && feed.isTurnedAway() && askedFor != feed) {
+        if (begun && event == null && pending == 0 && feed.isTurnedAway() && askedFor != feed) {
             askedFor = feed;
             FieldQuestion.passphrase(
                     desk,
@@ -185,7 +235,7 @@ final class Connection implements Feeds {
 
     @Override
     public void startDemo() {
-        FeedSettings current = settings;
+        FeedSettings current = event == null ? settings : settings.withCluster(FeedSettings.CLUSTER);
         show(() -> source.demo(current));
     }
 
@@ -204,11 +254,11 @@ final class Connection implements Feeds {
         desk.past().leave();
         confirmation.ask(false, () -> {
             onLeft.run();
-            open(opening);
+            open(opening, () -> event = null);
         });
     }
 
-    private void open(Supplier<ClusterFeed> opening) {
+    private void open(Supplier<ClusterFeed> opening, Runnable onOpen) {
         pending++;
         // Even if the opening fails, the settings may no longer be those of the current feed.
         askedFor = feed;
@@ -220,6 +270,7 @@ final class Connection implements Feeds {
                                 desk.notify(Notice.warning("Could not open the cluster", Failures.message(failure)));
                             } else {
                                 replace(opened);
+                                onOpen.run();
                             }
                         },
                         pump);

@@ -1,12 +1,18 @@
 package org.gavel.desktop.shell;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.feed.RivalBidder;
 import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.node.client.web.WebAddresses;
+import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.WebDirectory;
 
 /** How feeds are opened; tests put theirs here. Called on a thread that may wait. */
 public interface FeedSource {
@@ -19,6 +25,16 @@ public interface FeedSource {
     /** Searches one network for clusters of any name. */
     default List<FoundCluster> search(String bind, FeedSettings settings) {
         return List.of();
+    }
+
+    /** Returns this computer's events, or nothing if the window must leave them alone. */
+    default Optional<EventAccess> events() {
+        return Optional.empty();
+    }
+
+    /** Finds the first web address that answers. It neither blocks nor fails. */
+    default CompletableFuture<Optional<WebLinks>> probe(WebDirectory directory) {
+        return WebAddresses.links(directory);
     }
 
     /** The lasting identity of a bidder of this name on this machine. */

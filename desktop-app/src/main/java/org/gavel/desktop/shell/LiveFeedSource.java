@@ -2,6 +2,7 @@ package org.gavel.desktop.shell;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.DemoCluster;
 import org.gavel.desktop.feed.FailedFeed;
@@ -11,6 +12,7 @@ import org.gavel.desktop.feed.Identities;
 import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.feed.LocalNodes;
 import org.gavel.desktop.feed.RivalBidder;
+import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.tools.processes.NodeProcesses;
 import org.gavel.node.tools.processes.OwnProgram;
@@ -21,15 +23,22 @@ public final class LiveFeedSource implements FeedSource {
     private final OwnProgram program;
     private final Identities identities;
     private final Integer demoPort;
+    private final Optional<EventAccess> events;
 
     /**
      * @param identities the bidders of this machine
      * @param demoPort   where demo clusters are, or null for any free one
      */
-    public LiveFeedSource(OwnProgram program, Identities identities, Integer demoPort) {
+    public LiveFeedSource(OwnProgram program, Identities identities, Integer demoPort, Optional<EventAccess> events) {
+        this.events = events;
         this.program = program;
         this.identities = identities;
         this.demoPort = demoPort;
+    }
+
+    @Override
+    public Optional<EventAccess> events() {
+        return events;
     }
 
     @Override

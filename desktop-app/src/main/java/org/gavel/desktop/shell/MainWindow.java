@@ -2,6 +2,7 @@ package org.gavel.desktop.shell;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
@@ -24,10 +25,15 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.PhoneWatcher;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.desktop.model.event.EventStatus;
+import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.preferences.PreferencesStore;
+import org.gavel.desktop.screens.auctions.AuctionsScreen;
 import org.gavel.desktop.screens.start.StartScreen;
 import org.gavel.desktop.shell.bars.Bars;
+import org.gavel.desktop.shell.bars.EventBar;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.desktop.shell.bars.ReplayBar;
 import org.gavel.desktop.shell.bars.TopBar;
@@ -36,10 +42,10 @@ import org.gavel.desktop.ui.AppIcon;
 import org.gavel.desktop.ui.Feeds;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlays;
+import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Rewind;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.node.client.web.WebAddresses;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
 
@@ -59,6 +65,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     private final Overlays overlays;
     private final FontSize letters;
     private final ReadOnlyObjectWrapper<PhoneStatus> phones = new ReadOnlyObjectWrapper<>(PhoneStatus.SEARCHING);
+    private final FeedSource source;
     private final BorderPane content;
     private final StackPane root;
     /** Maps a cluster's name to the passphrase that the app was started with, or to null if that is not meant for it. */
@@ -81,11 +88,14 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     public MainWindow(Stage stage, ClusterFeed feed, FeedSettings settings, FeedSource source, PreferencesStore store, boolean readOnly) {
         this.stage = stage;
         this.store = store;
+        this.source = source;
         this.readOnly = readOnly;
         givenPassphrase = cluster -> settings.withCluster(cluster).words();
         preferences = new SimpleObjectProperty<>(store.load());
         connection = new Connection(this, source, pump, departure, feed, settings);
+        AuctionsScreen auctions = new AuctionsScreen();
         Bars bars = new Bars(this, new TopBar(this, this::help), new ReplayBar(election -> past().show(election), null));
+        bars.addEventBar(new EventBar(this, auctions.saleControls(), this::help));
         StackPane.setAlignment(toasts, Pos.BOTTOM_LEFT);
         bars.keepAboveBanners(toasts);
         content = new BorderPane(frame(bars, toasts), null, null, null, rail);
@@ -98,7 +108,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         overlays = new Overlays(root, this::frontRoot);
         Presentation presentation = new Presentation(stage, this);
         letters = new FontSize(scene, presentation.isOn(), preferences);
-        Screens.create().forEach(this::add);
+        Screens.create(auctions).forEach(this::add);
         preferences.addListener((property, before, now) -> onPreferences(now));
         letters.px().addListener(change -> dress());
         dress();
@@ -148,6 +158,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
             content.setVisible(false);
             toastsHome = (Pane) toasts.getParent();
             root.getChildren().addAll(1, List.of(start.root(), toasts));
+            start.focus();
         }
     }
 
@@ -188,13 +199,14 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         }
         setView(tick.view());
         if (phoneWatcher == null || !phoneWatcher.watches(feed())) {
-            phoneWatcher = new PhoneWatcher(feed(), WebAddresses::links, pump);
+            phoneWatcher = new PhoneWatcher(feed(), source::probe, pump);
         }
         phones.set(phoneWatcher.update(!tick.view().nodes().isEmpty(), tick.view().nowMs()));
+        connection.watchEvent(tick.view(), phones.get().directory());
         lookBack.record(tick);
         showTitle();
         dispatch(tick);
-        rail.offerCheckout(settings().words() != null || tick.view().market().hasSale());
+        rail.arrange(event().isPresent(), tick.view().market().hasSale());
         if (start == null) {
             connection.askForPassphrase();
         } else {
@@ -204,7 +216,8 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     }
 
     private void showTitle() {
-        String title = Header.title(feed(), readOnly ? "" : settings().name());
+        String title = event().map(event -> ReadingOrder.leftToRight(event.title() + " – Gavel"))
+            .orElseGet(() -> Header.title(feed(), readOnly ? "" : settings().name()));
         if (!title.equals(stage.getTitle())) {
             stage.setTitle(title);
         }
@@ -233,6 +246,30 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     @Override
     public ClusterFeed feed() {
         return connection.feed();
+    }
+
+    @Override
+    public Optional<EventStatus> event() {
+        return connection.event();
+    }
+
+    @Override
+    public Optional<EventAccess> events() {
+        return source.events();
+    }
+
+    @Override
+    public void openEvent(KnownEvent event) {
+        openEvent(event, ScreenId.OVERVIEW);
+    }
+
+    /** Opens an event's workspace on this screen. */
+    public void openEvent(KnownEvent event, ScreenId first) {
+        connection.openEvent(event, () -> {
+            open(first);
+            rail.arrange(true, true);
+            screen(first).shown();
+        });
     }
 
     @Override
@@ -297,7 +334,8 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         if (preferences.get().sound()) {
             Chime.play();
         }
-        toasts.show(notice);
+        String plain = notice.warning() && !front().id().isTechnical() ? explain(notice.sentence()) : notice.sentence();
+        toasts.show(plain.equals(notice.sentence()) ? notice : Notice.warning(notice.title(), plain));
     }
 
     @Override

@@ -1,8 +1,11 @@
 package org.gavel.desktop.shell;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
@@ -20,18 +23,27 @@ import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The rail at the left of the window, with a button for each screen and Preferences at the bottom. */
+/** The rail at the left of the window, with a button for each screen of the open workspace. */
 final class Rail extends VBox {
     /** A gavel in outline, to match the Feather icons beside it. */
     private static final String GAVEL =
             "M 9.5 1 L 16.5 8 L 13 11.5 L 6 4.5 Z M 9.5 8 L 1.5 16 M 9 17 L 17.5 17";
 
+    private static final List<ScreenId> EVENT = List.of(ScreenId.OVERVIEW, ScreenId.AUCTIONS, ScreenId.GUESTS, ScreenId.CHECKOUT);
+    private static final List<ScreenId> TECHNICAL = List.of(ScreenId.OVERVIEW, ScreenId.CLUSTER, ScreenId.TIMELINE, ScreenId.CHARTS, ScreenId.LEARN);
+    private static final List<ScreenId> LAB = Stream.of(ScreenId.values()).filter(screen -> screen != ScreenId.PREFERENCES).toList();
+
     private final Map<ScreenId, ToggleButton> buttons = new EnumMap<>(ScreenId.class);
+
+    private final Node name = Labels.of("Gavel", "title", "program-name");
+    private final Region gap = new Region();
+    private ScreenId front = ScreenId.CLUSTER;
+    private boolean inEvent;
+    private boolean hasSale;
 
     Rail(Consumer<ScreenId> open) {
         setId(Ids.RAIL);
         getStyleClass().add("rail");
-        getChildren().add(Labels.of("Gavel", "title", "program-name"));
         ToggleGroup group = new ToggleGroup();
         for (ScreenId screen : ScreenId.values()) {
             StackPane icon = new StackPane(icon(screen));
@@ -41,28 +53,66 @@ final class Rail extends VBox {
             button.setMaxWidth(Double.MAX_VALUE);
             button.getStyleClass().add("rail-button");
             button.setToggleGroup(group);
-            button.setAccessibleText(screen.title() + " screen");
-            button.setTooltip(new Tooltip(KeyNames.in(screen.title() + " (Ctrl+" + (screen.ordinal() + 1) + ")")));
+            button.setTooltip(new Tooltip());
             button.setOnAction(event -> open.accept(screen));
             buttons.put(screen, button);
-            if (screen != ScreenId.PREFERENCES) {
-                getChildren().add(button);
-            }
         }
-        Region gap = new Region();
         VBox.setVgrow(gap, Priority.ALWAYS);
-        getChildren().addAll(gap, buttons.get(ScreenId.PREFERENCES));
+        fill();
     }
 
     /** Marks the button of the screen in front. */
     void select(ScreenId screen) {
+        front = screen;
         buttons.get(screen).setSelected(true);
+        fill();
     }
 
-    /** Shows the button for Checkout if there is something to check out, or if that screen is in front. */
-    void offerCheckout(boolean wanted) {
-        ToggleButton checkout = buttons.get(ScreenId.CHECKOUT);
-        Visibility.show(wanted || checkout.isSelected(), checkout);
+    /** Chooses the buttons for an event or for a plain cluster, which has a checkout only once it has a sale. */
+    void arrange(boolean event, boolean sale) {
+        if (event != inEvent || sale != hasSale) {
+            inEvent = event;
+            hasSale = sale;
+            fill();
+        }
+    }
+
+    private void fill() {
+        boolean staff = inEvent && !front.isTechnical();
+        List<ScreenId> top = staff ? EVENT : inEvent ? TECHNICAL : LAB;
+        List<ScreenId> bottom = staff ? List.of(ScreenId.CLUSTER, ScreenId.PREFERENCES) : List.of(ScreenId.PREFERENCES);
+        List<Node> parts = new ArrayList<>(List.of(name));
+        top.forEach(screen -> parts.add(buttons.get(screen)));
+        parts.add(gap);
+        bottom.forEach(screen -> parts.add(buttons.get(screen)));
+        if (!parts.equals(getChildren())) {
+            getChildren().setAll(parts);
+        }
+        buttons.forEach((screen, button) -> {
+            String title = title(screen);
+            button.setText(title);
+            button.setAccessibleText(title.replace('\n', ' ') + " screen");
+            button.getTooltip().setText(KeyNames.in(title.replace('\n', ' ') + " (Ctrl+" + (screen.ordinal() + 1) + ")"));
+            Visibility.show(screen == front || isOffered(screen), button);
+        });
+    }
+
+    private boolean isOffered(ScreenId screen) {
+        return switch (screen) {
+            case CHECKOUT -> inEvent || hasSale;
+            case OVERVIEW, GUESTS -> inEvent;
+            case LEARN -> !inEvent;
+            case CLUSTER, AUCTIONS, TIMELINE, CHARTS, PREFERENCES -> true;
+        };
+    }
+
+    private String title(ScreenId screen) {
+        if (!inEvent) {
+            return screen.title();
+        } else if (front.isTechnical()) {
+            return screen == ScreenId.OVERVIEW ? "Back to\nthe event" : screen.title();
+        }
+        return screen == ScreenId.CLUSTER ? "Technical\nview" : screen.eventTitle();
     }
 
     private static Node icon(ScreenId screen) {
@@ -74,6 +124,8 @@ final class Rail extends VBox {
             case PREFERENCES -> new FontIcon(Feather.SETTINGS);
             case LEARN -> new FontIcon(Feather.BOOK_OPEN);
             case CHECKOUT -> new FontIcon(Feather.CREDIT_CARD);
+case OVERVIEW -> new FontIcon(Feather.HOME);
+case GUESTS -> new FontIcon(Feather.USERS);
         };
     }
 }

@@ -4,8 +4,10 @@ import java.util.List;
 import org.gavel.desktop.screens.auctions.AuctionsScreen;
 import org.gavel.desktop.screens.charts.ChartsScreen;
 import org.gavel.desktop.screens.checkout.CheckoutScreen;
+import org.gavel.desktop.screens.checkout.GuestsScreen;
 import org.gavel.desktop.screens.cluster.ClusterScreen;
 import org.gavel.desktop.screens.learn.LearnScreen;
+import org.gavel.desktop.screens.overview.OverviewScreen;
 import org.gavel.desktop.screens.settings.PreferencesScreen;
 import org.gavel.desktop.screens.timeline.TimelineScreen;
 import org.gavel.desktop.ui.Screen;
@@ -19,9 +21,9 @@ final class Screens {
         return List.of(new ClusterScreen(AuctionsScreen.replayPanel()), new TimelineScreen(), new ChartsScreen());
     }
 
-    static List<Screen> create() {
-        AuctionsScreen auctions = new AuctionsScreen();
+    static List<Screen> create(AuctionsScreen auctions) {
         return List.of(new ClusterScreen(auctions.bidPanel()), auctions, new TimelineScreen(), new ChartsScreen(),
-            new PreferencesScreen(), new LearnScreen(), new CheckoutScreen());
+            new PreferencesScreen(), new LearnScreen(), new CheckoutScreen(),
+            new OverviewScreen(auctions.saleControls()), new GuestsScreen());
     }
 }

@@ -17,6 +17,9 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.desktop.model.event.EventStatus;
+import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.identity.Uid;
@@ -65,6 +68,25 @@ public interface Desk {
     boolean readOnly();
 
     Feeds feeds();
+
+    /** Returns the event whose workspace is open, or nothing if the app shows a plain cluster. */
+    default Optional<EventStatus> event() {
+        return Optional.empty();
+    }
+
+    /** Returns this computer's events, or nothing if this window must leave them alone. */
+    default Optional<EventAccess> events() {
+        return Optional.empty();
+    }
+
+    /** Opens an event's workspace on its Overview. */
+    default void openEvent(KnownEvent event) {
+    }
+
+    /** Returns a message of the cluster in the words of the open workspace. */
+    default String explain(String message) {
+        return event().map(event -> event.explain(message)).orElse(message);
+    }
 
     /** Shows the start screen, which lists the clusters in reach. */
     default void findClusters() { }

@@ -31,7 +31,7 @@ class DesktopOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"--port 0|--port must be between 1 and 65535, not 0", "--port 70000|not 70000", "--peer here|--peer takes HOST:PORT, not 'here'",
-        "--screen kitchen|--screen must be cluster, auctions, timeline, charts, preferences, learn or checkout, not 'kitchen'", "--theme pink|--theme must be dark or light, not 'pink'",
+        "--screen kitchen|--screen must be cluster, auctions, timeline, charts, preferences, learn, checkout, overview or guests, not 'kitchen'", "--theme pink|--theme must be dark or light, not 'pink'",
         "--at 5|'5' can mean 5s or 5m", "--at soon|--at: ", "--size big|--size must be WIDTHxHEIGHT", "--size 99x9999|--size must be WIDTHxHEIGHT", "--as  |--as", "--nonsense|Unknown option"})
     void shouldNameWhatIsWrongOnTheCommandLine(String line, String words) {
         assertThatThrownBy(() -> parse(line.split(" "))).isInstanceOf(ParameterException.class).hasMessageContaining(words);
@@ -75,7 +75,7 @@ class DesktopOptionsTest {
         Path kept = Files.createDirectories(home.resolve("gavel")).resolve(PreferencesFile.NAME);
         Files.writeString(kept, "{\"dark\":false,\"fontPx\":14,\"place\":\"900x700+20+30\"}");
         TestWindow.open(FakeFeed.ringOf(1)).close();
-        Start start = new Start(parse("--theme", "dark", "--size", "1000x720", "--port", "45999", "--screen", "preferences"), Map.of("XDG_CONFIG_HOME", home.toString()), "Linux");
+        Start start = new Start(parse("--theme", "dark", "--size", "1000x720", "--port", "45999", "--screen", "preferences"), Map.of("XDG_CONFIG_HOME", home.toString(), "XDG_STATE_HOME", home.toString()), "Linux");
         TestWindow.run(() -> {
             Stage stage = start.open(FakeFeed.ringOf(1));
             stage.show();

@@ -90,7 +90,7 @@ final class WindowProcess implements AutoCloseable {
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("XDG_CONFIG_HOME", home.toString());
-        List.of("XDG_CACHE_HOME", "LOCALAPPDATA", "HOME").forEach(variable -> builder.environment().put(variable, cache(home).toString()));
+        List.of("XDG_CACHE_HOME", "XDG_STATE_HOME", "LOCALAPPDATA", "HOME").forEach(variable -> builder.environment().put(variable, cache(home).toString()));
         if (!Files.exists(home.resolve("gavel/config"))) {
             // Without a network in the settings, the start screen would search the real one.
             builder.environment().put("GAVEL_BIND", "loopback");

@@ -1,6 +1,11 @@
 package org.gavel.desktop.screens.auctions;
 
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.input.KeyCode;
@@ -9,15 +14,20 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.event.EventStatus;
+import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BiddingStyles;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.SaleControls;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 
 /** The Auctions screen: the board, one auction in detail, the start form, and the docked bid ticket. */
@@ -43,6 +53,11 @@ public final class AuctionsScreen implements Screen {
     /** Returns the card that the Cluster screen shows beside the ring. */
     public BidPanel bidPanel() {
         return panel;
+    }
+
+    /** Returns what an event's other screens may ask of this one. */
+    public SaleControls saleControls() {
+        return new EventSales();
     }
 
     /** Returns a card for a replay, in which nobody can bid. */
@@ -236,6 +251,10 @@ public final class AuctionsScreen implements Screen {
         if (now && (desk.readOnly() || desk.feed().mode() == FeedMode.REPLAY)) {
             return;
         }
+        if (now && desk.event().isPresent()) {
+            openSale.prepare();
+            return;
+        }
         // The keyboard goes on before its place is hidden, or the window would look for another one.
         if (now) {
             starting.open();
@@ -304,6 +323,55 @@ public final class AuctionsScreen implements Screen {
             openSale.page().focusSearch();
         } else {
             board.focusSearch();
+        }
+    }
+
+    private final class EventSales implements SaleControls {
+        @Override
+        public List<SaleSummary> sales() {
+            Map<String, SaleInfo> details = new HashMap<>();
+            model.sales().forEach((id, sale) -> details.put(id, sale.info()));
+            return SaleSummary.of(desk.view().get().market(), details, desk.event().filter(EventStatus::isPaused).isPresent());
+        }
+
+        @Override
+        public void add() {
+            desk.newAuction();
+        }
+
+        @Override
+        public void add(Path list) {
+            desk.open(ScreenId.AUCTIONS);
+            openSale.prepare(list);
+        }
+
+        @Override
+        public void showLots(String saleId) {
+            openSale.page().openLotsTab();
+            showSale(saleId);
+        }
+
+        @Override
+        public void showClerk(String saleId) {
+            openSale.page().openClerkTab();
+            showSale(saleId);
+        }
+
+        @Override
+        public void addPictures(String saleId, List<Path> paths) {
+            Optional.ofNullable(model.sales().get(saleId)).ifPresent(sale -> openSale.page().loadPictures(sale, paths));
+        }
+
+        @Override
+        public void toggleProjector() {
+            if (inFront && present()) {
+                return;
+            }
+            // Of two open sales the room follows the one that is called from the stage.
+            sales().stream()
+                    .filter(sale -> sale.details().isPresent())
+                    .min(Comparator.comparing(SaleSummary::state).thenComparing(sale -> sale.details().get().saleWay() == SaleWay.SILENT))
+                    .ifPresent(sale -> openSale.page().toggleProjector(model.sales().get(sale.id())));
         }
     }
 }

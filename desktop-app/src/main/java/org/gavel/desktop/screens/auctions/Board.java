@@ -126,8 +126,9 @@ final class Board extends HBox {
         Visibility.show(!rows.isEmpty(), foot);
         summary.setText(model.summary());
         export.setDisable(rows.stream().allMatch(row -> row.bids() == 0));
+        newAuction.setText(desk.event().isPresent() ? "Add a sale" : "New auction");
         newAuction.setDisable(starting || view.isStale());
-        trouble.setText(trouble(view));
+        trouble.setText(desk.event().isPresent() ? "" : trouble(view)); // An event has a banner for this.
         Visibility.show(!trouble.getText().isEmpty(), trouble);
     }
 

@@ -13,6 +13,7 @@ import org.gavel.desktop.ui.Ids;
 final class EmptyBoard extends VBox {
     private final Desk desk;
     private final Label message = new Label();
+    private final Button sale = new Button("Sell many lots…");
     private final Button start = new Button("Start an auction");
 
     /**
@@ -28,10 +29,8 @@ final class EmptyBoard extends VBox {
         start.setId(Ids.Auctions.EMPTY_START);
         start.getStyleClass().add("accent");
         start.setOnAction(event -> onStart.run());
-        Button sale = new Button("Sell many lots…");
         sale.setId(Ids.Sale.EMPTY_NEW);
         sale.setOnAction(event -> onSale.run());
-        sale.visibleProperty().bind(start.visibleProperty());
         getChildren().add(message);
         if (!desk.readOnly()) {
             getChildren().addAll(start, sale);
@@ -47,6 +46,15 @@ final class EmptyBoard extends VBox {
         start.setVisible(!starting
                 && view.connection() == ClusterView.Connection.HEARD
                 && view.market().list() != null);
+        boolean inEvent = desk.event().isPresent();
+        sale.setVisible(start.isVisible() && !inEvent);
+        start.setText(inEvent ? "Add a sale" : "Start an auction");
+        if (inEvent) {
+            message.setText(
+                    start.isVisible()
+                            ? "No sales yet. Add one from your list of lots, or drop the spreadsheet here."
+                            : "Waiting for the event…");
+        }
     }
 
     private static String sentence(ClusterView view) {

@@ -18,6 +18,7 @@ import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SalePage;
 import org.gavel.desktop.screens.sale.SaleStart;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.NoAnswerException;
 
 /**
@@ -70,13 +71,14 @@ final class OpenSale {
     private void prepare(boolean now) {
         preparing = now;
         leftByUser |= now;
+        opened = now ? "" : opened;
         changed.run();
         if (now) {
-            form.focus();
+            form.begin();
         }
     }
 
-    private void prepare(Path list) {
+    void prepare(Path list) {
         prepare(true);
         form.read(list);
     }
@@ -103,8 +105,15 @@ final class OpenSale {
 
     private void started(String saleId) {
         opened = saleId;
-        page.openClerkTab();
-        changed.run();
+        if (desk.event().isPresent()) {
+            // The Overview has the next steps: photos, cards and the start.
+            preparing = false;
+            form = emptyForm();
+            desk.open(ScreenId.OVERVIEW);
+        } else {
+            page.openClerkTab();
+            changed.run();
+        }
     }
 
     void begin(AuctionsModel fresh) {
@@ -130,6 +139,7 @@ final class OpenSale {
     /** @param saleId the sale to open, or an empty string for the board */
     void open(String saleId) {
         opened = saleId;
+        preparing &= saleId.isEmpty();
         leftByUser = saleId.isEmpty();
         changed.run();
         if (isOpen()) {
@@ -176,7 +186,7 @@ final class OpenSale {
                     auctions.sales().get(id),
                     auctions.lines(false).stream()
                             .filter(line -> line.auctionId().equals(id))
-                            .map(line -> line.notice())
+                            .map(line -> desk.event().isEmpty() ? line.notice() : "") // An event has a banner for this.
                             .findFirst()
                             .orElse(""));
         } else if (chosen != null) {

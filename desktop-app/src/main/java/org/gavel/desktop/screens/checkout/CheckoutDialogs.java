@@ -81,6 +81,17 @@ final class CheckoutDialogs {
                                 : changes().rename(guest, name.getText())));
     }
 
+    /** Adds a guest, with the first free paddle unless the user types another. */
+    void addGuest() {
+        FormDialog form = new FormDialog("guest-add", "Add a guest", "Guests who scan the QR code add themselves.");
+        TextField name = form.field("name", "Name", "");
+        TextField paddle = form.field("paddle", "Paddle", Integer.toString(GuestListing.freePaddle(source.ledger())));
+        form.show(desk, "Add the guest", () -> {
+            FormDialog.require(name, paddle);
+            return recording(changes().name(GuestListing.newPaddle(source.ledger(), paddle.getText()), name.getText()));
+        });
+    }
+
     void extra() {
         Guest guest = model.guest();
         List<String> currencies = source.ledger().currencies();

@@ -19,6 +19,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
@@ -35,6 +36,8 @@ import org.gavel.protocol.ledger.PaymentMethod;
 
 /** Shows one guest's bill beside the list of unpaid guests, and takes the cashier's keys. */
 public final class CheckoutScreen implements Screen {
+    private static final StyledText PAUSED = StyledText.warning(
+            "You can read and print bills. To record payments, resume the event on its other computers.");
     private static final StyledText NOTHING_RECORDED = new StyledText("Each payment is confirmed here.", "subtle");
 
     @FXML
@@ -139,7 +142,9 @@ public final class CheckoutScreen implements Screen {
     private CheckoutModel model;
     private CheckoutDialogs dialogs;
     private LedgerFiles files;
+    private MenuItem admit;
     private boolean inFront;
+    private boolean paused;
     /** The command whose key is still down, or null. Its repeats would undo one entry after another. */
     private CheckoutKey held;
 
@@ -152,7 +157,8 @@ public final class CheckoutScreen implements Screen {
     public Parent build(Desk window) {
         desk = window;
         source = new LedgerModel(desk::house, desk.ui(), this::refresh);
-        model = new CheckoutModel(source, desk::readOnly, then -> desk.feeds().withClerkName(then), this::refresh);
+        model = new CheckoutModel(
+                source, () -> desk.readOnly() || paused, then -> desk.feeds().withClerkName(then), this::refresh);
         dialogs = new CheckoutDialogs(desk, source, model);
         files = new LedgerFiles(desk);
         Parent root = Fxml.load(this, "checkout.fxml");
@@ -196,16 +202,17 @@ public final class CheckoutScreen implements Screen {
         addItem(event, "Set the title…", dialogs::title);
         addItem(event, "Import a guest list…", guests::choose);
         addItem(event, "Leave out a rehearsal…", dialogs::sales);
-        addItem(event, "Admit a desk…", dialogs::admit);
+        admit = addItem(event, "Admit a desk…", dialogs::admit);
     }
 
-    private void addItem(MenuButton menu, String text, Runnable action) {
+    private MenuItem addItem(MenuButton menu, String text, Runnable action) {
         MenuItem item = new MenuItem(text);
         item.setOnAction(chosen -> {
             readyForNextGuest();
             action.run();
         });
         menu.getItems().add(item);
+        return item;
     }
 
     private void buildTables() {
@@ -308,7 +315,9 @@ public final class CheckoutScreen implements Screen {
 
     private void refresh() {
         title.setText(ReadingOrder.leftToRight(model.title()));
-        trouble.setText(source.trouble());
+        trouble.setText(desk.explain(source.trouble()));
+        admit.setVisible(desk.event().isEmpty());
+        toAuctions.setText(desk.event().isPresent() ? "Go to Sales" : "Go to the auctions");
         Visibility.show(!source.trouble().isEmpty(), trouble);
         int warningCount = model.warnings().size();
         warnings.setText(warningCount + (warningCount == 1 ? " warning" : " warnings"));
@@ -329,12 +338,12 @@ public final class CheckoutScreen implements Screen {
         Visibility.show(model.isEmpty(), empty);
         Visibility.show(!model.isEmpty(), work);
         Visibility.show(source.isLoaded(), emptyActions);
-        emptyHeading.setText(source.isLoaded() ? "There are no bills yet" : "Waiting for the cluster");
+        emptyHeading.setText(source.isLoaded() ? "There are no bills yet" : "Waiting for the bills");
         emptyText.setText(
                 source.isLoaded()
                         ? "A guest's bill appears here as soon as a lot is sold. Before the sale, you can import a"
                                 + " guest list and print paddle cards."
-                        : "The bills are kept by the cluster's nodes. One running node is enough to show them.");
+                        : "One running computer that stores them is enough to show them.");
         if (appears && inFront) {
             readyForNextGuest();
         }
@@ -359,7 +368,8 @@ public final class CheckoutScreen implements Screen {
         }
         buttons.forEach((key, button) -> button.setDisable(!model.allows(key)));
         buttons.forEach((key, button) -> button.setText(model.title(key)));
-        StyledText last = model.outcome().equals(StyledText.NONE) ? NOTHING_RECORDED : model.outcome();
+        StyledText last =
+                paused ? PAUSED : model.outcome().equals(StyledText.NONE) ? NOTHING_RECORDED : model.outcome();
         outcome.setText(ReadingOrder.leftToRight(last.text()));
         outcome.getStyleClass().setAll("label", "callout", last.style());
     }
@@ -393,14 +403,25 @@ public final class CheckoutScreen implements Screen {
             model.reset();
             search.clear();
         }
+        if (paused != isPaused(desk)) {
+            paused = !paused;
+            refresh();
+        }
         if (inFront) {
             source.poll(tick.view().nowMs());
         }
     }
 
+    /** Returns true while too few of an event's computers are on to record anything. */
+    static boolean isPaused(Desk desk) {
+        return desk.event().isPresent()
+                && desk.view().get().banners().stream().anyMatch(banner -> banner.kind() == Banner.Kind.NO_QUORUM);
+    }
+
     @Override
     public void shown() {
         inFront = true;
+        refresh();
         source.reload();
         readyForNextGuest();
     }

@@ -46,7 +46,7 @@ final class GuestPhone {
                         "Show a sign-in code",
                         served
                                 ? "The guest scans it to bid as paddle " + guest.paddle() + ", on a new phone too."
-                                : "There is no code to show, because no node serves phones.",
+                                : "There is no code to show, because the page for phones does not answer.",
                         this::signIn)
                 .setDisable(!served);
         row(

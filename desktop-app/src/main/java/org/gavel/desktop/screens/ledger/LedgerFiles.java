@@ -20,6 +20,7 @@ import org.gavel.node.catalogue.results.ExportFile;
 import org.gavel.node.catalogue.results.PaddleCards;
 import org.gavel.node.catalogue.results.ResultsFile;
 import org.gavel.node.catalogue.results.ScanPoster;
+import org.gavel.node.client.web.PrintedAddress;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bill;
@@ -61,7 +62,7 @@ public final class LedgerFiles {
     private void paddleCards(Ledger ledger, Path file) {
         Optional<WebLinks> links = desk.phones().get().links();
         List<PaddleCards.Card> cards = PaddleCards.of(ledger);
-        Runnable write = () -> writeCards(file, CardPage.ofPaddles(desk.house(), title(ledger), cards, links));
+        Runnable write = () -> writeCards(file, CardPage.ofPaddles(desk.house(), title(ledger), cards, links), links);
         if (links.isEmpty()) {
             write.run();
         } else if (desk.readOnly()) {
@@ -81,7 +82,7 @@ public final class LedgerFiles {
                 .map(sale -> desk.house().sale(sale.saleId()))
                 .toList();
         if (sales.isEmpty()) {
-            desk.notify(Notice.warning("No lots", "Open a sale on the Auctions screen first."));
+            desk.notify(Notice.warning("No lots", "Add a sale first."));
             return;
         }
         Optional<WebLinks> links = desk.phones().get().links();
@@ -90,19 +91,33 @@ public final class LedgerFiles {
                         title(ledger),
                         sales.stream().map(CompletableFuture::join).toList(),
                         links));
-        choose("Save the lot cards", "lot-cards.html", file -> writeCards(file, cards), pageFilter());
+        choose("Save the lot cards", "lot-cards.html", file -> writeCards(file, cards, links), pageFilter());
     }
 
-    private void writeCards(Path file, CompletableFuture<CardPage> cards) {
+    /** Writes the cards, and tells an event which address they carry. */
+    private void writeCards(Path file, CompletableFuture<CardPage> cards, Optional<WebLinks> links) {
         desk.notifyFailure(
-                cards.thenAcceptAsync(page -> writePage(file, page.html(), page.notes()), desk.ui()), NOT_SAVED);
+                cards.thenAcceptAsync(
+                        page -> {
+                            if (writePage(file, page.html(), page.notes())
+                                    && !desk.readOnly()
+                                    && desk.phones().get().directory().event().isEvent()) {
+                                links.ifPresent(printed -> PrintedAddress.record(desk.house(), printed));
+                            }
+                        },
+                        desk.ui()),
+                NOT_SAVED);
     }
 
     /** Saves the poster that invites guests to bid from their phones, if a node serves them. */
     public void poster() {
         PhoneStatus phones = desk.phones().get();
         if (phones.links().isEmpty()) {
-            desk.notify(Notice.warning("No poster", "No node serves phones. Start one with --web 8080."));
+            desk.notify(Notice.warning(
+                    "No poster",
+                    desk.event().isPresent()
+                            ? "The page for phones does not answer yet. Try again in a moment."
+                            : "No node serves phones. Start one with --web 8080."));
             return;
         }
         WebLinks links = phones.links().get();
@@ -114,7 +129,7 @@ public final class LedgerFiles {
                         1,
                         1,
                         List.of(CardPage.addressNote(links))));
-        choose("Save the poster", "poster.html", file -> writeCards(file, poster), pageFilter());
+        choose("Save the poster", "poster.html", file -> writeCards(file, poster, phones.links()), pageFilter());
     }
 
     public void results(Ledger ledger) {
@@ -142,8 +157,8 @@ public final class LedgerFiles {
         return new ExtensionFilter("Web page", "*.html");
     }
 
-    private void writePage(Path file, String html, List<String> notes) {
-        write(file, target -> {
+    private boolean writePage(Path file, String html, List<String> notes) {
+        return write(file, target -> {
             ExportFile.writePage(target, html);
             String more =
                     notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
@@ -151,8 +166,11 @@ public final class LedgerFiles {
         });
     }
 
-    private void write(Path file, SaveDialog.Writing writing) {
-        desk.notify(SaveDialog.write(file, NOT_SAVED, writing));
+    /** Returns true if the file was written. */
+    private boolean write(Path file, SaveDialog.Writing writing) {
+        Notice notice = SaveDialog.write(file, NOT_SAVED, writing);
+        desk.notify(notice);
+        return !notice.warning();
     }
 
     private void choose(String title, String name, Consumer<Path> then, ExtensionFilter... filters) {

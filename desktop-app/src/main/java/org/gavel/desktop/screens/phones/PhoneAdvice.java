@@ -40,6 +40,25 @@ record PhoneAdvice(String heading, String text, String command) {
         };
     }
 
+    /** Returns the advice for an event, whose staff do not start nodes. */
+    static PhoneAdvice inEvent(PhoneStatus status) {
+        if (status.links().isEmpty()) {
+            return new PhoneAdvice(
+                    "Looking for the bidding page",
+                    "The code appears here as soon as one of the event's computers answers.",
+                    "");
+        }
+        return status.links().get().isLoopback()
+                ? new PhoneAdvice(
+                        "No phone can open this address",
+                        "Connect this computer to the guests' Wi-Fi. The code then changes by itself.",
+                        "")
+                : new PhoneAdvice(
+                        "Scan, type a name, bid",
+                        "Join this computer's Wi-Fi on the phone, and scan the code with its camera. If the page does not open, check that this computer's firewall allows Gavel.",
+                        "");
+    }
+
     private static PhoneAdvice of(WebLinks links) {
         return links.isLoopback()
                 ? new PhoneAdvice(

@@ -28,7 +28,7 @@ public final class PhoneDialogs {
         Button poster = overlay.addButton("Save a poster…", () -> new LedgerFiles(desk).poster());
         poster.setId(Ids.yes(INVITATION));
         show(desk, overlay, status -> {
-            card.show(status, status.links().map(WebLinks::event).orElse(""), PhoneAdvice.of(status));
+            card.show(status, status.links().map(WebLinks::event).orElse(""), advice(desk, status));
             Visibility.show(status.links().isPresent(), poster);
         });
     }
@@ -48,8 +48,12 @@ public final class PhoneDialogs {
             card.show(
                     status,
                     status.links().map(links -> links.signIn(signIn.token())).orElse(""),
-                    reachable ? privacy : PhoneAdvice.of(status));
+                    reachable ? privacy : advice(desk, status));
         });
+    }
+
+    private static PhoneAdvice advice(Desk desk, PhoneStatus status) {
+        return desk.event().isPresent() ? PhoneAdvice.inEvent(status) : PhoneAdvice.of(status);
     }
 
     private static void show(Desk desk, Overlay overlay, Consumer<PhoneStatus> refresh) {

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.sale;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
@@ -17,6 +18,8 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.catalogue.pictures.PicturePublisher;
 import org.gavel.node.catalogue.pictures.PictureReport;
+import org.gavel.node.client.Waiting;
+import org.gavel.protocol.auction.SaleWord;
 
 /** Loads one folder of pictures, and publishes them to phones if a node serves them and the user is a clerk. */
 final class PictureLoader {
@@ -40,13 +43,16 @@ final class PictureLoader {
         this.sale = sale;
     }
 
-    void load(Path path) {
+    /** Loads one folder, or some picture files that lie in the same folder. */
+    void load(List<Path> paths) {
+        boolean whole = !PictureFolder.isPicture(paths.get(0));
+        Path path = whole ? paths.get(0) : paths.get(0).toAbsolutePath().getParent();
         desk.preferences().set(desk.preferences().get().withPictures(path.toString()));
         pictures.from(path, desk.ui())
                 .whenCompleteAsync(
                         (folder, failure) -> {
                             if (failure == null) {
-                                loaded(folder);
+                                loaded(whole ? folder : folder.only(paths));
                             } else {
                                 desk.notify(Notice.warning(
                                         "No pictures", path + " cannot be read: " + Failures.message(failure)));
@@ -58,8 +64,10 @@ final class PictureLoader {
     private void loaded(PictureFolder folder) {
         int lots = folder.filesOf(sale.info().lots()).size();
         String obstacle = desk.phones().get().links().isEmpty()
-                ? "no node serves phones"
-                : desk.readOnly() ? "this app is read-only" : sale.isClerk() ? "" : "only a clerk can publish them";
+                ? "the page for phones does not answer"
+                : desk.readOnly()
+                        ? "this app is read-only"
+                        : sale.isClerk() || desk.event().isPresent() ? "" : "only a clerk can publish them";
         if (lots == 0) {
             desk.notify(Notice.warning(
                     "No picture matches a lot",
@@ -77,7 +85,10 @@ final class PictureLoader {
     private void publish(PictureFolder folder) {
         PicturePublisher publisher = new PicturePublisher(desk.house());
         String saleId = sale.info().saleId();
-        Thread worker = new Thread(() -> publish(publisher, saleId, folder), "publish-pictures");
+        CompletableFuture<?> asClerk = sale.isClerk()
+                ? CompletableFuture.completedFuture(null)
+                : desk.house().say(saleId, SaleWord.clerk());
+        Thread worker = new Thread(() -> publish(asClerk, publisher, saleId, folder), "publish-pictures");
         worker.setDaemon(true);
         status.setId(ID + "-status");
         progress.setMaxWidth(Double.MAX_VALUE);
@@ -96,8 +107,10 @@ final class PictureLoader {
     }
 
     /** Runs on the worker's thread. */
-    private void publish(PicturePublisher publisher, String saleId, PictureFolder folder) {
+    private void publish(
+            CompletableFuture<?> asClerk, PicturePublisher publisher, String saleId, PictureFolder folder) {
         try {
+            Waiting.on(asClerk);
             PictureReport report = publisher.publishFolder(
                     saleId, folder, (done, total) -> desk.ui().execute(() -> showProgress(done, total)));
             finishLater(report.summary(), report.problems());

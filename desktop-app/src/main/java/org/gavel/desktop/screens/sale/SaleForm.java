@@ -9,14 +9,21 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
+import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
@@ -35,6 +42,9 @@ public final class SaleForm extends VBox {
     private final ImportModel model;
     private final TableView<Lot> lots = new TableView<>();
     private final ImportPreview preview;
+
+    @FXML
+    private Label heading;
 
     @FXML
     private Button example;
@@ -80,6 +90,8 @@ public final class SaleForm extends VBox {
 
     /** The progress message while a request is in flight; empty while the user can edit the form. */
     private String progress = "";
+    /** The currency that the form has suggested. */
+    private String usualCurrency = "";
 
     /**
      * @param onOpen called when the user submits the form
@@ -106,6 +118,17 @@ public final class SaleForm extends VBox {
         addColumns();
         addWays();
         ListReader.accept(this, this::read);
+        addKey(open, new KeyCodeCombination(KeyCode.ENTER, KeyCombination.SHORTCUT_DOWN));
+    }
+
+    private void addKey(ButtonBase button, KeyCombination key) {
+        button.setTooltip(new Tooltip(key.getDisplayText()));
+        addEventFilter(KeyEvent.KEY_PRESSED, pressed -> {
+            if (key.match(pressed)) {
+                pressed.consume();
+                button.fire();
+            }
+        });
     }
 
     private void bind(TextField field, Consumer<String> term) {
@@ -151,6 +174,7 @@ public final class SaleForm extends VBox {
                 choose(way);
             }
         });
+        addKey(button, new KeyCodeCombination(KeyCode.getKeyCode(name.substring(0, 1)), KeyCombination.ALT_DOWN));
         ways.getChildren().add(button);
         return button;
     }
@@ -233,15 +257,23 @@ public final class SaleForm extends VBox {
     void failed(String sentence) {
         progress = "";
         refresh();
-        showMessage(sentence, true);
+        showMessage(desk.explain(sentence), true);
     }
 
     SaleDraft draft() {
         return draft;
     }
 
-    /** Requests the keyboard focus. */
-    public void focus() {
+    /** Words the form for an event or a plain cluster, and requests the keyboard focus. */
+    public void begin() {
+        boolean inEvent = desk.event().isPresent();
+        heading.setText(inEvent ? "Add a sale" : "Sell many lots");
+        open.setText(inEvent ? "Add the sale" : "Open the sale");
+        Visibility.show(!inEvent, example);
+        if (currency.getText().equals(usualCurrency)) {
+            usualCurrency = desk.event().map(EventStatus::currency).orElse("");
+            currency.setText(usualCurrency);
+        }
         choose.requestFocus();
     }
 }

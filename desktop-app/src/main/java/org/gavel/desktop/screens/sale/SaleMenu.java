@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.sale;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -39,10 +40,14 @@ final class SaleMenu extends MenuButton {
         clerkItem("Move the end…", this::hasRunningClock, clerk::moveEnd);
         clerkItem("Close all lots now…", this::hasRunningClock, clerk::closeAll);
         getItems().add(new SeparatorMenuItem());
-        clerkItem("Admit a clerk…", () -> true, clerk::admit);
+        MenuItem admit = clerkItem("Admit a clerk…", () -> true, clerk::admit);
         MenuItem closeDesk = clerkItem("", () -> true, clerk::closeOrOpenDesk);
         clerkItem("End the sale…", () -> true, clerk::end);
         setOnShowing(event -> {
+            // All staff of an event may be clerks. Only a desk that was closed from a terminal needs these two.
+            boolean guarded = desk.event().isEmpty() || sale.get().info().deskClosed();
+            admit.setVisible(guarded);
+            closeDesk.setVisible(guarded);
             closeDesk.setText(sale.get().info().deskClosed() ? "Open the desk" : "Close the desk…");
             clerkItems.forEach((item, applies) -> item.setDisable(!mayChange() || !applies.getAsBoolean()));
         });
@@ -80,7 +85,7 @@ final class SaleMenu extends MenuButton {
     }
 
     void loadPictures(Path folder) {
-        new PictureLoader(desk, pictures, sale.get()).load(folder);
+        new PictureLoader(desk, pictures, sale.get()).load(List.of(folder));
     }
 
     /** Updates the running sale from a lot list that was chosen or dropped. */

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -64,6 +65,7 @@ public final class SalePage extends VBox {
     private final ProjectorWindow projector;
     private final GuestNames guests;
     private final LotsPane lots;
+    private final Button back = new Button("Auctions", new FontIcon(Feather.CHEVRON_LEFT));
     private SaleMenu menu;
     private final Map<Tab, SaleTab> tabs = new EnumMap<>(Tab.class);
     private final Map<Tab, ToggleButton> buttons = new EnumMap<>(Tab.class);
@@ -106,7 +108,6 @@ public final class SalePage extends VBox {
     }
 
     private HBox head(Runnable onBack) {
-        Button back = new Button("Auctions", new FontIcon(Feather.CHEVRON_LEFT));
         back.setId(Ids.Sale.BACK);
         back.setMinWidth(USE_PREF_SIZE);
         back.setOnAction(event -> onBack.run());
@@ -155,6 +156,16 @@ public final class SalePage extends VBox {
     /** Shows the pictures in a folder, and publishes them to phones if that is possible. */
     public void loadPictures(Path folder) {
         menu.loadPictures(folder);
+    }
+
+    /** Publishes the pictures of any sale, from one folder or from picture files that lie in the same folder. */
+    public void loadPictures(SaleModel of, List<Path> paths) {
+        new PictureLoader(desk, pictures, of).load(paths);
+    }
+
+    /** Opens the tab with the lots. */
+    public void openLotsTab() {
+        open(Tab.LOTS);
     }
 
     /** Opens the clerk's tab. */
@@ -240,6 +251,7 @@ public final class SalePage extends VBox {
             return;
         }
         title.setText(ReadingOrder.leftToRight(sale.info().title()));
+        back.setText(desk.event().isPresent() ? "Sales" : "Auctions");
         state.setText(stateText());
         Visibility.show(sale.info().phase() != SalePhase.RUNNING, state);
         state.getStyleClass().setAll("label", "chip", sale.isOver() ? "stale" : "warning");
@@ -260,7 +272,12 @@ public final class SalePage extends VBox {
 
     /** Opens or closes the projector view. */
     public void toggleProjector() {
-        projector.toggle(sale);
+        toggleProjector(sale);
+    }
+
+    /** Opens the projector view for any sale, or closes it. */
+    public void toggleProjector(SaleModel of) {
+        projector.toggle(of);
     }
 
     /** Closes the projector view when the app's window closes. */

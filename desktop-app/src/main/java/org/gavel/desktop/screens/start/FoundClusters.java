@@ -34,7 +34,10 @@ final class FoundClusters {
     static String describe(ClusterListing cluster) {
         String access = !cluster.compatible()
                 ? "Runs another version of Gavel"
-                : cluster.secured() ? "You need its passphrase to join" : "Open to anyone";
-        return "Cluster · " + cluster.size() + " · " + access;
+                : cluster.isEvent()
+                        ? "You need its five words to join"
+                        : cluster.secured() ? "You need its passphrase to join" : "Open to anyone";
+        String computers = cluster.machines() + (cluster.machines() == 1 ? " computer" : " computers");
+        return (cluster.isEvent() ? "Event · " + computers : "Cluster · " + cluster.size()) + " · " + access;
     }
 }

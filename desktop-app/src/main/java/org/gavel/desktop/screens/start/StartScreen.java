@@ -1,8 +1,11 @@
 package org.gavel.desktop.screens.start;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -13,6 +16,7 @@ import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -20,24 +24,30 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.Background;
+import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.Glyphs;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.cli.SharedOptions;
+import org.gavel.node.event.EventNetwork;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.seal.Phrase;
-import org.gavel.protocol.wire.ClusterListing;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 import picocli.CommandLine.TypeConversionException;
 
-/** Lists the clusters that answer on this computer and its network, and connects to the one that the user chooses. */
+/** Lists the events and clusters on this computer and its network, and opens the one that the user chooses. */
 public final class StartScreen {
     /** A search asks three times, so a whole class stays below the rate at which a node answers. */
     private static final long SEARCH_PERIOD_NS = TimeUnit.SECONDS.toNanos(3);
@@ -50,7 +60,10 @@ public final class StartScreen {
     private final FoundClusters found = new FoundClusters();
     private final Set<String> searching = new HashSet<>();
     private final List<Address> typedPeers = new ArrayList<>();
-    private List<FoundCluster> shown;
+    private final Map<KeyCode, Button> keys = new EnumMap<>(KeyCode.class);
+    private List<KnownEvent> known = List.of();
+    private boolean listing;
+    private List<StartRow> shown;
     private long searchedAtNs = System.nanoTime() - SEARCH_PERIOD_NS;
 
     @FXML
@@ -64,6 +77,12 @@ public final class StartScreen {
 
     @FXML
     private VBox computer;
+
+    @FXML
+    private Label unreadable;
+
+    @FXML
+    private Button host;
 
     @FXML
     private Button demo;
@@ -95,12 +114,18 @@ public final class StartScreen {
         this.onLeave = onLeave;
         root = Fxml.load(this, "start.fxml");
         help.setOnAction(event -> onHelp.run());
+        host.setDisable(desk.readOnly() || desk.events().isEmpty());
+        host.setOnAction(event -> dialogs().host(network(binds.get(0))));
+        Visibility.show(false, unreadable);
         demo.setDisable(desk.readOnly());
         back.setOnAction(event -> onBack.run());
         Visibility.show(onBack != null, back);
         root.addEventHandler(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE && back.isVisible()) {
                 back.fire();
+            } else if (keys.containsKey(event.getCode()) && !event.isShortcutDown()) {
+                // The key's letter must not be typed into the dialog that it opens.
+                desk.ui().execute(keys.get(event.getCode())::fire);
             }
         });
         show();
@@ -110,12 +135,44 @@ public final class StartScreen {
         return root;
     }
 
+    /** Gives the keyboard to the button that hosts an event. */
+    public void focus() {
+        // The button is part of the window only once the scroll pane has its skin.
+        root.applyCss();
+        (host.isDisabled() ? root : host).requestFocus();
+    }
+
+    private HostingDialogs dialogs() {
+        return new HostingDialogs(desk, desk.events().orElseThrow());
+    }
+
+    private EventNetwork network(String bind) {
+        return new EventNetwork(bind, settings().port(), settings().peers());
+    }
+
+    private void listEvents(EventAccess events) {
+        listing = true;
+        List<String> troubles = new ArrayList<>();
+        Background.call(() -> events.all(troubles::add))
+                .whenCompleteAsync(
+                        (all, failure) -> {
+                            listing = false;
+                            known = failure == null ? all : known;
+                            unreadable.setText(
+                                    failure == null ? String.join("\n", troubles) : Failures.message(failure));
+                            Visibility.show(!unreadable.getText().isEmpty(), unreadable);
+                            show();
+                        },
+                        desk.ui());
+    }
+
     /** Starts the searches that are due. Call it regularly while the screen is visible. */
     public void tick() {
         if (System.nanoTime() - searchedAtNs < SEARCH_PERIOD_NS) {
             return;
         }
         searchedAtNs = System.nanoTime();
+        desk.events().filter(any -> !listing).ifPresent(this::listEvents);
         FeedSettings settings = settings();
         for (String bind : binds) {
             if (searching.add(bind)) {
@@ -136,44 +193,81 @@ public final class StartScreen {
     }
 
     private void show() {
-        if (found.all().equals(shown)) {
-            return;
-        }
-        shown = found.all();
+        List<StartRow> rows = StartRow.of(known, found.all(), LocalDate.now());
         boolean hasNetwork = !binds.equals(List.of(FeedSettings.LOOPBACK));
-        fill(network, shown.stream().filter(one -> !one.isOnThisComputer()).toList());
-        fill(computer, shown.stream().filter(FoundCluster::isOnThisComputer).toList());
         Visibility.show(hasNetwork, networkCard);
-        Visibility.show(!hasNetwork || shown.stream().anyMatch(FoundCluster::isOnThisComputer), computerCard);
+        Visibility.show(
+                !hasNetwork || unreadable.isVisible() || rows.stream().anyMatch(StartRow::isOnThisComputer),
+                computerCard);
+        if (!rows.equals(shown)) {
+            shown = rows;
+            keys.clear();
+            keys.put(KeyCode.H, host);
+            fill(network, rows.stream().filter(row -> !row.isOnThisComputer()).toList());
+            fill(computer, rows.stream().filter(StartRow::isOnThisComputer).toList());
+        }
     }
 
-    private void fill(VBox list, List<FoundCluster> clusters) {
-        list.getChildren().setAll(clusters.stream().map(this::row).toList());
-        if (clusters.isEmpty()) {
+    private void fill(VBox list, List<StartRow> rows) {
+        list.getChildren().setAll(rows.stream().map(this::row).toList());
+        if (rows.isEmpty()) {
             Label nothing = Labels.of("Nothing found yet", "subtle", "start-row", "divided");
             nothing.setMaxWidth(Double.MAX_VALUE);
             list.getChildren().add(nothing);
         }
     }
 
-    private Node row(FoundCluster cluster) {
-        ClusterListing listing = cluster.listing();
-        StackPane icon = new StackPane(new FontIcon(Feather.SHARE_2));
+    private Node row(StartRow row) {
+        StackPane icon = new StackPane(
+                row.isEvent() ? Glyphs.shape(Glyphs.GAVEL_OUTLINE, "start-gavel") : new FontIcon(Feather.SHARE_2));
         icon.getStyleClass().add("start-icon");
-        Label name = Labels.of(ReadingOrder.leftToRight(listing.name()), "title", "cluster-name");
-        name.setGraphic(listing.secured() ? new FontIcon(Feather.LOCK) : null);
-        VBox words = new VBox(name, Labels.of(FoundClusters.describe(listing), "small", "subtle"));
+        Label name = Labels.of(ReadingOrder.leftToRight(row.title()), "title", "cluster-name");
+        VBox words = new VBox(name, Labels.of(row.description(), "small", "subtle"));
         words.getStyleClass().add("start-words");
         HBox.setHgrow(words, Priority.ALWAYS);
-        Button open = new Button(listing.secured() ? "Join" : "Open");
-        open.getStyleClass().addAll(listing.secured() ? List.of("start-choice", "accent") : List.of("start-choice"));
+        Button open = new Button(row.verb());
+        open.getStyleClass().add("start-choice");
         open.setMinWidth(Region.USE_PREF_SIZE);
-        open.setAccessibleText(open.getText() + " " + listing.name());
-        open.setDisable(!listing.compatible());
-        open.setOnAction(event -> connect(cluster));
-        HBox row = new HBox(icon, words, open);
-        row.getStyleClass().addAll("start-row", "divided");
-        return row;
+        open.setAccessibleText(row.verb() + " " + row.title());
+        if (row instanceof StartRow.Found one) {
+            offer(one.cluster(), name, open);
+        } else if (row instanceof StartRow.Remembered one) {
+            open.setOnAction(event -> open(one.event()));
+            addKey(KeyCode.R, open);
+        }
+        HBox box = new HBox(icon, words, open);
+        box.getStyleClass().addAll("start-row", "divided");
+        return box;
+    }
+
+    private void offer(FoundCluster cluster, Label name, Button open) {
+        if (cluster.listing().secured()) {
+            name.setGraphic(new FontIcon(Feather.LOCK));
+            open.getStyleClass().add("accent");
+        }
+        open.setDisable(!cluster.listing().compatible());
+        // A window that may change nothing watches an event like any other secured cluster.
+        if (cluster.listing().isEvent() && !host.isDisabled()) {
+            open.setOnAction(event -> dialogs().join(cluster.listing(), network(cluster.bind())));
+            addKey(KeyCode.J, open);
+        } else {
+            open.setOnAction(event -> connect(cluster));
+        }
+    }
+
+    /** Lets the key press this button, unless an earlier row has it. */
+    private void addKey(KeyCode key, Button button) {
+        if (keys.putIfAbsent(key, button) == null) {
+            button.setTooltip(new Tooltip(button.getText() + " (" + key.getName() + ")"));
+        }
+    }
+
+    private void open(KnownEvent event) {
+        if (event.isStopped() && !desk.readOnly()) {
+            dialogs().resume(event);
+        } else {
+            desk.openEvent(event);
+        }
     }
 
     /** A passphrase that was given as an option is tried first; the app asks if it is missing or wrong. */
@@ -198,7 +292,7 @@ public final class StartScreen {
         Dialogs.Question question = new Dialogs.Question(
                 "start-address-question",
                 "Connect by address",
-                "Enter the address of a computer that runs a node, such as 192.168.1.7. Its cluster then appears here.",
+                "Enter the address of a computer that runs Gavel, such as 192.168.1.7. What it runs then appears here.",
                 "Search",
                 "Cancel");
         Dialogs.askForText(desk, question, field, StartScreen::complaint, typed -> false, typed -> {

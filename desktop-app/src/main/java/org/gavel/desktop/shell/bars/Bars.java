@@ -1,9 +1,12 @@
 package org.gavel.desktop.shell.bars;
 
+import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
 
@@ -17,6 +20,9 @@ public final class Bars extends VBox {
     private final ReplayBar replay;
     private final SimulationBar simulation;
     private final BannerBar banners;
+    private final VBox controls;
+    /** The header of an event's workspace. It is null above a replay. */
+    private EventBar eventBar;
 
     /**
      * Assembles the bars.
@@ -29,9 +35,14 @@ public final class Bars extends VBox {
         this.replay = replay;
         banners = new BannerBar(desk);
         simulation = new SimulationBar(desk);
-        VBox controls = new VBox(top.root(), simulation, replay);
+        controls = new VBox(top.root(), simulation, replay);
         controls.getStyleClass().add("dials");
         getChildren().add(controls);
+    }
+
+    /** Adds the header that replaces the technical one in an event's workspace. */
+    public void addEventBar(EventBar bar) {
+        eventBar = bar;
     }
 
     /** Returns the banners, for a stack pane over the screens. */
@@ -49,8 +60,25 @@ public final class Bars extends VBox {
 
     /** Updates the bars. They show the present even while a screen plays an election in slow motion. */
     public void show(ScreenId front, ClusterView view) {
-        top.show(front, view);
-        banners.show(view.banners());
+        Optional<EventStatus> event = desk.event().filter(any -> !front.isTechnical());
+        Node header = event.isPresent() ? eventBar.root() : top.root();
+        if (controls.getChildren().get(0) != header) {
+            controls.getChildren().set(0, header);
+        }
+        if (event.isPresent()) {
+            eventBar.show(front, event.get());
+            // The Overview has a place of its own for this sentence.
+            banners.show(event
+                    .get()
+                    .alarm()
+                    .filter(any -> front != ScreenId.OVERVIEW)
+                    .map(alarm -> new Banner(Banner.Kind.WARNING, alarm, ""))
+                    .stream()
+                    .toList());
+        } else {
+            top.show(front, view);
+            banners.show(view.banners());
+        }
         simulation.show(desk.feed(), view);
         replay.show(desk.feed());
     }

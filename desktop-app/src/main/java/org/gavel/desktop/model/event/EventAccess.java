@@ -1,0 +1,42 @@
+package org.gavel.desktop.model.event;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.event.EventHealth;
+import org.gavel.node.event.EventNetwork;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.wire.ClusterListing;
+
+/**
+ * Reaches this computer's events, which are named by their clusters. Except for {@link #health}, every method may block
+ * for many seconds, and fails with a message that can be shown as it is.
+ */
+public interface EventAccess {
+    /**
+     * Returns the events, the one that was used last first.
+     *
+     * @param onUnreadable receives a message for each event that is left out
+     */
+    List<KnownEvent> all(Consumer<String> onUnreadable);
+
+    /** Returns the event with this name or title. */
+    KnownEvent find(String name);
+
+    KnownEvent create(String title, String currency, EventNetwork network) throws InterruptedException;
+
+    /** Joins an event. It also returns if the event has not admitted this computer yet, which is then a problem. */
+    KnownEvent join(ClusterListing listing, Phrase passphrase, boolean withNodes, EventNetwork network)
+            throws InterruptedException;
+
+    KnownEvent resume(String name) throws InterruptedException;
+
+    KnownEvent stop(String name) throws InterruptedException;
+
+    /** Asks an event how its computers are doing. */
+    default CompletableFuture<EventHealth> health(AuctionHouse house, Uid own) {
+        return EventHealth.read(house, own);
+    }
+}

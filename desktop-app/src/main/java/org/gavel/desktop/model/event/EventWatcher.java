@@ -1,0 +1,116 @@
+package org.gavel.desktop.model.event;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.event.EventHealth;
+import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.web.WebDirectory;
+
+/** Follows one event: its files on this computer, and its answers. It is confined to one thread and never blocks. */
+public final class EventWatcher {
+    static final long CHECK_MS = 2_000;
+    /** A computer that has just started looks like one behind a firewall, so a finding must last this many checks. */
+    static final int LASTING_CHECKS = 4;
+
+    private final EventAccess access;
+    private final Executor worker;
+    private final Executor ui;
+    private KnownEvent local;
+    private String title;
+    private String unreadable = "";
+    private EventProfile profile = EventProfile.NONE;
+    private Optional<EventHealth> health = Optional.empty();
+    /** For how many checks in a row each finding has been made. */
+    private Map<String, Integer> findings = Map.of();
+
+    private long checkedMs = -CHECK_MS;
+    private boolean reading;
+    /** The house whose answer is awaited, or null. The answer of any other house is out of date. */
+    private AuctionHouse asked;
+
+    /** @param worker runs the tasks that read files */
+    public EventWatcher(KnownEvent event, EventAccess access, Executor worker, Executor ui) {
+        local = event;
+        title = event.saved().title();
+        this.access = access;
+        this.worker = worker;
+        this.ui = ui;
+    }
+
+    public EventStatus status() {
+        List<String> problems = new ArrayList<>(local.problems());
+        if (!unreadable.isEmpty()) {
+            problems.add(unreadable);
+        }
+        findings.forEach((finding, checks) -> {
+            if (checks >= LASTING_CHECKS) {
+                problems.add(finding);
+            }
+        });
+        return new EventStatus(local, title, profile, health, List.copyOf(problems));
+    }
+
+    /** Starts the checks that are due. */
+    public void update(AuctionHouse house, ClusterView view, WebDirectory directory) {
+        profile = directory.event().isEvent() ? directory.event() : profile;
+        if (view.isStale()) {
+            accept(unreachable());
+        }
+        // The distance is used because the feed's clock is the wall clock, which can be set back.
+        if (Math.abs(view.nowMs() - checkedMs) >= CHECK_MS) {
+            checkedMs = view.nowMs();
+            if (!reading) {
+                read();
+            }
+            if (asked != house && !view.isStale()) {
+                ask(house);
+            }
+        }
+    }
+
+    private void read() {
+        reading = true;
+        String name = local.name();
+        CompletableFuture.supplyAsync(() -> access.find(name), worker)
+                .whenCompleteAsync(
+                        (read, failure) -> {
+                            reading = false;
+                            local = failure == null ? read : local;
+                            unreadable = failure == null ? "" : Failures.message(failure);
+                        },
+                        ui);
+    }
+
+    private void ask(AuctionHouse house) {
+        asked = house;
+        access.health(house, local.saved().computer())
+                .whenCompleteAsync(
+                        (read, failure) -> {
+                            if (asked == house) {
+                                asked = null;
+                                accept(failure == null ? read : unreachable());
+                            }
+                        },
+                        ui);
+        house.ledger().thenAcceptAsync(ledger -> title = ledger.title().isEmpty() ? title : ledger.title(), ui);
+    }
+
+    private EventHealth unreachable() {
+        return EventHealth.unreachable(profile, local.saved().computer());
+    }
+
+    private void accept(EventHealth read) {
+        health = Optional.of(read);
+        Map<String, Integer> counted = new LinkedHashMap<>();
+        read.problems().forEach(finding -> counted.put(finding, findings.getOrDefault(finding, 0) + 1));
+        findings = counted;
+    }
+}

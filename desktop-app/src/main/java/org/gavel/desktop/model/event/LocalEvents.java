@@ -1,0 +1,89 @@
+package org.gavel.desktop.model.event;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.gavel.node.event.EventException;
+import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.Events;
+import org.gavel.node.event.LocalChecks;
+import org.gavel.node.event.SavedEvent;
+import org.gavel.node.event.ServiceState;
+import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.wire.ClusterListing;
+
+/** The events in this user's folder, through the same code that the terminal uses. */
+public final class LocalEvents implements EventAccess {
+    private final Events events;
+
+    public LocalEvents(Events events) {
+        this.events = events;
+    }
+
+    @Override
+    public List<KnownEvent> all(Consumer<String> onUnreadable) {
+        List<KnownEvent> all = new ArrayList<>();
+        for (SavedEvent event : events.saved().all(onUnreadable)) {
+            try {
+                all.add(find(event.name()));
+            } catch (EventException e) {
+                onUnreadable.accept(e.getMessage());
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public KnownEvent find(String name) {
+        return read(events.saved().find(name));
+    }
+
+    private static KnownEvent read(EventFolder folder) {
+        return new KnownEvent(
+                folder.read(), folder.passphrase(), folder.bind(), folder.isRunning(), LocalChecks.problems(folder));
+    }
+
+    @Override
+    public KnownEvent create(String title, String currency, EventNetwork network) throws InterruptedException {
+        return read(events.create(title, currency, network));
+    }
+
+    @Override
+    public KnownEvent join(ClusterListing listing, Phrase passphrase, boolean withNodes, EventNetwork network)
+            throws InterruptedException {
+        try {
+            return read(events.join(listing, passphrase, withNodes, network));
+        } catch (EventException e) {
+            return awaitingAdmission(listing.name(), e);
+        }
+    }
+
+    @Override
+    public KnownEvent resume(String name) throws InterruptedException {
+        try {
+            events.resume(events.saved().find(name));
+            return find(name);
+        } catch (EventException e) {
+            return awaitingAdmission(name, e);
+        }
+    }
+
+    /** Returns the event if its service runs and keeps asking for admission, and otherwise throws the failure. */
+    private KnownEvent awaitingAdmission(String name, EventException failure) {
+        return events.saved()
+                .named(name)
+                .filter(folder -> failure.kind() == EventException.Kind.UNREACHABLE)
+                .filter(folder ->
+                        folder.state().map(ServiceState::phase).equals(Optional.of(ServiceState.Phase.NOT_ADMITTED)))
+                .map(LocalEvents::read)
+                .orElseThrow(() -> failure);
+    }
+
+    @Override
+    public KnownEvent stop(String name) throws InterruptedException {
+        events.stop(events.saved().find(name));
+        return find(name);
+    }
+}

@@ -1,0 +1,157 @@
+package org.gavel.desktop.screens.hosting;
+
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.desktop.model.event.EventStatus;
+import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.TaskDialog;
+import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.Events;
+import org.gavel.node.event.Protection;
+import org.gavel.node.event.SavedEvent;
+import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.wire.ClusterListing;
+
+/** Asks for what is needed to start or stop an event on this computer, and opens the event once it runs. */
+public final class HostingDialogs {
+    public static final String HOST = "host-event";
+    public static final String JOIN = "join-event";
+    public static final String RESUME = "resume-event";
+    public static final String STOP = "stop-event";
+
+    private static final String STARTING = "Starting the event on this computer. This can take half a minute.";
+    private static final double GAP_PX = 12;
+
+    private final Desk desk;
+    private final EventAccess access;
+
+    public HostingDialogs(Desk desk, EventAccess access) {
+        this.desk = desk;
+        this.access = access;
+    }
+
+    public void host(EventNetwork network) {
+        VBox form = new VBox(
+                GAP_PX, Labels.wrapping("You can prepare everything on this computer, and add others at the venue."));
+        TextField title = field(form, HOST + "-title", "Title, as your guests will see it", "");
+        title.setPromptText("Spring auction");
+        TextField currency = field(
+                form,
+                HOST + "-currency",
+                "Currency",
+                HostingInput.usualCurrency(Locale.getDefault(Locale.Category.FORMAT)));
+        currency.setPromptText("€ or EUR");
+        TextField name =
+                field(form, HOST + "-name", "Your name", desk.settings().name());
+        opening(HOST, "Host an event", form, "Host the event", () -> {
+            String chosenTitle = Events.title(title.getText());
+            String chosenCurrency = Events.currency(currency.getText());
+            useName(name.getText());
+            return () -> access.create(chosenTitle, chosenCurrency, network);
+        });
+    }
+
+    public void join(ClusterListing listing, EventNetwork network) {
+        VBox form = new VBox(
+                GAP_PX,
+                Labels.wrapping(
+                        "The five words are on the Overview of a computer that has the event, under Add a computer."));
+        TextField words = field(form, JOIN + "-words", "The five words", "");
+        TextField name =
+                field(form, JOIN + "-name", "Your name", desk.settings().name());
+        CheckBox deskOnly = new CheckBox("Use this computer only as a desk or projector");
+        deskOnly.setId(JOIN + "-desk");
+        form.getChildren()
+                .add(new VBox(
+                        GAP_PX / 3,
+                        deskOnly,
+                        Labels.wrapping("It then keeps no copy of the event, and may leave at any time.", "caption")));
+        opening(JOIN, "Join " + PlainText.line(listing.title()), form, "Join", () -> {
+            Phrase passphrase = HostingInput.words(words.getText());
+            boolean withNodes = !deskOnly.isSelected();
+            useName(name.getText());
+            return () -> access.join(listing, passphrase, withNodes, network);
+        });
+    }
+
+    /** Resumes an event without a question. */
+    public void resume(KnownEvent event) {
+        opening(
+                        RESUME,
+                        "Resume " + event.saved().title(),
+                        Labels.wrapping("Resume it on its other computers too, if it has any."),
+                        "Try again",
+                        () -> () -> access.resume(event.name()))
+                .start();
+    }
+
+    /** Lets a computer that is only a desk keep a copy of the event. */
+    public void keepCopy(KnownEvent event) {
+        SavedEvent saved = event.saved();
+        ClusterListing listing = new ClusterListing(saved.name(), 0, 0, true, true, saved.title());
+        opening(
+                JOIN,
+                "Keep a copy of the event here?",
+                Labels.wrapping("This computer then helps to protect the event, and should stay on until it is over."),
+                "Keep a copy",
+                () -> () -> access.join(listing, event.passphrase(), true, saved.network()));
+    }
+
+    public void stop(EventStatus event) {
+        boolean protectedNow = event.protection().level() == Protection.Level.PROTECTED;
+        String text = (protectedNow
+                        ? "Bidding continues on the other computers."
+                        : "Bidding and the checkout may pause until you resume it.")
+                + " Nothing is lost, and the start screen resumes the event with one click.";
+        new TaskDialog<>(
+                desk,
+                STOP,
+                "Stop the event on this computer?",
+                Labels.wrapping(text),
+                new TaskDialog.Task<KnownEvent>(
+                        "Stop the event",
+                        "Stopping the event…",
+                        () -> () -> access.stop(event.local().name()),
+                        stopped -> desk.findClusters(),
+                        stopped -> Notice.of(event.title(), "The event is stopped on this computer.")));
+    }
+
+    private TaskDialog<KnownEvent> opening(
+            String id, String heading, Node form, String verb, Supplier<Callable<KnownEvent>> read) {
+        return new TaskDialog<>(
+                desk,
+                id,
+                heading,
+                form,
+                new TaskDialog.Task<>(verb, STARTING, read, desk::openEvent, event -> Notice.of(
+                                event.saved().title(), "The event is ready.")
+                        .withAction("Open", () -> desk.openEvent(event))));
+    }
+
+    private void useName(String typed) {
+        String name = HostingInput.name(typed);
+        if (!name.equals(desk.settings().name())) {
+            desk.feeds().rename(name);
+        }
+    }
+
+    private static TextField field(VBox form, String id, String label, String text) {
+        TextField field = new TextField(text);
+        field.setId(id);
+        Label caption = Labels.of(label, "caption");
+        caption.setLabelFor(field);
+        form.getChildren().add(new VBox(GAP_PX / 3, caption, field));
+        return field;
+    }
+}

@@ -1,0 +1,48 @@
+package org.gavel.desktop.screens.hosting;
+
+import java.util.Currency;
+import java.util.Locale;
+import org.gavel.desktop.model.preferences.PreferencesModel;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.node.client.Passphrases;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.text.Names;
+
+/** Reads what is typed to host or join an event. A mistake throws an exception whose message says what to type. */
+final class HostingInput {
+    private HostingInput() {}
+
+    /** Returns the sign of the region's currency, or an empty string if the region is unknown. */
+    static String usualCurrency(Locale locale) {
+        try {
+            Currency currency = Currency.getInstance(locale);
+            String sign = currency == null ? "" : currency.getSymbol(locale);
+            return SaleTerms.isCurrency(sign) ? sign : currency.getCurrencyCode();
+        } catch (IllegalArgumentException e) {
+            return "";
+        }
+    }
+
+    static String name(String typed) {
+        if (typed.isBlank()) {
+            throw new IllegalArgumentException("Enter your name. Gavel records it with your payments and corrections.");
+        }
+        String complaint = PreferencesModel.nameComplaint(typed);
+        if (!complaint.isEmpty()) {
+            throw new IllegalArgumentException(LedgerModel.sentence(complaint));
+        }
+        return Names.parse(typed);
+    }
+
+    static Phrase words(String typed) {
+        if (Phrase.wordsOf(typed).size() != Phrase.WORDS) {
+            throw new IllegalArgumentException("Type exactly five words, with spaces between them.");
+        }
+        try {
+            return Passphrases.parse(typed);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("The word " + e.getMessage().replace("the passphrase", "Gavel's"), e);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package org.gavel.desktop.screens.overview;
+
+import javafx.scene.control.TextField;
+import org.gavel.desktop.screens.ledger.FormDialog;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Dialogs;
+import org.gavel.node.event.ComputerRemoval;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventProfile;
+
+/** The dialogs that rename one of the event's computers, or remove it for good. */
+final class ComputerDialogs {
+    private final Desk desk;
+    private final Computer computer;
+
+    ComputerDialogs(Desk desk, Computer computer) {
+        this.desk = desk;
+        this.computer = computer;
+    }
+
+    private EventProfile profile() {
+        return desk.event().orElseThrow().profile();
+    }
+
+    void rename() {
+        FormDialog form = new FormDialog(
+                "computer-rename",
+                "Rename " + computer.name(),
+                "Choose a name that tells your helpers where it stands, such as Stage.");
+        TextField name = form.field("name", "Name", computer.name());
+        form.show(desk, "Save the name", () -> {
+            FormDialog.require(name);
+            EventChange change = new EventChange.RenameComputer(computer.id(), name.getText());
+            profile().with(change); // This throws if the name is not allowed.
+            return () -> desk.notifyFailure(desk.house().changeEvent(change), "The computer was not renamed");
+        });
+    }
+
+    void remove() {
+        desk.notifyFailure(
+                desk.house()
+                        .status()
+                        .thenAcceptAsync(
+                                status -> confirm(ComputerRemoval.plan(status, profile(), computer)), desk.ui()),
+                computer.name() + " cannot be removed now");
+    }
+
+    private void confirm(ComputerRemoval removal) {
+        Dialogs.confirm(
+                desk,
+                new Dialogs.Question(
+                        "computer-remove",
+                        "Remove " + computer.name() + " for good?",
+                        removal.consequences(),
+                        "Remove it",
+                        "Keep it"),
+                () -> desk.notifyFailure(removal.run(desk.house()), computer.name() + " was not removed"));
+    }
+}

@@ -1,0 +1,153 @@
+package org.gavel.desktop.screens.overview;
+
+import java.util.List;
+import javafx.fxml.FXML;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.event.EventStatus;
+import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.screens.hosting.HostingDialogs;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.event.EventHealth;
+import org.gavel.node.event.Protection;
+import org.gavel.protocol.web.Computer;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/** The card "Computers": how safe the event is, its computers, and the five words that add another. */
+final class ComputersCard extends VBox {
+    private static final String HIDDEN = "••••  ••••  ••••  ••••  ••••";
+
+    private final Desk desk;
+    private List<EventHealth.Row> shown = List.of();
+    private Protection shownProtection;
+    private String passphrase = "";
+    private boolean revealed;
+
+    @FXML
+    private Node callout;
+
+    @FXML
+    private FontIcon shield;
+
+    @FXML
+    private Label sentence;
+
+    @FXML
+    private Label advice;
+
+    @FXML
+    private VBox rows;
+
+    @FXML
+    private Label background;
+
+    @FXML
+    private Button keepCopy;
+
+    @FXML
+    private Node adding;
+
+    @FXML
+    private Label words;
+
+    @FXML
+    private Button reveal;
+
+    ComputersCard(Desk desk) {
+        this.desk = desk;
+        Fxml.loadInto(this, "computers-card.fxml");
+        reveal.setOnAction(pressed -> reveal(!revealed));
+        keepCopy.setOnAction(pressed -> new HostingDialogs(desk, desk.events().orElseThrow())
+                .keepCopy(desk.event().orElseThrow().local()));
+        Visibility.show(!desk.readOnly(), adding);
+        reveal(false);
+    }
+
+    /** Shows or hides the five words. */
+    void reveal(boolean now) {
+        revealed = now;
+        words.setText(now ? passphrase : HIDDEN);
+        reveal.setText(now ? "Hide" : "Show");
+    }
+
+    void show(EventStatus event) {
+        KnownEvent local = event.local();
+        passphrase = local.passphrase().toString();
+        background.setText(
+                local.saved().runsNodes()
+                        ? "Closing this window leaves the event running."
+                        : "This computer is only a desk or projector.");
+        Visibility.show(!local.isStopped(), background);
+        Visibility.show(!local.saved().runsNodes() && !desk.readOnly(), keepCopy);
+        if (!event.protection().equals(shownProtection)) {
+            show(event.protection());
+        }
+        List<EventHealth.Row> computers =
+                event.health().map(EventHealth::computers).orElse(List.of());
+        if (!computers.equals(shown)) {
+            shown = computers;
+            rows.getChildren().setAll(computers.stream().map(this::row).toList());
+            rows.getChildren().stream().skip(1).forEach(row -> row.getStyleClass()
+                    .add("divided"));
+        }
+    }
+
+    private void show(Protection protection) {
+        shownProtection = protection;
+        String tone =
+                switch (protection.level()) {
+                    case PROTECTED -> "good";
+                    case UNPROTECTED -> "plain";
+                    case DEGRADED -> "warning";
+                    case PAUSED -> "bad";
+                };
+        callout.getStyleClass().setAll("callout", tone);
+        shield.setIconCode(
+                switch (protection.level()) {
+                    case PROTECTED -> Feather.SHIELD;
+                    case UNPROTECTED -> Feather.INFO;
+                    case DEGRADED, PAUSED -> Feather.ALERT_TRIANGLE;
+                });
+        sentence.setText(ReadingOrder.leftToRight(protection.sentence()));
+        sentence.getStyleClass().setAll("label", "strong", tone + "-text");
+        advice.setText(protection.advice());
+        Visibility.show(!protection.advice().isEmpty(), advice);
+    }
+
+    private Node row(EventHealth.Row row) {
+        Computer computer = row.computer();
+        Label name = Labels.of(ReadingOrder.leftToRight(computer.name()), "strong", "computer-name");
+        name.setGraphic(new FontIcon(Feather.MONITOR));
+        Label own = Labels.of(row.own() ? "This computer" : "", "small", "subtle");
+        own.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(own, Priority.ALWAYS);
+        Label state = Labels.untruncated(row.connected() ? "Connected" : "Not connected", "small", "subtle");
+        Region dot = new Region();
+        dot.getStyleClass().addAll("dot", row.connected() ? "on" : "off");
+        state.setGraphic(dot);
+        ComputerDialogs dialogs = new ComputerDialogs(desk, computer);
+        MenuItem rename = new MenuItem("Rename…");
+        rename.setOnAction(chosen -> dialogs.rename());
+        MenuItem remove = new MenuItem("Remove for good…");
+        remove.setOnAction(chosen -> dialogs.remove());
+        MenuButton menu = new MenuButton(null, new FontIcon(Feather.MORE_HORIZONTAL), rename, remove);
+        menu.getStyleClass().addAll("flat", "no-arrow", "computer-menu");
+        menu.setAccessibleText("Change " + computer.name());
+        Visibility.show(!desk.readOnly(), menu);
+        HBox box = new HBox(name, own, state, menu);
+        box.getStyleClass().add("computer");
+        return box;
+    }
+}

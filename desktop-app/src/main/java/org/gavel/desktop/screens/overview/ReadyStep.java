@@ -1,0 +1,106 @@
+package org.gavel.desktop.screens.overview;
+
+import java.util.List;
+import java.util.Locale;
+import org.gavel.desktop.model.event.BiddingState;
+import org.gavel.desktop.model.event.EventStatus;
+import org.gavel.desktop.model.event.SaleSummary;
+import org.gavel.node.event.EventHealth;
+import org.gavel.node.event.Protection;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.web.EventField;
+import org.gavel.protocol.web.WebDirectory;
+
+/**
+ * One of the five steps that prepare an event. Whether it is done follows from the event's state alone.
+ *
+ * @param button the text of its button, or an empty string if there is nothing left to do
+ */
+record ReadyStep(Kind kind, boolean done, String detail, String button) {
+    /** The steps, in order. */
+    enum Kind {
+        LOTS("Add lots and photos"),
+        COMPUTERS("Connect the computers"),
+        PHONE("Test with a phone"),
+        CARDS("Print cards"),
+        BIDDING("Start bidding");
+
+        private final String title;
+
+        Kind(String title) {
+            this.title = title;
+        }
+
+        String title() {
+            return title;
+        }
+    }
+
+    static List<ReadyStep> of(EventStatus event, List<SaleSummary> sales, WebDirectory directory) {
+        boolean reached = directory.isReachedByPhone();
+        boolean printed = directory.urls().contains(directory.event().get(EventField.PRINTED_URL));
+        return List.of(
+                lots(sales, directory),
+                computers(event),
+                new ReadyStep(
+                        Kind.PHONE,
+                        reached,
+                        reached ? "A phone has reached this event" : "Scan the code with your own phone",
+                        reached ? "" : "Show the code…"),
+                new ReadyStep(Kind.CARDS, printed, "Paddle cards, lot cards and the poster", "Print cards…"),
+                bidding(sales));
+    }
+
+    private static ReadyStep lots(List<SaleSummary> sales, WebDirectory directory) {
+        int lots = sales.stream().mapToInt(sale -> sale.lots().size()).sum();
+        if (lots == 0) {
+            return sales.stream().anyMatch(sale -> sale.details().isEmpty())
+                    ? new ReadyStep(Kind.LOTS, true, count(sales.size(), "sale"), "")
+                    : new ReadyStep(Kind.LOTS, false, "Choose your spreadsheet, or drop it here", "Add a sale…");
+        }
+        long photos = sales.stream()
+                .mapToLong(sale -> pictured(sale, directory).size())
+                .sum();
+        String detail = photos == 0 ? "no photos yet" : photos == lots ? "all with photos" : photos + " with photos";
+        return new ReadyStep(
+                Kind.LOTS,
+                true,
+                count(lots, "lot") + ", " + detail,
+                BiddingState.of(sales) == BiddingState.ENDED ? "" : "Add photos…");
+    }
+
+    /** Returns the numbers of the sale's lots that have a photo. */
+    static List<String> pictured(SaleSummary sale, WebDirectory directory) {
+        return sale.lots().stream()
+                .map(LotInfo::lot)
+                .filter(directory.pictures(sale.id())::containsKey)
+                .toList();
+    }
+
+    private static ReadyStep computers(EventStatus event) {
+        long connected = event.health().stream()
+                .flatMap(health -> health.computers().stream())
+                .filter(EventHealth.Row::connected)
+                .count();
+        boolean done = event.protection().level() == Protection.Level.PROTECTED;
+        String detail = connected >= Protection.COMPUTERS_MIN
+                ? connected + " computers are connected"
+                : connected + " connected; " + Protection.COMPUTERS_MIN + " protect the event";
+        return new ReadyStep(Kind.COMPUTERS, done, detail, done ? "" : "Add a computer…");
+    }
+
+    private static ReadyStep bidding(List<SaleSummary> sales) {
+        List<SaleSummary> ready = sales.stream().filter(SaleSummary::isReady).toList();
+        boolean begun = sales.stream().anyMatch(sale -> sale.state() != BiddingState.NOT_STARTED);
+        if (ready.isEmpty()) {
+            String state = "Bidding: " + BiddingState.of(sales).words().toLowerCase(Locale.ROOT);
+            return new ReadyStep(Kind.BIDDING, begun, begun ? state : "Nobody can bid until you start a sale", "");
+        }
+        String detail = begun ? count(ready.size(), "sale") + " still to start" : "Opens a sale to your guests";
+        return new ReadyStep(Kind.BIDDING, begun, detail, "Start bidding…");
+    }
+
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,151 @@
+package org.gavel.desktop.screens.overview;
+
+import java.util.List;
+import javafx.geometry.Rectangle2D;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.image.Image;
+import javafx.scene.image.ImageView;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.scene.shape.Rectangle;
+import org.gavel.desktop.model.event.BiddingState;
+import org.gavel.desktop.model.event.SaleSummary;
+import org.gavel.desktop.screens.bidform.Photo;
+import org.gavel.desktop.screens.bidform.PublishedPhotos;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.SaleControls;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.protocol.web.WebDirectory;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
+
+/** The card "Sales", with a row for each sale. */
+final class SalesCard extends VBox {
+    private static final int THUMBNAILS = 3;
+    private static final double THUMBNAIL_PX = 48;
+    private static final double CORNER_PX = 10;
+
+    private final SaleControls controls;
+    private final PublishedPhotos photos;
+    private final VBox rows = new VBox();
+    private List<Line> shown;
+
+    /** What a row shows. Unlike the sale itself, it does not change with every bid. */
+    private record Line(
+            String id, String title, String detail, BiddingState state, boolean known, List<Photo> photos) {}
+
+    SalesCard(Desk desk, SaleControls controls) {
+        this.controls = controls;
+        photos = new PublishedPhotos(desk);
+        getStyleClass().addAll("card", "sales-card");
+        Label title = Labels.of("Sales", "title");
+        title.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(title, Priority.ALWAYS);
+        Button add = new Button("Add a sale", new FontIcon(Feather.PLUS));
+        add.setId("overview-add-sale");
+        add.setTooltip(new Tooltip("Add a sale (N)"));
+        add.setOnAction(pressed -> controls.add());
+        Visibility.show(!desk.readOnly(), add);
+        HBox head = new HBox(title, add);
+        head.getStyleClass().add("sales-head");
+        rows.setId("overview-sales");
+        getChildren().addAll(head, rows);
+    }
+
+    void show(List<SaleSummary> sales, WebDirectory directory) {
+        List<Line> lines = sales.stream().map(sale -> line(sale, directory)).toList();
+        if (lines.equals(shown)) {
+            return;
+        }
+        shown = lines;
+        rows.getChildren().setAll(lines.stream().map(this::row).toList());
+        if (lines.isEmpty()) {
+            Label nothing = Labels.wrapping(
+                    "No sales yet. Drop your spreadsheet of lots here, and then the photos.",
+                    "subtle",
+                    "sale-row",
+                    "divided");
+            nothing.setMaxWidth(Double.MAX_VALUE);
+            rows.getChildren().add(nothing);
+        }
+    }
+
+    private Line line(SaleSummary sale, WebDirectory directory) {
+        String detail = sale.details()
+                .map(info -> ReadyStep.count(info.lots().size(), "lot") + " · "
+                        + switch (info.saleWay()) {
+                            case SILENT -> "Silent: guests bid on their phones";
+                            case LIVE -> "Live: called from the stage";
+                            case TIMED -> "Timed: one lot at a time";
+                        })
+                .orElse("Waiting for the computers that have its lots");
+        List<Photo> first = ReadyStep.pictured(sale, directory).stream()
+                .limit(THUMBNAILS)
+                .map(lot -> photos.of(sale.id(), lot))
+                .toList();
+        return new Line(
+                sale.id(), sale.title(), detail, sale.state(), sale.details().isPresent(), first);
+    }
+
+    private Node row(Line line) {
+        HBox thumbnails = new HBox();
+        thumbnails.getStyleClass().add("thumbnails");
+        for (int i = 0; i < THUMBNAILS; i++) {
+            thumbnails
+                    .getChildren()
+                    .add(thumbnail(i < line.photos().size() ? line.photos().get(i) : Photo.NONE));
+        }
+        VBox words = new VBox(
+                Labels.of(ReadingOrder.leftToRight(line.title()), "strong"),
+                Labels.of(line.detail(), "small", "subtle"));
+        words.getStyleClass().add("words");
+        HBox.setHgrow(words, Priority.ALWAYS);
+        Button view = new Button("View lots");
+        view.setId("overview-view-" + line.id());
+        view.setAccessibleText("View the lots of " + line.title());
+        view.setMinWidth(USE_PREF_SIZE);
+        view.setOnAction(pressed -> controls.showLots(line.id()));
+        Visibility.show(line.known(), view);
+        HBox row = new HBox(
+                thumbnails,
+                words,
+                Labels.untruncated(line.state().words(), "chip", line.state().tone()),
+                view);
+        row.getStyleClass().addAll("sale-row", "divided");
+        return row;
+    }
+
+    private static Node thumbnail(Photo photo) {
+        StackPane frame = new StackPane(new FontIcon(Feather.IMAGE));
+        frame.getStyleClass().add("thumbnail");
+        frame.setMinSize(THUMBNAIL_PX, THUMBNAIL_PX);
+        frame.setMaxSize(THUMBNAIL_PX, THUMBNAIL_PX);
+        photo.load(PictureSize.SMALL).thenAccept(image -> {
+            if (image != null && !image.isError()) {
+                frame.getChildren().setAll(square(image));
+            }
+        });
+        return frame;
+    }
+
+    private static Node square(Image image) {
+        double side = Math.min(image.getWidth(), image.getHeight());
+        ImageView view = new ImageView(image);
+        view.setViewport(new Rectangle2D((image.getWidth() - side) / 2, (image.getHeight() - side) / 2, side, side));
+        view.setFitWidth(THUMBNAIL_PX);
+        view.setFitHeight(THUMBNAIL_PX);
+        Rectangle clip = new Rectangle(THUMBNAIL_PX, THUMBNAIL_PX);
+        clip.setArcWidth(CORNER_PX);
+        clip.setArcHeight(CORNER_PX);
+        view.setClip(clip);
+        return view;
+    }
+}
