@@ -11,6 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.desktop.testing.OwnProcess;
 
@@ -24,6 +27,7 @@ import org.gavel.desktop.testing.OwnProcess;
 final class Machines implements AutoCloseable {
     static final int COUNT = 8;
 
+    private static final long COMMAND_MINUTES_MAX = 5;
     private static final String SUBNET = "192.168.1.";
     private static final String HOLDING = "holding";
     /** Debian keeps 'ip' where an ordinary user's PATH may not look. */
@@ -199,9 +203,48 @@ final class Machines implements AutoCloseable {
         return terminal;
     }
 
+    /** Runs a command to its end. */
+    Terminal run(int machine, String command) throws IOException, InterruptedException {
+        Terminal terminal = type(machine, command);
+        assertThat(terminal.shell().waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)).as("it ends: %s", terminal).isTrue();
+        return terminal;
+    }
+
+    /** Pulls out a machine's network cable, or plugs it in again. */
+    void plug(int machine, boolean in) throws IOException, InterruptedException {
+        assertThat(run(machine, "nsenter --target " + holders.get(0).pid() + " --net ip link set port" + machine + (in ? " up" : " down"))
+                        .output())
+                .isEmpty();
+    }
+
+    /** Kills every program on a machine, including those in the background. */
+    void cutPower(int machine) {
+        for (List<ProcessHandle> left = programs(machine); !left.isEmpty(); left = programs(machine)) {
+            left.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    /** Returns the processes in a machine's namespace, except the one that holds it. */
+    List<ProcessHandle> programs(int machine) {
+        ProcessHandle holder = holders.get(machine).toHandle();
+        Optional<Path> own = namespace(holder);
+        return ProcessHandle.allProcesses()
+                .filter(process -> own.isPresent() && !process.equals(holder) && namespace(process).equals(own))
+                .toList();
+    }
+
+    private static Optional<Path> namespace(ProcessHandle process) {
+        try {
+            return Optional.of(Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/ns/net")));
+        } catch (IOException e) {
+            return Optional.empty(); // The process has exited, or belongs to another user.
+        }
+    }
+
     @Override
     public void close() {
         terminals.forEach(Terminal::kill);
+        IntStream.range(1, holders.size()).forEach(this::cutPower);
         holders.forEach(holder -> holder.destroyForcibly().onExit().join());
     }
 }

@@ -60,7 +60,6 @@ class ManualIT {
     static final String README = "README.md";
     static final List<String> GUIDES = List.of(
             "docs/tutorial.md",
-            "docs/organiser-guide.md",
             "docs/teacher-guide.md",
             "docs/operations.md",
             "docs/security.md",

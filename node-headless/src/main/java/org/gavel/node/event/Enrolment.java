@@ -2,6 +2,7 @@ package org.gavel.node.event;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.Waiting;
 import org.gavel.protocol.client.AuctionStatus;
@@ -18,6 +19,16 @@ import org.gavel.protocol.web.EventProfile;
  * created the event, it first gives the ring the title and the currency.
  */
 final class Enrolment {
+    /** A sale reports a new follower before that one is an acceptor, so all must be well this many times in a row. */
+    private static final int STEADY_CHECKS = 3;
+
+    private static final int CHECKS_MAX = 30;
+
+    /** Waits between two checks. */
+    interface Pause {
+        void pass() throws InterruptedException;
+    }
+
     private final EventFolder folder;
     private final AuctionHouse house;
     private final Computer.Platform platform;
@@ -73,9 +84,29 @@ final class Enrolment {
         return !current.isEvent();
     }
 
-    /** Returns true if the ring and all sales have replaced a node that was stopped, so that the next one may stop. */
-    boolean isReplaced(Uid node) throws InterruptedException {
-        ClusterStatus status = Waiting.on(house.status());
+    /**
+     * Stops the nodes one at a time, so that every group keeps its quorum, and makes this computer a desk.
+     *
+     * @return false if the event has not replaced a node, and so needs this computer's nodes again
+     */
+    boolean leave(List<Uid> nodes, Consumer<Uid> stop, Pause pause) throws InterruptedException {
+        for (Uid node : nodes) {
+            stop.accept(node);
+            for (int checks = 0, steady = 0; steady < STEADY_CHECKS; checks++) {
+                if (checks == CHECKS_MAX) {
+                    return false;
+                }
+                pause.pass();
+                steady = Waiting.on(house.status().handle((status, failure) -> failure == null && isReplaced(status, node)))
+                        ? steady + 1
+                        : 0;
+            }
+        }
+        folder.write(folder.read().withRole(SavedEvent.Role.DESK));
+        return true;
+    }
+
+    private static boolean isReplaced(ClusterStatus status, Uid node) {
         return Presence.hasQuorum(status)
                 && status.nodes().stream().noneMatch(member -> member.uid().equals(node.toString()))
                 && status.auctions().stream()

@@ -1,6 +1,7 @@
 package org.gavel.node.event;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHostSettings;
 import org.gavel.protocol.identity.Address;
@@ -26,6 +27,13 @@ public record EventNetwork(String bind, int port, List<Address> peers) {
     /** Returns the network to use now: the preferred one, else any local network, else this computer alone. */
     public String availableBind() {
         return exists(bind) ? bind : exists(LAN) ? LAN : LOOPBACK;
+    }
+
+    /** Returns the peers in the form of {@code --peer}, or an empty string. */
+    public String peersOption() {
+        return peers.stream()
+                .map(peer -> peer.port() == 0 ? peer.host() : peer.toString())
+                .collect(Collectors.joining(","));
     }
 
     /** Returns true if a computer that uses this network does so only because it has no other. */

@@ -91,7 +91,9 @@ final class EventNodes implements AutoCloseable {
                 "--data=" + SystemText.name(folder.nodeData()),
                 "--founders=" + COUNT,
                 "--no-allow-faults"));
-        event.network().peers().forEach(peer -> options.add("--peer=" + peer));
+        if (!event.network().peers().isEmpty()) {
+            options.add("--peer=" + event.network().peersOption());
+        }
         if (event.role() != SavedEvent.Role.CREATING) {
             options.add("--no-bootstrap");
         }

@@ -5,7 +5,6 @@ import java.nio.channels.FileChannel;
 import java.util.function.Consumer;
 import org.gavel.node.client.GavelClient;
 import org.gavel.protocol.client.ClientException;
-import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -27,6 +26,9 @@ public final class EventService {
     private final Computer.Platform platform = Computer.Platform.of(System.getProperty("os.name"));
     private volatile EventNodes nodes;
     private volatile boolean removed;
+    /** Is set if the event cannot do without the nodes that were stopped, so that all must start again. */
+    private volatile boolean restartWanted;
+
     private ServiceState reported;
 
     public EventService(EventFolder folder, Consumer<String> log) {
@@ -74,6 +76,7 @@ public final class EventService {
     private void runOn(String bind, StayAwake awake) throws InterruptedException {
         SavedEvent event = folder.read();
         log.accept("starting the nodes of " + event.name() + " on the network '" + bind + "'");
+        restartWanted = false;
         nodes = new EventNodes(folder, event, bind, log);
         Thread enrolment = new Thread(() -> stayEnrolled(event, bind), "enrolment");
         enrolment.setDaemon(true);
@@ -91,7 +94,7 @@ public final class EventService {
         long outdatedMs = 0;
         long limitMs = network.isFallback(bind) ? CHECK_MS : NETWORK_LOSS_MS;
         ServiceState.Phase phase = ServiceState.Phase.STARTING;
-        for (long ms = 0; isWanted() && outdatedMs <= limitMs; ms += TICK_MS) {
+        for (long ms = 0; isWanted() && !restartWanted && outdatedMs <= limitMs; ms += TICK_MS) {
             if (phase != ServiceState.Phase.RUNNING && !nodes.ids().isEmpty()) {
                 listeningMs += TICK_MS;
                 phase = folder.read().role() == SavedEvent.Role.MEMBER
@@ -124,7 +127,7 @@ public final class EventService {
             while (own.ids().isEmpty()) {
                 Thread.sleep(TICK_MS);
             }
-            while (!removed) {
+            while (!removed && !restartWanted) {
                 try (GavelClient client = EventClients.open(event.name(), folder.passphrase(), event.network(), bind)) {
                     serve(new Enrolment(folder, client, platform), own);
                 } catch (ClientException | EventException e) {
@@ -137,19 +140,12 @@ public final class EventService {
         }
     }
 
-    /** A computer that was removed leaves one node at a time, so that every group keeps its quorum. */
     private void serve(Enrolment enrolment, EventNodes own) throws InterruptedException {
         while (enrolment.update(own.ids())) {
             Thread.sleep(folder.read().role() == SavedEvent.Role.MEMBER ? CHECK_MS : TICK_MS);
         }
         log.accept("this computer was removed from the event, so its nodes leave");
-        for (Uid node : own.ids()) {
-            own.stop(node);
-            do {
-                Thread.sleep(CHECK_MS);
-            } while (!enrolment.isReplaced(node));
-        }
-        folder.write(folder.read().withRole(SavedEvent.Role.DESK));
-        removed = true;
+        removed = enrolment.leave(own.ids(), own::stop, () -> Thread.sleep(CHECK_MS));
+        restartWanted = !removed;
     }
 }

@@ -132,6 +132,8 @@ final class SimulatedCluster {
     private int minFollowers = NodeSettings.MIN_FOLLOWERS;
     private long heartbeatMs = NodeSettings.HEARTBEAT_MS;
     private boolean crashHints = true;
+    private boolean bootstraps = true;
+    private String eventTitle;
     private boolean lasting;
     private long startLagMs;
     private List<Item> items = ItemCatalogue.samples().items();
@@ -181,6 +183,13 @@ final class SimulatedCluster {
     /** All nodes from now on are started with {@code --no-crash-hints}. */
     SimulatedCluster withoutCrashHints() {
         crashHints = false;
+        return this;
+    }
+
+    /** Makes the nodes that start afterwards part of a hosted event, whose ring they may or may not bootstrap. */
+    SimulatedCluster ofEvent(String title, boolean mayBootstrap) {
+        eventTitle = title;
+        bootstraps = mayBootstrap;
         return this;
     }
 
@@ -235,7 +244,7 @@ final class SimulatedCluster {
 
     private NodeSettings settings(SimulatedHost host, long uid, String name) {
         return new NodeSettings(NAME, new Uid(uid), PersistentState.incarnation(host.store(), host.wallClockMs()), name, lasting ? host.process() : host.process().at(0), heartbeatMs, minFollowers,
-            NodeSettings.FOUNDERS, 0, true, crashHints);
+            NodeSettings.FOUNDERS, 0, true, crashHints, bootstraps, eventTitle);
     }
 
     Bidder bidder(String name) {

@@ -54,6 +54,30 @@ class SurveyTest {
     }
 
     @Test
+    void shouldListAnEventWithItsWholeTitle() {
+        ClusterListing event = new ClusterListing("a".repeat(35), 4, 1, true, true, "春".repeat(SurveyCodec.TITLE_CHARS_MAX));
+        byte[] answer = SurveyCodec.answer(1, event);
+
+        assertThat(SurveyCodec.listing(answer, answer.length)).contains(event);
+    }
+
+    @Test
+    void shouldFormAnEventOnlyAroundANodeThatMayBootstrap() {
+        cluster.ofEvent("Fair", false).start(4).run(60_000);
+        SimulatedHost host = stranger(new ArrayList<>());
+        host.execute(host::survey);
+        cluster.run(100);
+        assertThat(host.surveyed()).containsExactly(new ClusterListing(SimulatedCluster.NAME, 1, 1, false, true, "Fair"));
+
+        cluster.ofEvent("Fair", true).startNode(1);
+        cluster.settle();
+
+        host.execute(host::survey);
+        cluster.run(100);
+        assertThat(host.surveyed()).extracting(ClusterListing::nodes).containsExactly(5);
+    }
+
+    @Test
     void shouldAnswerRarelyAndWithNoMoreBytesThanWereAsked() {
         cluster.start(1).settle();
         List<Integer> answers = new ArrayList<>();

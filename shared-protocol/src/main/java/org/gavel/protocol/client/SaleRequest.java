@@ -1,5 +1,6 @@
 package org.gavel.protocol.client;
 
+import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.SaleTerms;
 
 /**
@@ -11,8 +12,8 @@ import org.gavel.protocol.auction.SaleTerms;
  * @param durationMs the maximum duration of the sale, including pauses
  */
 public record SaleRequest(String name, String title, SaleTerms terms, long durationMs) {
-    /** The default maximum duration is a week, which covers an evening and any follow-up. */
-    public static final long DURATION_MS = 7L * 24 * 3_600_000;
+    /** The default is the longest duration, because a prepared sale may wait for weeks while its nodes run. */
+    public static final long DURATION_MS = AuctionTerms.DURATION_MS_MAX;
 
     public static SaleRequest of(String name, String title, SaleTerms terms) {
         return new SaleRequest(name, title, terms, DURATION_MS);

@@ -23,7 +23,6 @@ import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedText;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.text.SystemText;
-import org.gavel.protocol.identity.Address;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -139,7 +138,7 @@ public final class Settings implements IDefaultValueProvider {
                         "cluster", event.name(),
                         "bind", folder.bind(),
                         "port", Integer.toString(event.network().port()),
-                        "peer", event.network().peers().stream().map(Address::toString).collect(Collectors.joining(",")),
+                        "peer", event.network().peersOption(),
                         "passphrase-file", SystemText.name(folder.passphraseFile()),
                         "currency", event.currency())
                 .forEach((name, value) -> {

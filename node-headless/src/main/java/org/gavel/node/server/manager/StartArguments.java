@@ -4,10 +4,12 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -21,7 +23,7 @@ import org.gavel.protocol.wire.MalformedException;
  */
 public record StartArguments(String itemId, long durationMs, String sellerName, Long startPriceCents, Long reserveCents, boolean houseSells, long leftMs, JsonObject sale) {
     private static final Gson GSON = new Gson();
-    /** Auctions last 1 s to 7 days. */
+    /** Single auctions last 1 s to 7 days. */
     static final long DURATION_MS_MAX = 7L * 24 * 3_600_000;
 
     /** @throws IllegalArgumentException with a sentence for the person who asked */
@@ -36,8 +38,9 @@ public record StartArguments(String itemId, long durationMs, String sellerName, 
             throw new IllegalArgumentException("name the item to start an auction for");
         }
         checkItemId(parsed.itemId);
-        if (parsed.durationMs < 1_000 || parsed.durationMs > DURATION_MS_MAX) {
-            throw new IllegalArgumentException("an auction must last between 1 s and 7 days, not " + parsed.durationMs + " ms");
+        long longestMs = parsed.sale == null ? DURATION_MS_MAX : SaleRequest.DURATION_MS;
+        if (parsed.durationMs < 1_000 || parsed.durationMs > longestMs) {
+            throw new IllegalArgumentException("an auction must last between 1 s and " + TimeUnit.MILLISECONDS.toDays(longestMs) + " days, not " + parsed.durationMs + " ms");
         }
         if (parsed.startPriceCents != null && parsed.startPriceCents < 0 || parsed.reserveCents != null && parsed.reserveCents < 0) {
             throw new IllegalArgumentException("the start price and the reserve must not be negative");

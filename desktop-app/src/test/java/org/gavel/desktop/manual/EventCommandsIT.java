@@ -1,0 +1,105 @@
+package org.gavel.desktop.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** Hosts an event from the terminal, with the mistakes and accidents that happen between home and the venue. */
+@Tag("full")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class EventCommandsIT {
+    private static final long PATIENCE_S = 180;
+
+    @TempDir
+    Path root;
+
+    private Machines machines;
+
+    @BeforeEach
+    void switchOn() throws Exception {
+        machines = new Machines(root);
+        machines.switchOn();
+    }
+
+    @AfterEach
+    void switchOff() {
+        machines.close();
+    }
+
+    private String run(int machine, int exitCode, String command) throws Exception {
+        Terminal terminal = machines.run(machine, command);
+        assertThat(terminal.shell().exitValue()).as("%s", terminal).isEqualTo(exitCode);
+        return terminal.output();
+    }
+
+    private void await(int machine, String command, String text) throws Exception {
+        Terminal[] last = new Terminal[1];
+        try {
+            WaitForAsyncUtils.waitFor(PATIENCE_S, TimeUnit.SECONDS, () -> {
+                last[0] = machines.run(machine, command);
+                return last[0].output().contains(text);
+            });
+        } catch (TimeoutException e) {
+            throw new AssertionError("'" + text + "' never appeared: " + last[0], e);
+        }
+    }
+
+    @Test
+    void shouldPrepareWithoutANetworkAndContinueAtTheVenue() throws Exception {
+        run(1, 0, "ip addr flush dev eth0");
+        String created = run(1, 0, "gavel-node event create 'Fête d’été' --currency € --json");
+        assertThat(created).contains("not connected to a network");
+        JsonObject event = JsonParser.parseString(created.lines().findFirst().orElseThrow()).getAsJsonObject();
+        String name = event.get("name").getAsString();
+        String status = "gavel-node event status " + name;
+        run(1, 0, "gavel-node sell docs/examples/lots.csv --way silent --each 1h --prepare --event " + name);
+        run(1, 0, "gavel-node web-address --save poster.html --event " + name);
+        assertThat(run(1, 4, "gavel-node event create 'fête d’été'")).contains("already has", "Resume");
+
+        run(1, 0, "ip addr add 192.168.1.1/24 brd + dev eth0");
+        await(1, status, "The printed cards and posters lead to 127.0.0.1:8080");
+        assertThat(run(2, 4, "gavel-node event create 'Fête d’été'")).contains("already running", "Join");
+        String join = " | gavel-node event join " + name + " --passphrase-file -";
+        assertThat(run(2, 2, "echo amber kite lemon otter wirr" + join)).contains("did you mean 'wire'");
+        assertThat(run(2, 4, "echo amber kite lemon otter wire" + join)).contains("not the five words");
+        assertThat(run(2, 0, "gavel-node event list")).contains("no event yet");
+        machines.type(2, "python3 -m http.server 8080 --bind 192.168.1.2");
+        await(2, "ss -ltn", ":8080");
+        run(2, 0, "echo " + event.get("passphrase").getAsString() + join);
+        assertThat(run(2, 0, status)).contains("Two computers: if either fails", "Desk 2 (this computer): connected");
+        await(2, "gavel-node web-address --json --event " + name, "192.168.1.2:8081");
+
+        run(2, 0, "gavel-node event remove-computer " + name + " Desk 1");
+        await(1, "gavel-node event list", "desk");
+        run(2, 0, "gavel-node event stop " + name);
+        assertThat(run(2, 3, status)).contains("stopped", "event resume " + name);
+        run(2, 0, "gavel-node event resume " + name);
+        assertThat(run(1, 0, "gavel-node sale sale-1 --event " + name)).contains("Bicycle", "€");
+        assertThat(machines.programs(1)).as("a desk runs nothing in the background").isEmpty();
+    }
+
+    @Test
+    void shouldRefuseToStartWithABusyPortOrAFullDiskAndLeaveNothingBehind() throws Exception {
+        machines.type(1, "python3 -c 'import socket, signal; s = socket.socket(type=socket.SOCK_DGRAM); s.bind((\"\", 45454)); signal.pause()'");
+        await(1, "ss -lun", ":45454");
+        assertThat(run(1, 2, "gavel-node event create Fair")).contains("Another program is using UDP port 45454");
+        assertThat(run(1, 0, "gavel-node event list")).contains("no event yet");
+
+        String onSmallDisk = "mkdir small && unshare --mount sh -c 'mount -t tmpfs -o size=1m none small && XDG_STATE_HOME=$PWD/small ";
+        assertThat(run(2, 2, onSmallDisk + "gavel-node event create Fair'")).contains("only 1 MB free", "Delete some files");
+
+        run(3, 0, "ip addr flush dev eth0");
+        assertThat(run(3, 3, "gavel-node event join Fair")).contains("not connected to a network");
+    }
+}

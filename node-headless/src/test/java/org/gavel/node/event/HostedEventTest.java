@@ -1,0 +1,212 @@
+package org.gavel.node.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.PrintedAddress;
+import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.event.SimulatedEvent.Laptop;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventField;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Takes a hosted event through its life on simulated computers, and checks that each sentence about it is true. */
+class HostedEventTest {
+    private static final String PROTECTED = "Protected: any one computer may fail";
+    private static final long BID_WAIT_MS = 10_000;
+    private static final String ALONE = "Runs on this computer only";
+
+    @TempDir
+    Path root;
+
+    private SimulatedEvent event;
+    private long priceCents = 100_000;
+
+    private Laptop host(long seed) throws InterruptedException {
+        event = new SimulatedEvent(seed, root);
+        Laptop first = event.add();
+        first.client("robin").start(StartRequest.of("lamp", 3_600_000)).join();
+        return first;
+    }
+
+    /** Returns true if a new bid is accepted on top of all earlier ones. */
+    private boolean takesABid(Laptop laptop) {
+        priceCents += 100_000;
+        CompletableFuture<Boolean> accepted = laptop.concurrentClient("bidder " + priceCents)
+                .bid("lamp-1", priceCents, null)
+                .handle((result, failure) -> failure == null && result.accepted());
+        event.world.runUntil(accepted::isDone, BID_WAIT_MS);
+        return accepted.getNow(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void shouldSurviveAnyOneComputerOnceItSaysSo(int failing) throws InterruptedException {
+        Laptop first = host(failing + 1);
+        first.await(ALONE);
+        Laptop second = event.add();
+        first.await("Two computers: if either fails, bidding pauses");
+        List<Laptop> laptops = List.of(first, second, event.add());
+        first.await(PROTECTED);
+
+        laptops.get(failing).switchOff();
+
+        Laptop witness = laptops.get((failing + 1) % 3);
+        assertThat(takesABid(witness)).isTrue();
+        witness.await("Desk " + (failing + 1) + " is off: bidding continues, but a second failure would pause it");
+        laptops.get(failing).switchOn();
+        witness.await(PROTECTED);
+    }
+
+    @Test
+    void shouldShareTheTitleAndTheCurrency() throws InterruptedException {
+        host(1);
+        Laptop second = event.add();
+
+        assertThat(second.house.ledger().join().title()).isEqualTo("Fair");
+        assertThat(second.profile().get(EventField.CURRENCY)).isEqualTo("€");
+        assertThat(second.profile().computers()).extracting(Computer::name).containsExactly("Desk 1", "Desk 2");
+    }
+
+    @Test
+    void shouldNameTheComputerThatEndsAPauseAfterASecondFailure() throws InterruptedException {
+        Laptop first = host(4);
+        Laptop second = event.add();
+        Laptop third = event.add();
+        first.await(PROTECTED);
+        second.switchOff();
+        event.world.run(30_000);
+        third.switchOff();
+
+        first.await("This computer is cut off from the others");
+        assertThat(takesABid(first)).isFalse();
+        Protection atADesk = Protection.of(first.house.status().join(), first.profile().computers(), Uid.NOBODY);
+        assertThat(atADesk.sentence()).isEqualTo("Desk 2 and Desk 3 are off: bidding is paused");
+        assertThat(atADesk.advice()).startsWith("Switch on Desk 3,");
+
+        third.switchOn();
+        first.await("Desk 2 is off: bidding continues, but a second failure would pause it");
+        assertThat(takesABid(first)).isTrue();
+    }
+
+    @Test
+    void shouldLetStaffUseTheirNameOnAnyComputer() throws InterruptedException {
+        host(5);
+        AuctionHouse elsewhere = event.add().client("robin");
+
+        assertThat(elsewhere.start(StartRequest.of("globe", 60_000)).join().auctionId()).isEqualTo("globe-2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {6, 7, 8, 9})
+    void shouldHandTheSaleOverWhenARunningComputerIsRemoved(long seed) throws InterruptedException {
+        Laptop first = host(seed);
+        Laptop second = event.add();
+        assertThat(takesABid(first)).isTrue();
+        ComputerRemoval removal = ComputerRemoval.plan(second.house.status().join(), second.profile(), first.computer());
+        assertThat(removal.mayLoseData()).isFalse();
+        removal.run(second.house).join();
+        event.world.run(1_000);
+
+        assertThat(first.enrolment.update(first.ids)).isFalse();
+        assertThat(first.enrolment.leave(
+                        first.ids,
+                        id -> first.nodes().filter(node -> node.uid().equals(id)).forEach(SimulatedNode::terminate),
+                        () -> event.world.run(2_000)))
+                .isTrue();
+
+        assertThat(first.folder.read().role()).isEqualTo(SavedEvent.Role.DESK);
+        second.await(ALONE);
+        assertThat(takesABid(second)).isTrue();
+        event.world.run(5_000);
+        assertThat(second.house.status().join().auctions().get(0).bids()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldContinueWithoutAComputerThatIsOffForGood() throws InterruptedException {
+        Laptop first = host(10);
+        Laptop second = event.add();
+        Computer gone = second.computer();
+        second.switchOff();
+        first.await("Desk 2 is off: bidding is paused");
+
+        ComputerRemoval removal = ComputerRemoval.plan(first.house.status().join(), first.profile(), gone);
+        assertThat(removal.mayLoseData()).isTrue();
+        event.await(removal.run(first.concurrentClient(""))).join();
+
+        first.await(ALONE);
+        assertThat(takesABid(first)).isTrue();
+        second.switchOn();
+        event.world.run(30_000);
+        assertThat(second.enrolment.update(second.ids)).as("it learns of its removal").isFalse();
+    }
+
+    @Test
+    void shouldLetAPreparedSaleWaitForWeeks() throws InterruptedException {
+        event = new SimulatedEvent(13, root);
+        AuctionHouse house = event.add().client("robin");
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL);
+        house.startSale(SaleRequest.of("sale", "Live sale", terms)).join();
+        event.world.run(5_000);
+
+        assertThat(house.status().join().auctions().get(0).endsInMs()).isGreaterThan(TimeUnit.DAYS.toMillis(29));
+    }
+
+    @Test
+    void shouldKeepTheOnlyComputer() throws InterruptedException {
+        Laptop first = host(11);
+
+        assertThatThrownBy(() -> ComputerRemoval.plan(first.house.status().join(), first.profile(), first.computer()))
+                .hasMessageContaining("only computer");
+        assertThatThrownBy(() -> first.house.changeEvent(new EventChange.RemoveComputer(first.computer().id())).join())
+                .hasMessageContaining("only computer");
+    }
+
+    @Test
+    void shouldNameABlockedComputerAndAnOutdatedPrintedAddress() throws InterruptedException {
+        Laptop first = host(12);
+        Laptop second = event.add();
+        first.house.announceWebAddress(first.ids.get(0), "http://10.0.0.1:8080").join();
+        second.house.announceWebAddress(second.ids.get(0), "http://10.0.0.2:8080").join();
+        PrintedAddress.record(first.house, new WebLinks("http://10.0.0.1:8080", "")).join();
+        List<String> both = List.of("http://10.0.0.1:8080", "http://10.0.0.2:8080");
+        assertThat(problems(first, both)).isEmpty();
+
+        assertThat(problems(first, both.subList(0, 1)))
+                .singleElement()
+                .asString()
+                .startsWith("Phones cannot reach Desk 2.")
+                .contains("Windows Security");
+
+        first.house.announceWebAddress(first.ids.get(0), "http://10.9.9.1:8080").join();
+        assertThat(problems(first, List.of("http://10.9.9.1:8080", "http://10.0.0.2:8080")))
+                .singleElement()
+                .asString()
+                .contains("printed cards", "10.0.0.1:8080");
+    }
+
+    private static List<String> problems(Laptop laptop, List<String> living) {
+        return EventHealth.of(
+                        laptop.house.status().join(),
+                        laptop.house.currentWebDirectory().join(),
+                        living,
+                        laptop.folder.read().computer())
+                .problems();
+    }
+}

@@ -1,0 +1,118 @@
+package org.gavel.node.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.gavel.node.cli.ledger.CheckoutCommand;
+import org.gavel.node.cli.options.Settings;
+import org.gavel.node.cli.sale.SellCommand;
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Phrase;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** Tests how a computer remembers its events. */
+class SavedEventsTest {
+    private static final Phrase WORDS = Phrase.parse("amber kite lemon otter wire");
+
+    @TempDir
+    Path home;
+
+    private SavedEvents events() {
+        return SavedEvents.ofUser(Map.of(), "Linux", home.toString());
+    }
+
+    private EventFolder save(String name, String title) {
+        EventNetwork network = new EventNetwork("loopback", 4711, List.of(Address.parse("127.0.0.2:0")));
+        EventFolder folder = events().folder(name);
+        folder.create(new SavedEvent(name, title, "£", SavedEvent.Role.MEMBER, new Uid(7), network, 5), WORDS);
+        return folder;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Spring auction, spring-auction",
+        "Fête d’été 2027!, fete-dete-2027",
+        "Весенний аукцион, event",
+        "../../etc, etc",
+        "The annual summer fair of the St Mary's school, the-annual-summer-fair-of-the"
+    })
+    void shouldDeriveANameThatNeedsNoQuoting(String title, String slug) {
+        assertThat(SavedEvents.newName(title)).matches(slug + "-[a-z2-9]{4}").matches(SavedEvents::isName);
+    }
+
+    @Test
+    void shouldOpenFormat1() throws IOException {
+        Path folder = Files.createDirectories(events().folder("fair-2345").path());
+        Files.writeString(folder.resolve("event.json"), """
+                {"format":1,"name":"fair-2345","title":"Fête","currency":"£","role":"member",
+                 "computer":"0000000000000007","bind":"loopback","port":4711,"peers":[{"address":"127.0.0.2:0"}],
+                 "lastUsedMs":5}
+                """);
+
+        assertThat(events().find("fair-2345").read()).isEqualTo(save("fair-2345", "Fête").read());
+    }
+
+    @Test
+    void shouldLetOnlyTheOwnerReadAnEvent() throws IOException {
+        assumeTrue(home.getFileSystem().supportedFileAttributeViews().contains("posix"), "no POSIX permissions");
+        Path folder = save("fair-2345", "Fair").path();
+
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files).hasSize(3).allSatisfy(file -> assertThat(
+                            PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .endsWith("------"));
+        }
+    }
+
+    @Test
+    void shouldFindAnEventByItsTitleUnlessTwoHaveIt() {
+        save("fair-2345", "Fair");
+        assertThat(events().find("FAIR").read().name()).isEqualTo("fair-2345");
+        assertThatThrownBy(() -> events().find("../fair-2345")).hasMessageContaining("name one of fair-2345");
+
+        save("fair-6789", "Fair");
+        assertThatThrownBy(() -> events().find("Fair")).hasMessageContainingAll("Several", "fair-2345", "fair-6789");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{\"format\":2}", "{\"format\":1,\"name\":"})
+    void shouldListTheOtherEventsAndKeepAnUnreadableFile(String content) throws IOException {
+        save("fair-2345", "Fair");
+        Path file = save("gala-2345", "Gala").path().resolve("event.json");
+        Files.writeString(file, content);
+        List<String> messages = new ArrayList<>();
+
+        assertThat(events().all(messages::add)).extracting(SavedEvent::title).containsExactly("Fair");
+        assertThat(messages).singleElement().asString().contains(file.toString(), "newest version");
+        assertThat(file).hasContent(content);
+    }
+
+    @Test
+    void shouldGiveCommandsTheEventsOptionsBeforeAnySetting() {
+        EventFolder folder = save("fair-2345", "Fair");
+        Settings settings = new Settings(Map.of("GAVEL_CLUSTER", "other"), "Linux", home.toString(), "sell", "--event=fair");
+        Function<Object, Function<String, String>> defaults =
+                command -> option -> settings.defaultValue(new CommandLine(command).getCommandSpec().findOption(option));
+
+        assertThat(Stream.of("--cluster", "--bind", "--port", "--peer", "--passphrase-file", "--currency")
+                        .map(defaults.apply(new SellCommand())))
+                .containsExactly("fair-2345", "loopback", "4711", "127.0.0.2", folder.passphraseFile().toString(), "£");
+        assertThat(defaults.apply(new CheckoutCommand()).apply("--currency")).isNull();
+    }
+}

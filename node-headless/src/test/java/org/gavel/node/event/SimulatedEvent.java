@@ -1,0 +1,146 @@
+package org.gavel.node.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.verification.simulation.SimulatedClient;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.node.verification.simulation.WorldSettings;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Admission;
+import org.gavel.protocol.seal.ClusterKey;
+import org.gavel.protocol.seal.IdentityKey;
+import org.gavel.protocol.seal.Operators;
+import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventProfile;
+
+/** A hosted event on simulated computers. Its clients run the simulation until each call has its answer. */
+final class SimulatedEvent {
+    static final long PATIENCE_MS = 60_000;
+
+    private static final Phrase WORDS = Phrase.parse("amber kite lemon otter wire");
+    private static final ClusterKey KEY = ClusterKey.of(WORDS, WorldSettings.DEFAULTS.cluster());
+
+    final World world;
+    private final Path root;
+    private final Random random;
+    private int added;
+
+    SimulatedEvent(long seed, Path root) {
+        this.root = root;
+        world = new World(seed, WorldSettings.DEFAULTS.withLasting(true).withFounders(EventNodes.COUNT));
+        random = new Random(seed);
+    }
+
+    /** Adds a computer, and returns it once the event lists it. */
+    Laptop add() throws InterruptedException {
+        Laptop laptop = new Laptop(++added);
+        while (laptop.folder.read().role() != SavedEvent.Role.MEMBER) {
+            world.run(2_000);
+            assertThat(laptop.enrolment.update(laptop.ids)).isTrue();
+            assertThat(world.nowMs()).isLessThan(10 * PATIENCE_MS);
+        }
+        return laptop;
+    }
+
+    <T> CompletableFuture<T> await(CompletableFuture<T> call) {
+        assertThat(world.runUntil(call::isDone, PATIENCE_MS)).as("the call ends").isTrue();
+        return call;
+    }
+
+    /** One computer, with its own key. */
+    final class Laptop {
+        final EventFolder folder;
+        final List<Uid> ids = new ArrayList<>();
+        final AuctionHouse house;
+        final Enrolment enrolment;
+        private final IdentityKey key = IdentityKey.make();
+
+        Laptop(int number) {
+            folder = new EventFolder(root.resolve("laptop-" + number));
+            SavedEvent.Role role = number == 1 ? SavedEvent.Role.CREATING : SavedEvent.Role.JOINING;
+            folder.create(new SavedEvent("fair-2345", "Fair", "€", role, new Uid(number), EventNetwork.DEFAULT, 0), WORDS);
+            useKey();
+            for (int i = 0; i < EventNodes.COUNT; i++) {
+                ids.add(world.startNode(new Uid(random.nextLong() | 1), "laptop-" + number).uid());
+            }
+            house = client("");
+            enrolment = new Enrolment(folder, house, Computer.Platform.WINDOWS);
+        }
+
+        private void useKey() {
+            world.network().admit(Admission.to(world.settings().cluster(), KEY, new Operators(List.of(), key), () -> {}));
+        }
+
+        /** Opens a client with this computer's key. It stays connected while the computer is off. */
+        AuctionHouse concurrentClient(String name) {
+            useKey();
+            SimulatedClient client = world.newClient(name);
+            return new ConfinedClient(client.host()::execute, client.client(), "closed");
+        }
+
+        /** Opens a client whose futures are complete when they are returned. */
+        AuctionHouse client(String name) {
+            AuctionHouse confined = concurrentClient(name);
+            return (AuctionHouse) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {AuctionHouse.class}, (proxy, method, arguments) -> {
+                        Object result = method.invoke(confined, arguments);
+                        return result instanceof CompletableFuture<?> call ? SimulatedEvent.this.await(call) : result;
+                    });
+        }
+
+        Stream<SimulatedNode> nodes() {
+            return List.copyOf(world.nodes()).stream().filter(node -> ids.contains(node.uid()));
+        }
+
+        void switchOff() {
+            nodes().forEach(SimulatedNode::powerOff);
+        }
+
+        void switchOn() {
+            useKey();
+            nodes().forEach(node -> world.restart(node, true, true));
+        }
+
+        EventProfile profile() {
+            return house.currentWebDirectory().join().event();
+        }
+
+        Computer computer() {
+            return profile().computer(folder.read().computer()).orElseThrow();
+        }
+
+        Protection protection() {
+            return Protection.of(house.status().join(), profile().computers(), folder.read().computer());
+        }
+
+        /** Waits until this computer shows the sentence. */
+        Protection await(String sentence) {
+            long deadlineMs = world.nowMs() + PATIENCE_MS;
+            while (world.nowMs() < deadlineMs && !shows(sentence)) {
+                world.run(1_000);
+            }
+            assertThat(protection().sentence()).isEqualTo(sentence);
+            return protection();
+        }
+
+        private boolean shows(String sentence) {
+            try {
+                return protection().sentence().equals(sentence);
+            } catch (CompletionException unanswered) {
+                return false;
+            }
+        }
+    }
+}
