@@ -38,9 +38,18 @@ class DesktopOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--read-only, true", "--bind lan, true", "--demo, false", "--cluster gavel, false", "--screen learn, false"})
+    @CsvSource({"--read-only, true", "--bind lan, true", "--demo, false", "--cluster gavel, false", "--screen learn, false", "--event spring, false"})
     void shouldListTheClustersUnlessAnOptionSaysWhatToShow(String line, boolean lists) {
         assertThat(parse(line.split(" ")).startsWithChoice()).isEqualTo(lists);
+    }
+
+    @Test
+    void shouldOpenAnEventOnItsOverviewButNeverForASnapshot(@TempDir Path empty) {
+        assertThat(parse("--event", "spring").screen()).isEqualTo(ScreenId.OVERVIEW);
+        assertThat(parse("--event", "spring", "--screen", "cluster").screen()).isEqualTo(ScreenId.CLUSTER);
+        assertThatThrownBy(parse("--event", "spring", "--snapshot", "a.png")::check).hasMessageContaining("--event cannot be combined");
+        Map<String, String> environment = Map.of("XDG_CONFIG_HOME", empty.toString(), "XDG_STATE_HOME", empty.toString());
+        assertThatThrownBy(() -> new Start(parse("--event", "spring"), environment, "Linux")).hasMessageContaining("This computer knows no event 'spring'");
     }
 
     @Test

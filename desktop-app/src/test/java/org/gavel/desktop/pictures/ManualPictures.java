@@ -125,6 +125,7 @@ class ManualPictures {
 
     /** Takes the tour. The function maps a name such as "cluster-dark" to a file, or to null to skip the picture. */
     private static void tour(int width, int height, Function<String, Path> files) {
+        eventTour(width, height, files);
         try (Studio studio = new Studio(width, height)) {
             new Tour(studio, (state, scene) -> {
                         boolean current = TestWindow.call(
@@ -138,6 +139,19 @@ class ManualPictures {
                     })
                     .run();
         }
+    }
+
+    private static void eventTour(int width, int height, Function<String, Path> files) {
+        EventTour.run(width, height, (state, app) -> {
+            for (boolean dark : List.of(false, true)) {
+                Path file = files.apply(state + (dark ? "-dark" : "-light"));
+                if (file != null) {
+                    TestWindow.run(
+                            () -> app.preferences().set(app.preferences().get().withDark(dark)));
+                    write(snapshot(app.scene()), file);
+                }
+            }
+        });
     }
 
     private static Image take(Studio studio, Scene scene, boolean dark) {

@@ -48,6 +48,12 @@ public final class FakeDesk {
                 () -> phones.set(new PhoneStatus(PhoneStatus.State.SERVED, Optional.of(links), WebDirectory.EMPTY)));
     }
 
+    /** Lets the desk read this directory. Call it after {@link #serve}. */
+    public void read(WebDirectory directory) {
+        TestWindow.run(() ->
+                phones.set(new PhoneStatus(phones.get().state(), phones.get().links(), directory)));
+    }
+
     public Desk desk() {
         return proxy(Desk.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "house" -> house;

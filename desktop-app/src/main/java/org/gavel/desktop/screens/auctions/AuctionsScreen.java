@@ -210,7 +210,9 @@ public final class AuctionsScreen implements Screen {
         }
         starting.show();
         boolean isSale = openSale.isSale(selected);
-        board.showBeside(starting.isOpen() || row == null ? null : isSale ? openSale.card() : detail);
+        // The panel of a sale that cannot be reached is about its quorum. An event has a banner for that.
+        boolean unreachable = row != null && row.terms().sale() && !isSale && desk.event().isPresent();
+        board.showBeside(starting.isOpen() || row == null || unreachable ? null : isSale ? openSale.card() : detail);
         if (row != null && !isSale) {
             detail.show(row, model.single(selected).orElse(null), model.book(selected), model.notice(selected), model.timeMs(selected));
         }

@@ -108,6 +108,7 @@ final class Board extends HBox {
     /** @param starting whether the form for a new auction is open */
     void show(AuctionsModel model, String selected, boolean starting) {
         ClusterView view = desk.view().get();
+        browser.setNoun(desk.event().isPresent() ? "sale" : "auction");
         List<AuctionRow> rows = model.rows();
         List<AuctionRow> matching = rows.stream()
                 .filter(row -> browser.filter().takes(row)

@@ -69,7 +69,7 @@ public final class ItemBrowser<F> extends VBox {
         grid.setId(noun + "-cards");
         asTable.setId(noun + "-table-toggle");
         asTable.setOnAction(event -> changed.run());
-        search.setPromptText("Search " + noun + "s");
+        setNoun(noun);
         search.setTooltip(new Tooltip(KeyNames.in("Search (Ctrl+F)")));
         search.textProperty().addListener((property, was, now) -> changed.run());
         for (F choice : choices) {
@@ -84,6 +84,12 @@ public final class ItemBrowser<F> extends VBox {
         buttons.get(filter).setSelected(true);
         area.getChildren().setAll(grid);
         widthProperty().addListener((property, was, now) -> placeFilters());
+    }
+
+    /** Sets what an item is called on the screen. */
+    public void setNoun(String noun) {
+        grid.setNoun(noun);
+        search.setPromptText("Search " + noun + "s");
     }
 
     private void placeFilters() {

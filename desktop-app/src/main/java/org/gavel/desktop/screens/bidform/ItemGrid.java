@@ -18,7 +18,7 @@ import org.gavel.desktop.ui.Visibility;
 
 /** Item cards in sections. The grid is one tab stop, and the arrow keys move the selection. */
 public final class ItemGrid extends ScrollPane {
-    private final String noun;
+    private String noun;
     private final Consumer<String> onSelect;
     private final Map<ItemView.Section, SectionBox> sections = new EnumMap<>(ItemView.Section.class);
     private final Map<String, ItemCard> cards = new HashMap<>();
@@ -56,6 +56,10 @@ public final class ItemGrid extends ScrollPane {
         setFocusTraversable(true);
         setMinSize(0, 0);
         addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
+    }
+
+    void setNoun(String other) {
+        noun = other;
     }
 
     /** Returns the items in the order of their cards. */

@@ -209,11 +209,12 @@ public final class OverviewScreen implements Screen {
         desk.event().ifPresent(event -> {
             PhoneStatus phones = desk.phones().get();
             List<SaleSummary> all = sales.sales();
+            boolean known = desk.view().get().market().status() != null;
             showProblems(event);
-            ready.show(ReadyStep.of(event, all, phones.directory()));
+            ready.show(ReadyStep.of(event, all, phones.directory()), known);
             computers.show(event);
             showCode(event, phones);
-            salesCard.show(all, phones.directory());
+            salesCard.show(all, phones.directory(), known);
             EventTotals totals =
                     source.isLoaded() ? EventTotals.of(source.ledger(), all, event.currency()) : EventTotals.UNKNOWN;
             raised.setText(totals.raised());

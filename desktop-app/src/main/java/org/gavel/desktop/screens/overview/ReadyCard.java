@@ -43,13 +43,16 @@ final class ReadyCard extends VBox {
         getChildren().addAll(rows);
     }
 
-    void show(List<ReadyStep> steps) {
-        if (steps.equals(shown)) {
+    /** @param known false until the event has said what it holds, so that no step is wrongly called undone */
+    void show(List<ReadyStep> steps, boolean known) {
+        if (steps.equals(shown) && known == bars.isVisible()) {
             return;
         }
+        bars.setVisible(known);
+        rows.forEach(row -> row.setVisible(known));
         shown = steps;
         long done = steps.stream().filter(ReadyStep::done).count();
-        progress.setText(done + " of " + steps.size() + " steps done");
+        progress.setText(known ? done + " of " + steps.size() + " steps done" : "Waiting for the event…");
         // Once bidding has started, a step that was skipped is no longer the next one.
         ReadyStep next = steps.get(ReadyStep.Kind.BIDDING.ordinal()).done()
                 ? null
@@ -63,7 +66,7 @@ final class ReadyCard extends VBox {
     /** Presses a step's button, if it has one. */
     void press(ReadyStep.Kind kind) {
         Button button = rows.get(kind.ordinal()).button;
-        if (button.isVisible()) {
+        if (Visibility.isVisible(button)) {
             button.fire();
         }
     }

@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.overview;
 
 import java.util.List;
-import java.util.Locale;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
@@ -53,10 +52,10 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
 
     private static ReadyStep lots(List<SaleSummary> sales, WebDirectory directory) {
         int lots = sales.stream().mapToInt(sale -> sale.lots().size()).sum();
-        if (lots == 0) {
-            return sales.stream().anyMatch(sale -> sale.details().isEmpty())
-                    ? new ReadyStep(Kind.LOTS, true, count(sales.size(), "sale"), "")
-                    : new ReadyStep(Kind.LOTS, false, "Choose your spreadsheet, or drop it here", "Add a sale…");
+        if (sales.stream().anyMatch(sale -> sale.details().isEmpty())) {
+            return new ReadyStep(Kind.LOTS, true, count(sales.size(), "sale"), "");
+        } else if (lots == 0) {
+            return new ReadyStep(Kind.LOTS, false, "Choose your spreadsheet, or drop it here", "Add a sale…");
         }
         long photos = sales.stream()
                 .mapToLong(sale -> pictured(sale, directory).size())
@@ -93,7 +92,12 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
         List<SaleSummary> ready = sales.stream().filter(SaleSummary::isReady).toList();
         boolean begun = sales.stream().anyMatch(sale -> sale.state() != BiddingState.NOT_STARTED);
         if (ready.isEmpty()) {
-            String state = "Bidding: " + BiddingState.of(sales).words().toLowerCase(Locale.ROOT);
+            String state =
+                    switch (BiddingState.of(sales)) {
+                        case OPEN -> "Bidding is open";
+                        case PAUSED -> "Bidding is paused";
+                        case NOT_STARTED, ENDED -> "Bidding has ended";
+                    };
             return new ReadyStep(Kind.BIDDING, begun, begun ? state : "Nobody can bid until you start a sale", "");
         }
         String detail = begun ? count(ready.size(), "sale") + " still to start" : "Opens a sale to your guests";

@@ -60,7 +60,9 @@ final class SalesCard extends VBox {
         getChildren().addAll(head, rows);
     }
 
-    void show(List<SaleSummary> sales, WebDirectory directory) {
+    /** @param known false until the event has listed its sales */
+    void show(List<SaleSummary> sales, WebDirectory directory, boolean known) {
+        rows.setVisible(known);
         List<Line> lines = sales.stream().map(sale -> line(sale, directory)).toList();
         if (lines.equals(shown)) {
             return;

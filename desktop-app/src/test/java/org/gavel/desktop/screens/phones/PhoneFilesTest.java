@@ -3,6 +3,8 @@ package org.gavel.desktop.screens.phones;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,7 @@ import javafx.scene.control.Button;
 import javafx.scene.input.Clipboard;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.testing.FakeDesk;
+import org.gavel.desktop.testing.FakeEvent;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
@@ -20,10 +23,13 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.web.QrCode;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.SignIn;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the ways in which the app hands out links: on the poster, on cards and through the clipboard. */
 class PhoneFilesTest {
@@ -131,5 +137,22 @@ class PhoneFilesTest {
         TestWindow.run(() -> PhoneDialogs.signIn(app.desk(), ANNA, "Anna (47)"));
 
         assertThat(copy()).isEqualTo(LINKS.signIn(ANNA.token()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldTellAnEventTheAddressOfAPosterOnlyIfItWasSaved(boolean writable, @TempDir Path place)
+            throws TimeoutException, IOException {
+        FakeEvent event = new FakeEvent();
+        FakeDesk staff =
+                new FakeDesk(event.house(), Optional.of(writable ? place : Files.createFile(place.resolve("file"))));
+        staff.serve(new WebLinks(FakeEvent.URL, ""));
+        staff.read(event.directory());
+
+        TestWindow.run(new LedgerFiles(staff.desk())::poster);
+
+        assertThat(staff.awaitNotice().warning()).isEqualTo(!writable);
+        assertThat(TestWindow.call(() -> event.directory().event().get(EventField.PRINTED_URL)))
+                .isEqualTo(writable ? FakeEvent.URL : "");
     }
 }

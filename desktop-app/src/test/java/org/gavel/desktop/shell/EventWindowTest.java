@@ -1,0 +1,292 @@
+package org.gavel.desktop.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.screens.hosting.HostingDialogs;
+import org.gavel.desktop.screens.overview.OverviewScreen;
+import org.gavel.desktop.testing.CssWarnings;
+import org.gavel.desktop.testing.FakeEvent;
+import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.SampleSale;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.event.Protection;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.wire.ClusterListing;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+
+/** Hosts, joins and runs an event in a window whose events and cluster are faked. */
+class EventWindowTest {
+    private final FakeEvent event = new FakeEvent();
+    private final FxRobot robot = new FxRobot();
+    private final TestWindow window =
+            TestWindow.open(FakeFeed.ringOf(0), FakeEvent.SETTINGS, event, TestWindow.preferences(), false, 1_366, 768);
+    private final MainWindow app = window.window();
+
+    @AfterEach
+    void close() {
+        window.close();
+    }
+
+    /** Waits while the event's clock runs. */
+    private void await(String what, Callable<Boolean> condition) {
+        TestWindow.await(what, () -> {
+            event.pass();
+            return condition.call();
+        });
+    }
+
+    /** Returns the texts on show within the nodes that match. It must be called on the JavaFX thread. */
+    private List<String> texts(String selector) {
+        app.scene().getRoot().applyCss();
+        return app.scene().getRoot().lookupAll(selector).stream()
+                .flatMap(node -> node.lookupAll("*").stream())
+                .filter(node -> node instanceof Labeled && Visibility.isVisible(node))
+                .map(node -> Objects.toString(((Labeled) node).getText(), "")
+                        .replaceAll("\\p{Cf}", "")
+                        .replace('\n', ' '))
+                .filter(text -> !text.isEmpty())
+                .toList();
+    }
+
+    private void awaitText(String selector, String text) {
+        await(selector + " shows " + text, () -> texts(selector).contains(text));
+    }
+
+    private void press(String id) {
+        await(
+                id,
+                () -> !texts("#" + id).isEmpty() && !window.find(id, Node.class).isDisabled());
+        TestWindow.run(window.find(id, ButtonBase.class)::fire);
+    }
+
+    private void type(String id, String text) {
+        await(id, () -> window.find(id, TextField.class) != null);
+        TestWindow.run(() -> window.find(id, TextField.class).setText(text));
+    }
+
+    private void open(ScreenId screen) {
+        TestWindow.run(() -> app.open(screen));
+    }
+
+    private void openEvent() {
+        TestWindow.run(() -> app.openEvent(event.remember(true, "lan")));
+        awaitOverview();
+    }
+
+    private void awaitOverview() {
+        awaitText("#overview-protection", FakeEvent.PROTECTED.sentence());
+        awaitText("#ready-computers-detail", "3 computers are connected");
+    }
+
+    private List<String> rail() {
+        return TestWindow.call(() -> texts(".rail-button"));
+    }
+
+    @Test
+    void shouldListARememberedEventOnlyUnderThisComputerAndResumeItWithOneKey() {
+        event.announce();
+        event.inReach.add(new FoundCluster(new ClusterListing("lab", 6, 3, false, true), "lan"));
+        event.remember(false, "lan");
+        TestWindow.run(app::startWithChoice);
+        awaitText("#start-computer", "Resume");
+        awaitText("#start-network", "lab");
+        assertThat(TestWindow.call(() -> texts("#start-network"))).doesNotContain(FakeEvent.TITLE);
+        assertThat(TestWindow.call(() -> texts("#start-computer")))
+                .contains(FakeEvent.TITLE)
+                .anyMatch(text -> text.startsWith("Event · Stopped · Last used on 1"));
+
+        robot.type(KeyCode.R);
+
+        awaitOverview();
+        assertThat(event.calls).containsExactly("resume " + FakeEvent.NAME);
+        assertThat(event.opened)
+                .extracting(FeedSettings::cluster, FeedSettings::bind)
+                .containsExactly(tuple(FakeEvent.NAME, "lan"));
+    }
+
+    @Test
+    void shouldKeepTheInputWhenHostingFailsAndOpenTheEventOnceItRuns() {
+        CompletableFuture<Void> start = new CompletableFuture<>();
+        event.startWith(start);
+        TestWindow.run(app::startWithChoice);
+        press("start-host");
+        press(Ids.yes(HostingDialogs.HOST));
+        assertThat(TestWindow.call(() -> texts("#host-event-message").get(0))).startsWith("Give the event a title");
+        type("host-event-title", FakeEvent.TITLE);
+        type("host-event-currency", "€");
+        type("host-event-name", "Kim");
+        press(Ids.yes(HostingDialogs.HOST));
+        awaitText("#host-event", "Please wait…");
+        press(Ids.yes(HostingDialogs.HOST));
+
+        start.completeExceptionally(new IllegalStateException("The disk is full."));
+        awaitText("#host-event-message", "The disk is full.");
+        assertThat(event.calls).containsExactly("create Spring auction in € on lan");
+
+        event.startWith(CompletableFuture.completedFuture(null));
+        press(Ids.yes(HostingDialogs.HOST));
+        awaitOverview();
+        assertThat(event.calls).hasSize(2).containsOnly("create Spring auction in € on lan");
+        awaitText("#event-bar", "Kim");
+    }
+
+    @Test
+    void shouldJoinAsADeskAfterAMisspeltWordIsCorrected() {
+        event.announce();
+        TestWindow.run(app::startWithChoice);
+        awaitText("#start-network", "Event · 2 computers · You need its five words to join");
+        robot.type(KeyCode.J);
+        type("join-event-words", "amber kite lemon otterr wire");
+        press("join-event-desk");
+        press(Ids.yes(HostingDialogs.JOIN));
+        assertThat(TestWindow.call(() -> texts("#join-event-message").get(0))).endsWith("did you mean 'otter'?");
+        assertThat(event.calls).isEmpty();
+
+        type("join-event-words", FakeEvent.WORDS);
+        press(Ids.yes(HostingDialogs.JOIN));
+
+        awaitOverview();
+        assertThat(event.calls).containsExactly("join " + FakeEvent.NAME + " as a desk with " + FakeEvent.WORDS);
+    }
+
+    @Test
+    void shouldGiveEachWorkspaceItsOwnRail() {
+        assertThat(rail())
+                .containsExactlyInAnyOrder("Cluster", "Auctions", "Timeline", "Charts", "Learn", "Preferences");
+        openEvent();
+        assertThat(rail())
+                .containsExactlyInAnyOrder("Overview", "Sales", "Guests", "Checkout", "Technical view", "Preferences");
+        press(Ids.rail(ScreenId.CLUSTER));
+        assertThat(rail())
+                .containsExactlyInAnyOrder("Back to the event", "Cluster", "Timeline", "Charts", "Preferences");
+
+        TestWindow.run(app.feeds()::startDemo);
+        awaitText(".rail-button", "Learn");
+        assertThat(event.opened.get(1).cluster()).isNotEqualTo(FakeEvent.NAME);
+        assertThat(rail()).doesNotContain("Checkout");
+        event.put("live-1", "Live sale", SampleSale.waiting("live", 2, SampleSale.ME));
+        awaitText(".rail-button", "Checkout");
+    }
+
+    @Test
+    void shouldSayOnEveryScreenWhatIsWrongWithoutTechnicalTerms() {
+        try (CssWarnings warnings = new CssWarnings()) {
+            openEvent();
+            event.report(new Protection(Protection.Level.PAUSED, "Desk 2 is off: bidding is paused", "Switch it on."));
+            awaitText("#overview-protection", "Desk 2 is off: bidding is paused");
+            for (ScreenId screen : List.of(ScreenId.AUCTIONS, ScreenId.GUESTS, ScreenId.CHECKOUT, ScreenId.OVERVIEW)) {
+                open(screen);
+                assertThat(TestWindow.call(() -> texts(".gavel")))
+                        .anyMatch(text -> text.startsWith("Desk 2 is off"))
+                        .noneMatch(text -> text.matches("(?is).*\\b(nodes?|cluster|quorum|ring|port|passphrase)\\b.*")
+                                || text.contains(FakeEvent.WORDS));
+            }
+            press("overview-reveal");
+            awaitText("#overview-words", FakeEvent.WORDS);
+            assertThat(warnings.all()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldFollowTheServiceToAnotherNetwork() {
+        openEvent();
+        event.remember(true, "loopback");
+        await("a new connection", () -> event.opened.size() == 2);
+        assertThat(event.opened.get(1).bind()).isEqualTo("loopback");
+        awaitOverview();
+    }
+
+    @Test
+    void shouldStopTheEventAndOfferToResumeIt() {
+        openEvent();
+        TestWindow.run(() ->
+                window.find("event-menu", MenuButton.class).getItems().get(1).fire());
+        press(Ids.yes(HostingDialogs.STOP));
+        awaitText("#start-computer", "Resume");
+        press("start-back");
+        press("overview-resume");
+        await("the event runs", () -> texts("#overview-stopped").isEmpty());
+        assertThat(event.calls).containsExactly("stop " + FakeEvent.NAME, "resume " + FakeEvent.NAME);
+    }
+
+    @Test
+    void shouldStartASaleFromADroppedListAndExplainALackOfComputers(@TempDir Path folder) throws IOException {
+        Path list = Files.writeString(folder.resolve("lots.csv"), "Lot,Title,Start price\n1,Clock,10\n");
+        event.put("silent-1", "Silent sale", SampleSale.waiting("silent", 3, SampleSale.ME));
+        openEvent();
+        awaitText("#bidding-chip", "Bidding open");
+
+        TestWindow.run(() -> ((OverviewScreen) app.front()).drop(List.of(list)));
+        press("sale-form-open");
+
+        awaitText(
+                "#sale-form-message",
+                "The connected computers have no room for another sale. Connect another computer, or end a sale first.");
+        assertThat(TestWindow.call(
+                        () -> window.find("sale-form-currency", TextField.class).getText()))
+                .isEqualTo("€");
+        assertThat(TestWindow.call(() -> texts("#sale-form"))).doesNotContain("Try an example");
+    }
+
+    @Test
+    void shouldBecomeTheClerkToStartASaleThatAnotherComputerPrepared() {
+        event.put(
+                "silent-1",
+                "Silent sale",
+                SampleSale.waiting("silent", 3, SampleSale.NOA).state("prepared"));
+        openEvent();
+        press("ready-bidding");
+        assertThat(event.calls).isEmpty();
+        press("start-bidding-1");
+        await("both commands", () -> event.calls.size() == 2);
+        assertThat(event.calls).containsExactly("silent-1 " + SaleAction.CLERK, "silent-1 " + SaleAction.BEGIN);
+    }
+
+    @Test
+    void shouldAddFindAndRenameGuests() {
+        event.books.append(event.books.ledger().changes().name(1, "Ada"), "");
+        openEvent();
+        open(ScreenId.GUESTS);
+        awaitText("#guests-count", "1 guest");
+        press("guests-add");
+        type("guest-add-name", "Mika");
+        type("guest-add-paddle", "1");
+        awaitText("#guest-add", "Paddle 1 is taken; 2 is free.");
+        type("guest-add-paddle", "2");
+        press(Ids.yes("guest-add"));
+        awaitText("#guests-count", "2 guests");
+
+        type("guests-search", "mi");
+        TableView<?> table = window.find("guests-table", TableView.class);
+        TestWindow.run(table.getSelectionModel()::selectFirst);
+        press("guests-rename");
+        type("checkout-name-name", "Mika Lind");
+        press(Ids.yes("checkout-name"));
+        awaitText("#guests-table", "Mika Lind");
+        assertThat(event.books.ledger().guests()).extracting(Guest::name).containsExactlyInAnyOrder("Ada", "Mika Lind");
+    }
+}

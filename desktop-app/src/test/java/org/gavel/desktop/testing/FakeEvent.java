@@ -1,0 +1,305 @@
+package org.gavel.desktop.testing;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.shell.FeedSource;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.Waiting;
+import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.event.EventHealth;
+import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.Protection;
+import org.gavel.node.event.SavedEvent;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.DirectoryPage;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventField;
+import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.wire.ClusterListing;
+
+/** This computer's events and the cluster of one of them, in memory. A test changes them, and nothing is sent. */
+public final class FakeEvent implements EventAccess, FeedSource {
+    public static final String NAME = "spring-auction-k7mq";
+    public static final String TITLE = "Spring auction";
+    public static final String WORDS = "amber kite lemon otter wire";
+    public static final String URL = "http://192.168.1.20:8080";
+    public static final Protection PROTECTED =
+            new Protection(Protection.Level.PROTECTED, "Protected: any one computer may fail", "");
+    public static final FeedSettings SETTINGS =
+            new FeedSettings("gavel", 45_454, "loopback", List.of(), new Uid(7), "Robin", null);
+
+    /** What the app has asked for, in words. */
+    public final List<String> calls = new CopyOnWriteArrayList<>();
+
+    public final List<FeedSettings> opened = new CopyOnWriteArrayList<>();
+    public final List<FoundCluster> inReach = new CopyOnWriteArrayList<>();
+    public final List<KnownEvent> remembered = new CopyOnWriteArrayList<>();
+    public final FakeLedger books = new FakeLedger();
+
+    private final Map<String, SaleInfo> sales = new LinkedHashMap<>();
+    private final Map<String, AuctionListener> listeners = new HashMap<>();
+    private final AuctionHouse house =
+            FakeDesk.proxy(AuctionHouse.class, (proxy, method, arguments) -> answer(method.getName(), arguments));
+    private volatile FakeFeed feed = FakeFeed.ringOf(0);
+    private volatile CompletableFuture<Void> start = CompletableFuture.completedFuture(null);
+    private EventProfile profile = EventProfile.NONE;
+    private WebDirectory directory = WebDirectory.empty("7KQ2MXP4R9");
+    private Protection protection = PROTECTED;
+    private List<String> findings = List.of();
+    private long version;
+
+    /** Creates an event of three computers, which this computer does not know yet. */
+    public FakeEvent() {
+        for (int i = 1; i <= Protection.COMPUTERS_MIN; i++) {
+            change(new EventChange.AddComputer(new Uid(i), Computer.Platform.WINDOWS, List.of()));
+        }
+        change(new EventChange.SetField(EventField.CURRENCY, "€"));
+    }
+
+    public static KnownEvent known(String name, String title, boolean running, String bind) {
+        long usedMs = Instant.parse("2025-12-12T12:00:00Z").toEpochMilli();
+        SavedEvent saved =
+                new SavedEvent(name, title, "€", SavedEvent.Role.MEMBER, new Uid(1), EventNetwork.DEFAULT, usedMs);
+        return new KnownEvent(saved, Phrase.parse(WORDS), bind, running, List.of());
+    }
+
+    /** Sets what this computer's files say about the event. */
+    public synchronized KnownEvent remember(boolean running, String bind) {
+        KnownEvent event = known(NAME, TITLE, running, bind);
+        remembered.removeIf(other -> other.name().equals(NAME));
+        remembered.add(0, event);
+        return event;
+    }
+
+    /** Lets the event answer searches. */
+    public void announce() {
+        inReach.add(new FoundCluster(new ClusterListing(NAME, 8, 2, true, true, TITLE), "lan"));
+    }
+
+    /** Makes each start of the event end as this future does. */
+    public void startWith(CompletableFuture<Void> result) {
+        start = result;
+    }
+
+    public synchronized void report(Protection now, String... problems) {
+        protection = now;
+        findings = List.of(problems);
+    }
+
+    public synchronized void change(EventChange change) {
+        profile = profile.with(change);
+        version++;
+        directory = directory.with(new DirectoryPage(
+                new DirectoryPage.Position(1, 1, version),
+                false,
+                List.of(),
+                List.of(),
+                List.of(new WebAddress(new Uid(1), 1, URL)),
+                List.of(),
+                profile));
+    }
+
+    public synchronized WebDirectory directory() {
+        return directory;
+    }
+
+    /** Adds or changes a sale. */
+    public synchronized void put(String id, String title, SampleSale sample) {
+        SaleInfo from = sample.info();
+        SaleInfo sale = new SaleInfo(
+                id,
+                title,
+                from.way(),
+                from.state(),
+                from.seq(),
+                0,
+                from.front(),
+                0,
+                "€",
+                from.clerks(),
+                from.you(),
+                from.lots(),
+                from.bidders());
+        sales.put(id, sale);
+        Optional.ofNullable(listeners.get(id)).ifPresent(listener -> listener.onSale(sale));
+        feed.market(market());
+    }
+
+    public synchronized Map<String, SaleInfo> sales() {
+        return Map.copyOf(sales);
+    }
+
+    public synchronized Market market() {
+        List<AuctionInfo> auctions = new ArrayList<>();
+        sales.forEach((id, sale) -> auctions.add(new AuctionInfo(
+                        id,
+                        auctions.size() + 1L,
+                        id,
+                        sale.title(),
+                        "running",
+                        Statuses.uid(1).toString(),
+                        List.of(),
+                        0,
+                        null,
+                        0,
+                        0,
+                        null)
+                .withWay(sale.way())));
+        return new Market(
+                new AuctionList(List.of(), auctions, null),
+                new ClusterStatus(NAME, "1", Statuses.uid(0).toString(), List.of(), auctions, null),
+                feed.nowMs(),
+                "");
+    }
+
+    /** Lets the time of one check pass, in which the nodes stay in touch. */
+    public void pass() {
+        feed.pass(2_000);
+        for (int i = 0; i < Protection.COMPUTERS_MIN; i++) {
+            feed.say(Statuses.member(i, Protection.COMPUTERS_MIN));
+        }
+    }
+
+    public AuctionHouse house() {
+        return house;
+    }
+
+    private synchronized Object answer(String method, Object[] arguments) {
+        return switch (method) {
+            case "webDirectory" -> CompletableFuture.completedFuture(directory);
+            case "ledger" -> CompletableFuture.completedFuture(books.ledger());
+            case "record" ->
+                CompletableFuture.completedFuture(books.append((Change) arguments[0], (String) arguments[1]));
+            case "changeEvent" -> CompletableFuture.runAsync(() -> change((EventChange) arguments[0]), Runnable::run);
+            case "startSale" ->
+                CompletableFuture.failedFuture(
+                        new RefusedException(
+                                "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; start more nodes"));
+            case "status" -> CompletableFuture.completedFuture(market().status());
+            case "say" -> {
+                calls.add(arguments[0] + " " + ((SaleWord) arguments[1]).action());
+                yield ((SaleWord) arguments[1]).action() == SaleAction.CLERK
+                        ? CompletableFuture.completedFuture(null)
+                        : new CompletableFuture<BidResult>();
+            }
+            case "watch" -> {
+                listeners.put((String) arguments[0], (AuctionListener) arguments[1]);
+                ((AuctionListener) arguments[1]).onSale(sales.get(arguments[0]));
+                yield null;
+            }
+            default -> throw new UnsupportedOperationException(method);
+        };
+    }
+
+    @Override
+    public List<KnownEvent> all(Consumer<String> onUnreadable) {
+        return List.copyOf(remembered);
+    }
+
+    @Override
+    public synchronized KnownEvent find(String name) {
+        return remembered.stream()
+                .filter(event -> event.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private KnownEvent started(String call) throws InterruptedException {
+        calls.add(call);
+        Waiting.on(start);
+        return remember(true, "lan");
+    }
+
+    @Override
+    public KnownEvent create(String title, String currency, EventNetwork network) throws InterruptedException {
+        return started("create " + title + " in " + currency + " on " + network.bind());
+    }
+
+    @Override
+    public KnownEvent join(ClusterListing listing, Phrase passphrase, boolean withNodes, EventNetwork network)
+            throws InterruptedException {
+        return started("join " + listing.name() + (withNodes ? "" : " as a desk") + " with " + passphrase);
+    }
+
+    @Override
+    public KnownEvent resume(String name) throws InterruptedException {
+        return started("resume " + name);
+    }
+
+    @Override
+    public KnownEvent stop(String name) {
+        calls.add("stop " + name);
+        return remember(false, "lan");
+    }
+
+    @Override
+    public synchronized CompletableFuture<EventHealth> health(AuctionHouse asked, Uid own) {
+        List<EventHealth.Row> rows = profile.computers().stream()
+                .map(one -> new EventHealth.Row(one, one.id().equals(own), true))
+                .toList();
+        return CompletableFuture.completedFuture(new EventHealth(protection, rows, findings));
+    }
+
+    @Override
+    public Optional<EventAccess> events() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public CompletableFuture<Optional<WebLinks>> probe(WebDirectory read) {
+        return CompletableFuture.completedFuture(Optional.of(new WebLinks(URL, read.joinCode())));
+    }
+
+    @Override
+    public List<FoundCluster> search(String bind, FeedSettings settings) {
+        return inReach.stream().filter(one -> one.bind().equals(bind)).toList();
+    }
+
+    @Override
+    public synchronized ClusterFeed live(FeedSettings settings) {
+        feed = FakeFeed.ringOf(Protection.COMPUTERS_MIN);
+        feed.cluster(settings.cluster());
+        feed.house(house);
+        feed.market(market());
+        opened.add(settings);
+        return feed;
+    }
+
+    @Override
+    public ClusterFeed demo(FeedSettings settings) {
+        return live(settings);
+    }
+
+    @Override
+    public Uid uidOf(String name) {
+        return SETTINGS.bidder();
+    }
+}
