@@ -49,7 +49,7 @@ public final class NodeProcess {
 
     /** Says why a node stopped running. */
     public enum Exit {
-        /** The node was interrupted, or its parent process exited. */
+        /** The node was interrupted, or its parent process stopped it or exited. */
         STOPPED,
         /** The cluster did not admit the node. */
         REFUSED,
@@ -158,6 +158,9 @@ public final class NodeProcess {
                 web.start(identity.uid(), dataFolder);
             }
             awaitStop(host, node, items);
+            if (exit == Exit.STOPPED) {
+                shutDownGracefully(host, node);
+            }
             return exit;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -259,7 +262,7 @@ public final class NodeProcess {
         }
     }
 
-    /** The parent holds the other end of the stream, so the stream ends when the parent exits or is killed. */
+    /** The stream ends when the parent closes it to stop the node, or exits, or is killed. */
     private void stopWithParent() {
         Thread thread = new Thread(
                 () -> {

@@ -147,6 +147,12 @@ final class ProcessCluster implements AutoCloseable {
         return processes.byUid(Uid.parseHex(status.uid())).orElseThrow();
     }
 
+    /** Waits until a peer has heard this node announce its shutdown, which a killed node cannot do. */
+    void awaitGoodbye(Uid node) throws InterruptedException {
+        assertThat(watched.await(c -> c.eventsSince(0).stream().anyMatch(event -> node.equals(event.subject()) && event.sentence().contains("announced its shutdown")),
+            PATIENCE_MS)).as("node " + node + " announces its shutdown").isTrue();
+    }
+
     void awaitAllIdle() throws InterruptedException {
         assertThat(watched.await(c -> c.statuses().stream().allMatch(s -> s.auctionId().isEmpty() && (s.role().equals("idle") || s.role().equals("inm"))),
             PATIENCE_MS)).as(() -> "all nodes idle again; heard: " + describe()).isTrue();

@@ -8,6 +8,8 @@ import java.util.List;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.LocalNode;
 import org.gavel.node.tools.processes.NodeLaunch;
+import org.gavel.node.tools.processes.NodeProcesses;
+import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +74,29 @@ class ProcessEndIT {
             assertThat(twin.awaitErrors()).contains(first.awaitReady(0).address().toString());
             assertThat(first.isAlive()).isTrue();
             cluster.awaitSettled(3);
+        }
+    }
+
+    @Test
+    void shouldSayGoodbyeWhenTheDemoOrTheSupervisorStopsItWithoutASignal() throws Exception {
+        try (ProcessCluster cluster = new ProcessCluster()) {
+            cluster.start(3);
+            try (NodeProcesses demo = new NodeProcesses(ProcessCluster.program())) {
+                demo.start(new NodeLaunch(cluster.name(), cluster.port(), new Uid(1), "demo", JvmFlags.SMALL_FOOTPRINT, List.of()));
+                cluster.awaitSettled(4);
+            }
+            cluster.awaitGoodbye(new Uid(1));
+
+            Process supervisor = cluster.command(home, "node", "--nodes", "2", "--uid", "2", "--exit-with-parent").start();
+            try {
+                cluster.awaitSettled(5);
+                supervisor.getOutputStream().close();
+
+                assertThat(ProcessCluster.exitCode(supervisor)).isZero();
+                cluster.awaitGoodbye(new Uid(2));
+            } finally {
+                supervisor.destroyForcibly();
+            }
         }
     }
 

@@ -62,6 +62,10 @@ public final class LocalNode {
         return process.toHandle();
     }
 
+    Process process() {
+        return process;
+    }
+
     public boolean isAlive() {
         return process.isAlive();
     }
@@ -86,7 +90,7 @@ public final class LocalNode {
         process.toHandle().destroyForcibly();
     }
 
-    /** SIGTERM: the process says goodbye and ends. */
+    /** Sends SIGTERM, as a service manager does. On Windows this kills the process. */
     public void terminate() {
         // By its handle: Process.destroy would close standard input as well, which tells the node that its parent is gone.
         process.toHandle().destroy();

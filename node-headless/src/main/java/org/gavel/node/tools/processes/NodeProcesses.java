@@ -16,7 +16,6 @@ import org.gavel.protocol.seal.Phrase;
 public final class NodeProcesses implements AutoCloseable {
     /** Started at the same time and alive: what one machine can bear. */
     public static final int PROCESSES_MAX = 128;
-    private static final long END_MS = 5_000;
     /** Where the nodes are. What Java calls the loopback address is another one where it prefers IPv6. */
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
 
@@ -89,7 +88,7 @@ public final class NodeProcesses implements AutoCloseable {
         return living().stream().filter(node -> uid.equals(node.launch().uid())).findFirst();
     }
 
-    /** Ends all and waits until they are gone. */
+    /** Stops all nodes gracefully, and waits until they have exited. */
     @Override
     public void close() {
         end();
@@ -107,14 +106,7 @@ public final class NodeProcesses implements AutoCloseable {
             closed = true;
             ending = List.copyOf(nodes);
         }
-        ending.forEach(LocalNode::kill);
-        try {
-            for (LocalNode node : ending) {
-                node.awaitEnd(END_MS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        GracefulStop.all(ending.stream().map(LocalNode::process).toList());
     }
 
     /**

@@ -20,8 +20,6 @@ import java.util.function.Consumer;
 public final class NodeSupervisor {
     /** Is long enough to watch the failover, and keeps a node that crashes at once from using up a core. */
     public static final long RESTART_DELAY_MS = 5_000;
-    /** A node shuts down within 1 s unless it is frozen. After this time it is killed. */
-    private static final long STOP_TIMEOUT_MS = 3_000;
     /** A node exits with these codes if its data folder fails, if it is refused, and on Ctrl-C and SIGTERM. */
     private static final Set<Integer> DELIBERATE_EXITS = Set.of(2, 4, 130, 143);
 
@@ -92,13 +90,7 @@ public final class NodeSupervisor {
             stopping.countDown();
             processes = Set.copyOf(running);
         }
-        // Process.destroy would also close standard input, and the node would exit without notifying its peers.
-        processes.forEach(process -> process.toHandle().destroy());
-        CompletableFuture.allOf(processes.stream().map(Process::onExit).toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .join();
-        processes.forEach(process -> process.toHandle().destroyForcibly());
-        processes.forEach(process -> process.onExit().join());
+        GracefulStop.all(processes);
     }
 
     /** Stops the nodes when this stream ends, which it does when the program that holds its other end exits. */

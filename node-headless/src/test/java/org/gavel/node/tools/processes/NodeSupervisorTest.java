@@ -18,8 +18,8 @@ import org.junit.jupiter.api.condition.OS;
 @Timeout(60)
 @DisabledOnOs(OS.WINDOWS)
 class NodeSupervisorTest {
-    /** Reports that it is ready, and exits with the code that it reads. */
-    private static final String NODE = "echo ready $0; read code; exit $code";
+    /** Reports that it is ready, and exits with the code that it reads, or with 0 at the end of its input. */
+    private static final String NODE = "echo ready $0; read code; exit ${code:-0}";
 
     private static final String FAILING = "echo no network >&2; exit 2";
 
@@ -57,15 +57,25 @@ class NodeSupervisorTest {
     }
 
     @Test
-    void shouldStopBothNodesWithSigterm() throws Exception {
+    void shouldStopBothNodesByClosingTheirInput() throws Exception {
         FutureTask<Integer> exit = run(NODE, NODE);
         awaitBoth();
 
         supervisor.stop();
 
-        assertThat(started).extracting(Process::exitValue).containsExactly(143, 143);
-        assertThat(exit.get()).isEqualTo(143);
+        assertThat(started).extracting(Process::exitValue).containsExactly(0, 0);
+        assertThat(exit.get()).isZero();
         assertThat(err).isEmpty();
+    }
+
+    @Test
+    void shouldKillANodeThatIgnoresTheRequestToStop() throws Exception {
+        run(NODE, "echo ready $0; exec tail -f /dev/null");
+        awaitBoth();
+
+        supervisor.stop();
+
+        assertThat(started).extracting(Process::exitValue).containsExactly(0, 137);
     }
 
     @Test
