@@ -40,6 +40,7 @@
     <jetty.version>12.1.16</jetty.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <thumbnailator.version>0.4.21</thumbnailator.version>
+    <jna.version>5.17.0</jna.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <prometheus.version>1.10.0</prometheus.version>
     <javafx.version>21.0.12</javafx.version>
@@ -77,6 +78,7 @@
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty.version}</version></dependency>
       <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId><version>${qrcodegen.version}</version></dependency>
       <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId><version>${thumbnailator.version}</version></dependency>
+      <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><version>${zxing.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version></dependency>

@@ -30,6 +30,7 @@
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId></dependency>
     <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId></dependency>
+    <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
     <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope>
@@ -95,6 +96,11 @@
                 </transformer>
               </transformers>
               <filters>
+                <filter>
+                  <!-- JNA is used only on Windows. -->
+                  <artifact>net.java.dev.jna:jna</artifact>
+                  <includes><include>**/*.class</include><include>com/sun/jna/win32-*/**</include></includes>
+                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>

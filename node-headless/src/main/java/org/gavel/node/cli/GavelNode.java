@@ -19,6 +19,7 @@ import org.gavel.node.cli.options.Mistakes;
 import org.gavel.node.cli.options.Settings;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.cli.output.StandardStream;
 import org.gavel.node.cli.shell.QuitCommand;
 import org.gavel.node.cli.shell.Shell;
 import org.gavel.node.cli.shell.WaitCommand;
@@ -60,9 +61,10 @@ public final class GavelNode {
         if (!ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
             // Jetty would start the JMX server to find this out. It affects only padding, and is right for every heap below 32 GB.
             System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
+            StandardStream.install();
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), System.getProperty("os.name")).ifPresent(context.lines()::err);
-            System.exit(run(context, RepeatedCommand.decode(SystemText.arguments(args))));
+            System.exit(run(context, RepeatedCommand.decode(args)));
         }
     }
 
@@ -90,12 +92,13 @@ public final class GavelNode {
     /** @return the exit code */
     static int run(CommandContext context, String... args) {
         try {
+            Mistakes.refuseLostCharacters(args);
             Settings settings = new Settings(context.environment(), System.getProperty("os.name"), SystemText.home(), args);
             settings.refuseUnknown(() -> ConfigCommand.options().keySet());
             String[] words = meant(args);
             return assemble(context, NAME, create(Subcommand.neededFor(words), context), settings).execute(words);
         } catch (CliException e) {
-            context.lines().err(e.getMessage()); // a file of settings that cannot be used
+            context.lines().err(e.getMessage()); // an argument or a file of settings that cannot be used
             return e.exitCode();
         }
     }

@@ -31,6 +31,7 @@ public final class SharedOptions {
         Mistakes.nameNumbersPlainly(line);
         Mistakes.nameFiles(line);
         try {
+            Mistakes.refuseLostCharacters(args);
             Settings settings =
                     new Settings(SystemText.environment(), System.getProperty("os.name"), SystemText.home());
             line.setDefaultValueProvider(option -> setting(settings, option));

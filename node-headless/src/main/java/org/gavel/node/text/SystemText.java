@@ -18,11 +18,11 @@ import java.util.Map;
 /**
  * Decodes the arguments, environment variables and file names that the operating system passes to this process. Without
  * a locale ({@code LC_ALL=C}, as in services, containers and cron), Java decodes only ASCII and loses all other
- * characters before the program starts. Linux keeps the original bytes, and this class decodes them as UTF-8. On other
- * systems and in other locales it returns Java's values.
+ * characters before the program starts. Linux keeps the original bytes, and this class decodes them as UTF-8. For
+ * arguments on Windows, see {@link WindowsArguments}. In all other cases it returns Java's values.
  */
 public final class SystemText {
-    private static final char LOST = '\ufffd';
+    static final char LOST = '\ufffd';
     /**
      * Java reports this value for a user without an account entry, as in a container that runs under an arbitrary user
      * ID.
@@ -43,7 +43,15 @@ public final class SystemText {
 
     /** Returns the arguments of {@code main} as they were typed. */
     public static String[] arguments(String... args) {
+        if (System.getProperty("os.name").startsWith("Windows")) {
+            return WindowsArguments.restore(args);
+        }
         return ASCII_ONLY ? restoreArguments(args, texts("cmdline")) : args;
+    }
+
+    /** Returns whether an argument has characters that could not be restored. */
+    public static boolean hasLostCharacters(String argument) {
+        return argument.indexOf(LOST) >= 0;
     }
 
     /**

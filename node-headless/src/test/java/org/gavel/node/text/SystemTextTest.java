@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.gavel.node.cli.GavelNode;
+import org.gavel.node.cli.Program;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,22 @@ class SystemTextTest {
         assertThat(run(folder, "check-history", "M\u00e4rz.jsonl"))
                 .startsWith("M\u00e4rz.jsonl is not a valid history: line 1");
         assertThat(run(folder, "list", "Jos\u00e9")).contains("'Jos\u00e9' is an unexpected argument");
+    }
+
+    @Test
+    void shouldRefuseAnArgumentThatLostCharactersAndNameAWayOut() throws IOException {
+        Program program = new Program();
+        assertThat(program.run("list", "--search", "K\ufffdse")).isEqualTo(2);
+        assertThat(program.err)
+                .singleElement()
+                .asString()
+                .contains("lost characters", "'gavel-node client'", "--config");
+        assertThat(program.opened).isNull();
+
+        Path settings = Files.writeString(directory.resolve("settings"), "as = Łukasz Иван");
+        program.input = "list\n";
+        assertThat(program.run("client", "--config", settings.toString())).isZero();
+        assertThat(program.opened.as()).isEqualTo("Łukasz Иван");
     }
 
     private static String run(Path folder, String... args) throws IOException {

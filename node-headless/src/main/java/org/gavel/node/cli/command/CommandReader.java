@@ -2,7 +2,9 @@ package org.gavel.node.cli.command;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Reader;
+import org.gavel.node.cli.output.StandardStream;
 import org.gavel.node.text.SavedText;
 
 /** Reads commands line by line, in bounded memory however long a line is. */
@@ -17,7 +19,10 @@ public final class CommandReader {
     private boolean afterCarriageReturn;
 
     public CommandReader(InputStream in) throws IOException {
-        reader = SavedText.lines(in);
+        // A terminal sends what is typed in its own charset, which on Windows is a code page.
+        reader = in == System.in && StandardStream.isTerminal()
+                ? new InputStreamReader(in, StandardStream.OUT.charset().newDecoder())
+                : SavedText.lines(in);
     }
 
     public static boolean isTooLong(String line) {

@@ -1,6 +1,5 @@
 package org.gavel.node.cli.command;
 
-import java.io.Console;
 import java.io.IOException;
 import java.security.SecureRandom;
 import org.gavel.node.cli.options.ClientOptions;
@@ -8,6 +7,7 @@ import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.StandardLines;
+import org.gavel.node.cli.output.StandardStream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.identity.IdentityException;
@@ -24,19 +24,7 @@ public final class Surroundings {
     private Surroundings() { }
 
     public static CommandContext ofProcess() {
-        return new CommandContext(new StandardLines(), System.in, isAtTerminal(), SystemText.environment(), Surroundings::open, null, InteractiveCheck::isByHand);
-    }
-
-    /** Java 22 and later have a console where there is no terminal, too, and another method to tell; it is unknown to Java 17. */
-    private static boolean isAtTerminal() {
-        Console console = System.console();
-        try {
-            return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (NoSuchMethodException e) {
-            return true;
-        } catch (ReflectiveOperationException e) {
-            return false;
-        }
+        return new CommandContext(new StandardLines(), System.in, StandardStream.isTerminal(), SystemText.environment(), Surroundings::open, null, InteractiveCheck::isByHand);
     }
 
     private static AuctionHouse open(ClientOptions options) {

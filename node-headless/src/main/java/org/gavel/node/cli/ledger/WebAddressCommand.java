@@ -9,7 +9,7 @@ import org.gavel.node.catalogue.results.ScanPoster;
 import org.gavel.node.cli.command.PersonalCommand;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
-import org.gavel.node.cli.output.StandardLines;
+import org.gavel.node.cli.output.StandardStream;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.web.PrintedAddress;
@@ -185,7 +185,7 @@ public final class WebAddressCommand extends PersonalCommand {
     private void printCode(String link) {
         boolean colour = new Ink(context.interactive(), context.environment(), System.getProperty("os.name")).isOn();
         String code = QrCode.of(link).terminalText(colour);
-        if (StandardLines.charset().newEncoder().canEncode(code)) {
+        if (StandardStream.OUT.charset().newEncoder().canEncode(code)) {
             code.lines().forEach(this::out);
         } else {
             context.lines()

@@ -10,6 +10,8 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gavel.node.catalogue.postgres.DatabaseUrl;
+import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ClippedErrors;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.text.SystemText;
@@ -133,5 +135,16 @@ public final class Mistakes {
         int end = text.indexOf('\n');
         String line = end < 0 ? text : text.substring(0, end);
         return line.endsWith(".") ? line.substring(0, line.length() - 1) : line;
+    }
+
+    /** Refuses arguments that did not arrive as they were typed, so that no name or title is stored misspelt. */
+    public static void refuseLostCharacters(String... arguments) {
+        for (String argument : arguments) {
+            if (SystemText.hasLostCharacters(argument)) {
+                throw CliException.usage("the argument '" + DatabaseUrl.withoutPassword(argument)
+                        + "' lost characters on its way to Gavel; enter the command in 'gavel-node client', or put "
+                        + "a line such as 'as = NAME' in a UTF-8 file and give that with --config");
+            }
+        }
     }
 }

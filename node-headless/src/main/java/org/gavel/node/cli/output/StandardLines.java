@@ -1,15 +1,10 @@
 package org.gavel.node.cli.output;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -25,28 +20,15 @@ public final class StandardLines implements Lines {
     private static final int PIPE = 0010000;
     private static final int SOCKET = 0140000;
 
-    private final OutputStream results = new FileOutputStream(FileDescriptor.out);
-    private final OutputStream failures = new FileOutputStream(FileDescriptor.err);
-    private final Charset charset = charset();
-
-    /**
-     * Returns the terminal's charset, or UTF-8 without a locale ({@code LC_ALL=C}), where non-ASCII names would turn
-     * into question marks.
-     */
-    public static Charset charset() {
-        String name = Stream.of("stdout.encoding", "sun.stdout.encoding", "native.encoding")
-                .map(System::getProperty)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse("UTF-8");
-        Charset ofTerminal = Charset.isSupported(name) ? Charset.forName(name) : StandardCharsets.UTF_8;
-        return ofTerminal.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : ofTerminal;
-    }
+    private final OutputStream results = StandardStream.OUT.open();
+    private final OutputStream failures = StandardStream.ERR.open();
+    private final Charset resultCharset = StandardStream.OUT.charset();
+    private final Charset failureCharset = StandardStream.ERR.charset();
 
     @Override
     public synchronized void out(String line) {
         try {
-            results.write(bytes(line));
+            results.write(bytes(line, resultCharset));
         } catch (IOException e) {
             exit(e);
         }
@@ -55,13 +37,13 @@ public final class StandardLines implements Lines {
     @Override
     public synchronized void err(String sentence) {
         try {
-            failures.write(bytes(PlainText.lines(sentence)));
+            failures.write(bytes(PlainText.lines(sentence), failureCharset));
         } catch (IOException e) {
             return; // there is nowhere left to report the failure
         }
     }
 
-    private byte[] bytes(String line) {
+    private static byte[] bytes(String line, Charset charset) {
         return (line + System.lineSeparator()).getBytes(charset);
     }
 

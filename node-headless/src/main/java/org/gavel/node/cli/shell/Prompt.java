@@ -9,7 +9,7 @@ import org.gavel.node.cli.command.ShellSyntax;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Lines;
-import org.gavel.node.cli.output.StandardLines;
+import org.gavel.node.cli.output.StandardStream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.text.SystemText;
@@ -30,7 +30,7 @@ record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options,
     /** @return always 0: at a prompt, a failed command is the person's to repeat */
     int run() throws IOException {
         // Asking the terminal about grapheme clusters would swallow the lines that were typed or pasted ahead.
-        try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).graphemeCluster(false).encoding(StandardLines.charset()).build()) {
+        try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).graphemeCluster(false).encoding(StandardStream.OUT.charset()).build()) {
             Shell[] shell = new Shell[1];
             LineReader reader = LineReaderBuilder.builder().terminal(terminal).appName("gavel")
                     .variable(LineReader.HISTORY_FILE, historyFile())

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gavel.node.text.SystemText;
 
 /**
  * Starts a machine's node by repeating the user's {@code node} command with the node's number. The new process inherits
@@ -30,7 +31,6 @@ public record RepeatedCommand(List<String> options, String input, List<String> d
     public Process start(int number, boolean restart) throws IOException {
         List<String> flags = new ArrayList<>(OwnProgram.commandLineFlags());
         flags.addAll(JvmFlags.unlessTuned(OwnProgram.machineFlags(), defaultFlags));
-        flags.add("-Dstdout.encoding=UTF-8");
         Process process = OwnProgram.process(OwnProgram.current().command(flags, arguments(number, restart)))
                 .start();
         if (input != null) {
@@ -51,10 +51,10 @@ public record RepeatedCommand(List<String> options, String input, List<String> d
                 .toList();
     }
 
-    /** Restores the arguments of a process that this class started, and returns any others unchanged. */
+    /** Restores the arguments of a process that this class started, or else those that the user typed. */
     public static String[] decode(String... arguments) {
         if (arguments.length < 2 || !arguments[1].startsWith(NUMBER_OPTION + "=")) {
-            return arguments;
+            return SystemText.arguments(arguments);
         }
         return Stream.of(arguments)
                 .map(argument -> URLDecoder.decode(argument, StandardCharsets.UTF_8))
