@@ -22,6 +22,9 @@
     <dist.name>gavel-${project.version}-${dist.system}-${dist.processor}</dist.name>
     <dist.archive>${project.build.directory}/${dist.name}.${dist.format}</dist.archive>
     <dist.deb>${project.build.directory}/gavel_${project.version}_${deb.processor}.deb</dist.deb>
+    <dist.anyDeb>${project.build.directory}/gavel_${project.version}_all.deb</dist.anyDeb>
+    <deb.commonFolder>${project.build.directory}/deb-common</deb.commonFolder>
+    <deb.anyFolder>${project.build.directory}/deb-all</deb.anyFolder>
     <deb.processor>amd64</deb.processor>
     <deb.skip>true</deb.skip>
   </properties>
@@ -86,7 +89,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Builds an archive with its own Java runtime, and a .deb. -->
+      <!-- Builds an archive and a .deb with their own Java runtime, and a .deb that uses the system's Java. -->
       <id>dist</id>
       <build>
         <plugins>
@@ -121,12 +124,36 @@
                       <arg value="--add-modules"/><arg value="${dist.modules},jdk.charsets,jdk.crypto.ec,jdk.localedata"/>
                       <arg value="--jlink-options"/><arg value="--strip-debug --no-header-files --no-man-pages"/>
                     </exec>
+                    <!-- macOS shows this text when it asks for local network access. The change needs a new signature. -->
+                    <exec executable="plutil" osfamily="mac" failonerror="true">
+                      <arg line="-replace NSLocalNetworkUsageDescription -string"/>
+                      <arg value="Gavel connects to the event's other computers and to the guests' phones."/>
+                      <arg file="${dist.folder}/gavel.app/Contents/Info.plist"/>
+                    </exec>
+                    <exec executable="codesign" osfamily="mac" failonerror="true">
+                      <arg line="--force --sign -"/>
+                      <arg file="${dist.folder}/gavel.app"/>
+                    </exec>
                     <exec executable="${java.home}/bin/java" failonerror="true">
                       <arg file="packaging/CopyManual.java"/>
                       <arg file="${project.basedir}/.."/>
                       <arg file="${dist.manual}"/>
                     </exec>
-                    <gzip src="../CHANGELOG.md" destfile="${project.build.directory}/changelog.gz"/>
+                    <!-- Both .deb files install the same files, except for the program itself and the control file. -->
+                    <delete dir="${deb.anyFolder}"/>
+                    <delete dir="${deb.commonFolder}"/>
+                    <copy todir="${deb.commonFolder}/usr/share/doc/gavel"><fileset dir="${dist.manual}"/></copy>
+                    <copy file="packaging/licences.txt" tofile="${deb.commonFolder}/usr/share/doc/gavel/copyright"/>
+                    <gzip src="../CHANGELOG.md" destfile="${deb.commonFolder}/usr/share/doc/gavel/changelog.gz"/>
+                    <copy file="packaging/debian/config" todir="${deb.commonFolder}/etc/gavel"/>
+                    <copy file="packaging/debian/gavel-node.service" todir="${deb.commonFolder}/usr/lib/systemd/system"/>
+                    <copy file="packaging/debian/gavel.desktop" todir="${deb.commonFolder}/usr/share/applications"/>
+                    <copy file="packaging/debian/gavel.svg" todir="${deb.commonFolder}/usr/share/icons/hicolor/scalable/apps"/>
+                    <copy todir="${deb.anyFolder}/control"><fileset dir="packaging/debian/control" excludes="control"/></copy>
+                    <copy file="packaging/debian/any-processor/control" todir="${deb.anyFolder}/control"/>
+                    <jar destfile="${deb.anyFolder}/gavel.jar" manifestencoding="UTF-8" filesetmanifest="merge">
+                      <zipfileset src="${project.build.directory}/gavel-desktop.jar" excludes="**/*.dll,**/*.dylib,*.so"/>
+                    </jar>
                     <!-- The C library that the JDK of this system needs is this system's, or an older one. -->
                     <exec executable="dpkg-query" outputproperty="libc.version" failifexecutionfails="false">
                       <arg line="-W -f $${source:Upstream-Version} libc6"/>
@@ -146,6 +173,7 @@
                     <exec executable="${project.basedir}/packaging/trial" osfamily="unix" failonerror="true">
                       <arg file="${dist.archive}"/>
                       <arg file="${dist.deb}"/>
+                      <arg file="${dist.anyDeb}"/>
                     </exec>
                   </target>
                 </configuration>
@@ -170,15 +198,17 @@
           </plugin>
           <plugin>
             <groupId>org.vafer</groupId><artifactId>jdeb</artifactId>
+            <configuration>
+              <skip>${deb.skip}</skip>
+              <attach>false</attach>
+              <changesEnabled>false</changesEnabled>
+            </configuration>
             <executions>
               <execution>
                 <id>deb</id>
                 <phase>package</phase>
                 <goals><goal>jdeb</goal></goals>
                 <configuration>
-                  <skip>${deb.skip}</skip>
-                  <attach>false</attach>
-                  <changesEnabled>false</changesEnabled>
                   <controlDir>${project.basedir}/packaging/debian/control</controlDir>
                   <deb>${dist.deb}</deb>
                   <dataSet>
@@ -189,16 +219,25 @@
                     </data>
                     <data><type>link</type><linkName>/usr/bin/gavel</linkName><linkTarget>../lib/gavel/bin/gavel</linkTarget><symlink>true</symlink></data>
                     <data><type>link</type><linkName>/usr/bin/gavel-node</linkName><linkTarget>../lib/gavel/bin/gavel-node</linkTarget><symlink>true</symlink></data>
-                    <data><type>file</type><src>packaging/debian/config</src><dst>/etc/gavel/config</dst></data>
-                    <data><type>file</type><src>packaging/debian/gavel-node.service</src><dst>/usr/lib/systemd/system/gavel-node.service</dst></data>
-                    <data><type>file</type><src>packaging/debian/gavel.desktop</src><dst>/usr/share/applications/gavel.desktop</dst></data>
-                    <data><type>file</type><src>packaging/debian/gavel.svg</src><dst>/usr/share/icons/hicolor/scalable/apps/gavel.svg</dst></data>
-                    <data><type>file</type><src>packaging/licences.txt</src><dst>/usr/share/doc/gavel/copyright</dst></data>
+                    <data><type>directory</type><src>${deb.commonFolder}</src></data>
+                  </dataSet>
+                </configuration>
+              </execution>
+              <execution>
+                <id>deb-for-any-processor</id>
+                <phase>package</phase>
+                <goals><goal>jdeb</goal></goals>
+                <configuration>
+                  <controlDir>${deb.anyFolder}/control</controlDir>
+                  <deb>${dist.anyDeb}</deb>
+                  <dataSet>
+                    <data><type>file</type><src>${deb.anyFolder}/gavel.jar</src><dst>/usr/share/gavel/gavel.jar</dst></data>
                     <data>
-                      <type>directory</type><src>${dist.manual}</src>
-                      <mapper><type>perm</type><prefix>/usr/share/doc/gavel</prefix></mapper>
+                      <type>file</type><src>packaging/debian/any-processor/gavel</src><dst>/usr/bin/gavel</dst>
+                      <mapper><type>perm</type><filemode>755</filemode></mapper>
                     </data>
-                    <data><type>file</type><src>${project.build.directory}/changelog.gz</src><dst>/usr/share/doc/gavel/changelog.gz</dst></data>
+                    <data><type>link</type><linkName>/usr/bin/gavel-node</linkName><linkTarget>gavel</linkTarget><symlink>true</symlink></data>
+                    <data><type>directory</type><src>${deb.commonFolder}</src></data>
                   </dataSet>
                 </configuration>
               </execution>
@@ -291,6 +330,11 @@
                 </transformer>
               </transformers>
               <filters>
+                <filter>
+                  <!-- JNA is used only on Windows. -->
+                  <artifact>net.java.dev.jna:jna</artifact>
+                  <includes><include>**/*.class</include><include>com/sun/jna/win32-*/**</include></includes>
+                </filter>
                 <filter>
                   <artifact>com.formdev:flatlaf-fonts-inter</artifact>
                   <includes>
