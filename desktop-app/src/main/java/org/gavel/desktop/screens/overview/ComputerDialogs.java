@@ -9,7 +9,7 @@ import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventProfile;
 
-/** The dialogs that rename one of the event's computers, or remove it for good. */
+/** The dialogs that rename one of the event's computers, or remove it permanently. */
 final class ComputerDialogs {
     private final Desk desk;
     private final Computer computer;
@@ -51,7 +51,7 @@ final class ComputerDialogs {
                 desk,
                 new Dialogs.Question(
                         "computer-remove",
-                        "Remove " + computer.name() + " for good?",
+                        "Remove " + computer.name() + " permanently?",
                         removal.consequences(),
                         "Remove it",
                         "Keep it"),

@@ -140,7 +140,7 @@ final class ComputersCard extends VBox {
         ComputerDialogs dialogs = new ComputerDialogs(desk, computer);
         MenuItem rename = new MenuItem("Rename…");
         rename.setOnAction(chosen -> dialogs.rename());
-        MenuItem remove = new MenuItem("Remove for good…");
+        MenuItem remove = new MenuItem("Remove permanently…");
         remove.setOnAction(chosen -> dialogs.remove());
         MenuButton menu = new MenuButton(null, new FontIcon(Feather.MORE_HORIZONTAL), rename, remove);
         menu.getStyleClass().addAll("flat", "no-arrow", "computer-menu");

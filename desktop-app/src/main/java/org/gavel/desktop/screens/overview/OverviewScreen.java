@@ -18,6 +18,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.event.EventStatus;
@@ -245,7 +246,7 @@ public final class OverviewScreen implements Screen {
         code.setVisible(reachable.isPresent());
         noCode.setVisible(reachable.isEmpty());
         noCode.setText(
-                phones.links().isPresent()
+                event.local().bind().equals(FeedSettings.LOOPBACK)
                         ? "The code appears once this computer is on the guests' Wi-Fi."
                         : "The code appears once the event answers.");
         poster.setDisable(reachable.isEmpty());

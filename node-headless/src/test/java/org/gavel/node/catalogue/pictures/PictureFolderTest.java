@@ -106,4 +106,14 @@ class PictureFolderTest {
                         path.resolve("5.png"), List.of("6")));
         assertThat(matches.problems()).singleElement().asString().startsWith("04-11-2026 hall.png: no lot matches");
     }
+
+    @Test
+    void shouldKeepOnlyTheChosenFiles(@TempDir Path downloads) throws IOException {
+        Path chosen = Files.createFile(downloads.resolve("1.jpg"));
+        Files.createFile(downloads.resolve("2.jpg"));
+
+        assertThat(PictureFolder.read(downloads).only(List.of(chosen)).files()).containsExactly(chosen);
+        assertThat(PictureFolder.isPicture(chosen)).isTrue();
+        assertThat(PictureFolder.isPicture(downloads.resolve("lots.xlsx"))).isFalse();
+    }
 }
