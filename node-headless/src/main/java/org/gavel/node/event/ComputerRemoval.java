@@ -28,6 +28,9 @@ public record ComputerRemoval(List<Computer> computers, List<NodeInfo> forgotten
             throw refusal(chosen.name() + " is the only computer that runs the event. Add or switch on another first.");
         }
         if (Presence.hasQuorum(status)) {
+            others.stream().filter(other -> running && other.leaving()).forEach(other -> {
+                throw refusal(other.name() + " is still handing over. Wait until it is no longer listed, or remove it if it is off.");
+            });
             requireRoomForSales(status, chosen, running, othersUp);
             return new ComputerRemoval(List.of(chosen), List.of(), running);
         }
@@ -68,11 +71,11 @@ public record ComputerRemoval(List<Computer> computers, List<NodeInfo> forgotten
     public String consequences() {
         String names = Protection.names(computers);
         if (mayLoseData()) {
-            return "The event continues without " + names + ". The latest bids and payments may exist only there, and"
-                    + " would be lost. If you can, switch " + names + " on instead, or save the results first.";
+            return "The event continues without " + names + ". Do this only if nobody is using Gavel there, or the event splits in two."
+                    + " The latest bids and payments may exist only there, and would be lost. If you can, reconnect " + names + " instead, or save the results first.";
         }
         return running
-                ? names + " hands its copies to the other computers. Leave it on for another minute."
+                ? names + " hands its copies to the other computers. Leave it on until it is no longer listed, which takes about a minute."
                 : "The event stops waiting for " + names + ". Nothing is lost.";
     }
 
@@ -81,7 +84,8 @@ public record ComputerRemoval(List<Computer> computers, List<NodeInfo> forgotten
         CompletableFuture<Void> done = CompletableFuture.allOf(
                 forgotten.stream().map(node -> house.forget(node.uid())).toArray(CompletableFuture<?>[]::new));
         for (Computer computer : computers) {
-            done = done.thenCompose(nothing -> house.changeEvent(new EventChange.RemoveComputer(computer.id())));
+            EventChange change = running ? computer.setLeaving(true) : new EventChange.RemoveComputer(computer.id());
+            done = done.thenCompose(nothing -> house.changeEvent(change));
         }
         return done;
     }

@@ -1,8 +1,8 @@
 package org.gavel.node.event;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.Waiting;
 import org.gavel.protocol.client.AuctionStatus;
@@ -15,7 +15,7 @@ import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
 
 /**
- * Keeps this computer's entry in the event's profile true, and notices when staff remove it. On the computer that
+ * Keeps this computer's entry in the event's profile true, and hands its replicas over when staff remove it. On the computer that
  * created the event, it first gives the ring the title and the currency.
  */
 final class Enrolment {
@@ -39,26 +39,41 @@ final class Enrolment {
         this.platform = platform;
     }
 
+    /** Stops and starts this computer's nodes. */
+    interface Switch {
+        void set(Uid node, boolean on);
+    }
+
     /**
      * Does what is due. It may be repeated after any failure.
      *
      * @param nodes the IDs of this computer's nodes
-     * @return false if the computer has been removed from the event
+     * @return this computer's role afterwards, which is that of a desk once it has left
      */
-    boolean update(List<Uid> nodes) throws InterruptedException {
+    SavedEvent.Role update(List<Uid> nodes, Switch power, Pause pause) throws InterruptedException {
         SavedEvent event = folder.read();
-        if (event.role() == SavedEvent.Role.MEMBER) {
-            return confirm(event, nodes);
+        if (event.role() != SavedEvent.Role.MEMBER) {
+            return enrol(event, nodes);
         }
+        Optional<Computer> leaving = confirm(event.computer(), nodes).filter(Computer::leaving);
+        return leaving.isPresent() ? leave(leaving.get(), power, pause) : event.role();
+    }
+
+    private SavedEvent.Role enrol(SavedEvent event, List<Uid> nodes) throws InterruptedException {
         ClusterStatus status = Waiting.on(house.status());
-        if (nodes.stream().allMatch(node -> Presence.isUp(status, node))) {
-            if (event.role() == SavedEvent.Role.CREATING) {
-                describe(event);
-            }
-            Waiting.on(house.changeEvent(new EventChange.AddComputer(event.computer(), platform, nodes)));
-            folder.write(folder.read().withRole(SavedEvent.Role.MEMBER));
+        if (!nodes.stream().allMatch(node -> Presence.isUp(status, node))) {
+            return event.role();
         }
-        return true;
+        if (event.role() == SavedEvent.Role.CREATING) {
+            describe(event);
+        }
+        Waiting.on(house.changeEvent(new EventChange.PutComputer(event.computer(), platform, nodes)));
+        return become(SavedEvent.Role.MEMBER);
+    }
+
+    private SavedEvent.Role become(SavedEvent.Role role) {
+        folder.write(folder.read().withRole(role));
+        return role;
     }
 
     private void describe(SavedEvent event) throws InterruptedException {
@@ -69,46 +84,59 @@ final class Enrolment {
         Waiting.on(house.changeEvent(new EventChange.SetField(EventField.CURRENCY, event.currency())));
     }
 
-    /** Any node may lag behind, so only a manager with a quorum can confirm that the entry is gone. */
-    private boolean confirm(SavedEvent event, List<Uid> nodes) throws InterruptedException {
-        Optional<Computer> listed = Waiting.on(house.webDirectory()).event().computer(event.computer());
-        if (listed.isPresent() && listed.get().nodes().equals(nodes)
-                || !Presence.hasQuorum(Waiting.on(house.status()))) {
-            return true;
+    /**
+     * Corrects this computer's entry, and returns it if it has changed or says that the computer is leaving. Any node
+     * may lag behind, so only a manager with a quorum can confirm that.
+     */
+    private Optional<Computer> confirm(Uid id, List<Uid> nodes) throws InterruptedException {
+        boolean isUsual = Waiting.on(house.webDirectory())
+                .event()
+                .computer(id)
+                .filter(listed -> listed.nodes().equals(nodes) && !listed.leaving())
+                .isPresent();
+        if (isUsual || !Presence.hasQuorum(Waiting.on(house.status()))) {
+            return Optional.empty();
         }
         EventProfile current = Waiting.on(house.currentWebDirectory()).event();
-        if (current.computer(event.computer()).isPresent()) {
-            Waiting.on(house.changeEvent(new EventChange.AddComputer(event.computer(), platform, nodes)));
-            return true;
+        if (!current.isEvent()) {
+            return Optional.empty();
         }
-        return !current.isEvent();
+        // A computer that was removed while it was off has members in the ring again, so it has to hand over too.
+        boolean leaving = current.computer(id).map(Computer::leaving).orElse(true);
+        Waiting.on(house.changeEvent(new EventChange.PutComputer(id, platform, nodes, leaving)));
+        return Waiting.on(house.currentWebDirectory()).event().computer(id);
     }
 
-    /**
-     * Stops the nodes one at a time, so that every group keeps its quorum, and makes this computer a desk.
-     *
-     * @return false if the event has not replaced a node, and so needs this computer's nodes again
-     */
-    boolean leave(List<Uid> nodes, Consumer<Uid> stop, Pause pause) throws InterruptedException {
-        for (Uid node : nodes) {
-            stop.accept(node);
-            for (int checks = 0, steady = 0; steady < STEADY_CHECKS; checks++) {
-                if (checks == CHECKS_MAX) {
-                    return false;
-                }
-                pause.pass();
-                steady = Waiting.on(house.status().handle((status, failure) -> failure == null && isReplaced(status, node)))
-                        ? steady + 1
-                        : 0;
+    /** Stops the nodes one at a time, so that every group keeps its quorum. If one is not replaced, the computer stays. */
+    private SavedEvent.Role leave(Computer own, Switch power, Pause pause) throws InterruptedException {
+        List<Uid> stopped = new ArrayList<>();
+        while (awaitReplacement(stopped, pause)) {
+            if (stopped.size() == own.nodes().size()) {
+                Waiting.on(house.changeEvent(new EventChange.RemoveComputer(own.id())));
+                return become(SavedEvent.Role.DESK);
             }
+            Uid next = own.nodes().get(stopped.size());
+            power.set(next, false);
+            stopped.add(next);
         }
-        folder.write(folder.read().withRole(SavedEvent.Role.DESK));
-        return true;
+        own.nodes().forEach(node -> power.set(node, true));
+        Waiting.on(house.changeEvent(own.setLeaving(false)));
+        return SavedEvent.Role.MEMBER;
     }
 
-    private static boolean isReplaced(ClusterStatus status, Uid node) {
+    private boolean awaitReplacement(List<Uid> stopped, Pause pause) throws InterruptedException {
+        int steady = 0;
+        for (int checks = 0; checks < CHECKS_MAX && steady < STEADY_CHECKS; checks++) {
+            pause.pass();
+            boolean isWell = Waiting.on(house.status().handle((status, failure) -> failure == null && isWell(status, stopped)));
+            steady = isWell ? steady + 1 : 0;
+        }
+        return steady == STEADY_CHECKS;
+    }
+
+    private static boolean isWell(ClusterStatus status, List<Uid> stopped) {
         return Presence.hasQuorum(status)
-                && status.nodes().stream().noneMatch(member -> member.uid().equals(node.toString()))
+                && status.nodes().stream().noneMatch(member -> stopped.contains(Uid.parseHex(member.uid())))
                 && status.auctions().stream()
                         .filter(auction -> !auction.status().isOver())
                         .allMatch(auction -> auction.status() == AuctionStatus.RUNNING && auction.notice() == null);

@@ -125,14 +125,14 @@ public final class EventFolder {
 
     /** Opens the file that the service keeps locked. The system releases the lock however the service ends. */
     FileChannel openLock() throws IOException {
-        return FileChannel.open(path.resolve("service.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        return FileChannel.open(path.resolve("service.lock"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
     /** Returns true if the event's service runs on this computer. The service itself must not call this. */
     public boolean isRunning() {
         synchronized (LOCK_TEST) {
             try (FileChannel channel = openLock();
-                    FileLock lock = channel.tryLock()) {
+                    FileLock lock = channel.tryLock(0, Long.MAX_VALUE, true)) {
                 return lock == null;
             } catch (OverlappingFileLockException e) {
                 return true;
@@ -144,13 +144,8 @@ public final class EventFolder {
 
     /** Returns the service's latest report, or nothing if it is not running or has not reported yet. */
     public Optional<ServiceState> state() {
-        return isRunning() ? lastState() : Optional.empty();
-    }
-
-    /** Returns the latest report, even if the service has ended. */
-    Optional<ServiceState> lastState() {
         try {
-            return Optional.of(ServiceState.fromJson(JsonFields.parse(Files.readAllBytes(stateFile()), "the state")));
+            return isRunning() ? Optional.of(ServiceState.fromJson(JsonFields.parse(Files.readAllBytes(stateFile()), "the state"))) : Optional.empty();
         } catch (IOException | MalformedException e) {
             return Optional.empty();
         }

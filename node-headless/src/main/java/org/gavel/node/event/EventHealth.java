@@ -34,7 +34,7 @@ public record EventHealth(Protection protection, List<Row> computers, List<Strin
         List<Row> rows = lastKnown.computers().stream()
                 .map(one -> new Row(one, one.id().equals(own), false))
                 .toList();
-        return new EventHealth(Protection.CUT_OFF, rows, List.of());
+        return new EventHealth(rows.stream().allMatch(Row::own) ? Protection.SILENT : Protection.CUT_OFF, rows, List.of());
     }
 
     /** Asks the event, and tries the page for phones on each computer. It fails if the event does not answer. */
@@ -56,6 +56,10 @@ public record EventHealth(Protection protection, List<Row> computers, List<Strin
                 .map(one -> new Row(one, one.id().equals(own), Presence.isUp(status, one)))
                 .toList();
         List<String> problems = new ArrayList<>();
+        // With a quorum, the only notice is that of a second ring.
+        if (Presence.hasQuorum(status) && status.notice() != null && !status.notice().startsWith("read-only")) {
+            problems.add("Another computer runs this event separately, because one of them was removed while it was in use. Save the results on both, and stop the event on one.");
+        }
         for (Row row : rows) {
             boolean isBlocked = directory.addresses().stream()
                     .anyMatch(address -> row.computer().nodes().contains(address.node())

@@ -1,11 +1,9 @@
 package org.gavel.node.event;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -15,7 +13,6 @@ import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.NodeSupervisor;
 import org.gavel.node.tools.processes.RepeatedCommand;
-import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -26,25 +23,23 @@ final class EventNodes implements AutoCloseable {
     /** A manager and the three nodes of a sale let one computer work alone. */
     static final int COUNT = 4;
 
-    static final int FIRST_WEB_PORT = 8080;
-    static final int LAST_WEB_PORT = 8089;
-
     private static final Pattern READY = Pattern.compile("ready uid=([0-9a-f]{16}) .*");
 
     private final EventFolder folder;
     private final SavedEvent event;
     private final String bind;
     private final Consumer<String> log;
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<Node> nodes = new CopyOnWriteArrayList<>();
+    private boolean closed;
 
     /** Starts the nodes, and returns at once. */
-    EventNodes(EventFolder folder, SavedEvent event, String bind, Consumer<String> log) {
+    EventNodes(EventFolder folder, SavedEvent event, String bind, boolean moved, Consumer<String> log) {
         this.folder = folder;
         this.event = event;
         this.bind = bind;
         this.log = log;
         for (int number = 1; number <= COUNT; number++) {
-            nodes.add(new Node(number));
+            nodes.add(new Node(number, null, moved));
         }
         nodes.forEach(node -> node.thread.start());
     }
@@ -56,31 +51,53 @@ final class EventNodes implements AutoCloseable {
                 : List.of();
     }
 
+    /** Returns true once each node has either started or failed. A member can do without some, but not without all. */
+    boolean haveStarted() {
+        return event.role() == SavedEvent.Role.MEMBER
+                ? nodes.stream().allMatch(node -> node.id != null || !node.problem.isEmpty())
+                        && nodes.stream().anyMatch(node -> node.id != null)
+                : !ids().isEmpty();
+    }
+
+    /** Returns true if the nodes will not start until the user has removed the {@link #problem}. */
+    boolean haveFailed() {
+        return !haveStarted() && nodes.stream().allMatch(node -> node.id != null || !node.problem.isEmpty());
+    }
+
     /** Says why a node has stopped or could not start, or returns an empty string. */
     String problem() {
         return nodes.stream()
                 .map(node -> node.problem)
                 .filter(problem -> !problem.isEmpty())
                 .findFirst()
-                .map(problem -> "Gavel cannot run on this computer: " + problem + ".")
+                .map(problem -> "A part of Gavel cannot run on this computer: " + problem + ".")
                 .orElse("");
     }
 
-    /** Stops one node for good. */
-    void stop(Uid id) {
-        nodes.stream().filter(node -> id.equals(node.id)).forEach(Node::stop);
+    /** Stops one node, or starts it again. */
+    synchronized void set(Uid id, boolean on) {
+        for (Node node : nodes) {
+            if (id.equals(node.id) && !on) {
+                node.stop();
+            } else if (id.equals(node.id) && node.isStopped() && !closed) {
+                Node again = new Node(node.number, id, false);
+                nodes.set(node.number - 1, again);
+                again.thread.start();
+            }
+        }
     }
 
     /** Stops all nodes together, so that none of them starts a failover for another. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         nodes.stream()
                 .map(node -> CompletableFuture.runAsync(node::stop, task -> new Thread(task, "stop-node").start()))
                 .toList()
                 .forEach(CompletableFuture::join);
     }
 
-    private List<String> options(int number) {
+    private List<String> options(int number, boolean moved) {
         List<String> options = new ArrayList<>(List.of(
                 "--config=none",
                 "--cluster=" + event.name(),
@@ -97,30 +114,13 @@ final class EventNodes implements AutoCloseable {
         if (event.role() != SavedEvent.Role.CREATING) {
             options.add("--no-bootstrap");
         }
+        if (moved) {
+            options.add("--moved");
+        }
         if (number == 1) {
-            options.add("--web=" + freeWebPort());
+            options.add("--web=" + WebPorts.free(event.webPort(), bind));
         }
         return options;
-    }
-
-    /** Prefers the same port every time, because printed cards name it. Port 0 lets the system choose. */
-    private int freeWebPort() {
-        for (int port = FIRST_WEB_PORT; port <= LAST_WEB_PORT; port++) {
-            try (ServerSocket probe = new ServerSocket(port, 1, ownAddress())) {
-                return probe.getLocalPort();
-            } catch (IOException e) {
-                log.accept("TCP port " + port + " cannot be used (" + e.getMessage() + ")");
-            }
-        }
-        return 0;
-    }
-
-    private InetAddress ownAddress() throws IOException {
-        try {
-            return BindAddress.resolve(bind).local();
-        } catch (IllegalArgumentException e) {
-            throw new IOException("the network is gone", e);
-        }
     }
 
     /** One node, with the thread that keeps it running. */
@@ -130,11 +130,16 @@ final class EventNodes implements AutoCloseable {
         private final CountDownLatch stopping = new CountDownLatch(1);
         private NodeSupervisor supervisor;
         private volatile Uid id;
+        /** Turns the check for copied folders off, so it holds only until the node has started. */
+        private volatile boolean moved;
+
         private volatile String lastNotice = "";
         private volatile String problem = "";
 
-        Node(int number) {
+        Node(int number, Uid id, boolean moved) {
             this.number = number;
+            this.id = id;
+            this.moved = moved;
             thread.setDaemon(true);
         }
 
@@ -142,7 +147,7 @@ final class EventNodes implements AutoCloseable {
             try {
                 do {
                     newSupervisor().run(1);
-                    problem = stopping.getCount() == 0 ? "" : lastNotice;
+                    problem = isStopped() ? "" : lastNotice;
                 } while (!stopping.await(NodeSupervisor.RESTART_DELAY_MS, TimeUnit.MILLISECONDS));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -151,11 +156,11 @@ final class EventNodes implements AutoCloseable {
 
         private synchronized NodeSupervisor newSupervisor() {
             supervisor = new NodeSupervisor(
-                    (only, restart) -> new RepeatedCommand(options(number), null, JvmFlags.WEB_NODE).start(number, restart),
+                    (only, restart) -> new RepeatedCommand(options(number, moved), null, JvmFlags.WEB_NODE).start(number, restart),
                     NodeSupervisor.RESTART_DELAY_MS,
                     this::onOutput,
                     this::onNotice);
-            if (stopping.getCount() == 0) {
+            if (isStopped()) {
                 supervisor.stop();
             }
             return supervisor;
@@ -167,6 +172,7 @@ final class EventNodes implements AutoCloseable {
             if (ready.matches()) {
                 id = Uid.parseHex(ready.group(1));
                 problem = "";
+                moved = false;
             }
         }
 
@@ -176,6 +182,10 @@ final class EventNodes implements AutoCloseable {
             if (line.startsWith("node 1: ")) {
                 lastNotice = line.substring("node 1: ".length());
             }
+        }
+
+        boolean isStopped() {
+            return stopping.getCount() == 0;
         }
 
         synchronized void stop() {

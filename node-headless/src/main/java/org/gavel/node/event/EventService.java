@@ -25,13 +25,18 @@ public final class EventService {
     private final Consumer<String> log;
     private final Computer.Platform platform = Computer.Platform.of(System.getProperty("os.name"));
     private volatile EventNodes nodes;
-    private volatile boolean removed;
-    /** Is set if the event cannot do without the nodes that were stopped, so that all must start again. */
-    private volatile boolean restartWanted;
-
+    private volatile SavedEvent event;
+    private boolean moved;
     private ServiceState reported;
 
-    public EventService(EventFolder folder, Consumer<String> log) {
+    /**
+     * Creates the service.
+     *
+     * @param moved whether the user confirms that the event's folder was moved or restored on purpose
+     */
+    public EventService(EventFolder folder, boolean moved, Consumer<String> log) {
+        this.moved = moved;
+        event = folder.read();
         this.folder = folder;
         this.log = log;
     }
@@ -43,7 +48,7 @@ public final class EventService {
                 Runtime.getRuntime().addShutdownHook(new Thread(this::stopNodes, "stop-nodes"));
                 try (StayAwake awake = new StayAwake(platform)) {
                     while (isWanted()) {
-                        runOn(folder.read().network().availableBind(), awake);
+                        runOn(event.network().availableBind(), awake);
                     }
                 }
             }
@@ -63,7 +68,7 @@ public final class EventService {
     }
 
     private boolean isWanted() {
-        return !removed && !folder.isStopRequested();
+        return event.runsNodes() && !folder.isStopRequested();
     }
 
     private void stopNodes() {
@@ -74,11 +79,10 @@ public final class EventService {
 
     /** Runs the nodes until the service ends or they must move to another network. */
     private void runOn(String bind, StayAwake awake) throws InterruptedException {
-        SavedEvent event = folder.read();
         log.accept("starting the nodes of " + event.name() + " on the network '" + bind + "'");
-        restartWanted = false;
-        nodes = new EventNodes(folder, event, bind, log);
-        Thread enrolment = new Thread(() -> stayEnrolled(event, bind), "enrolment");
+        nodes = new EventNodes(folder, event, bind, moved, log);
+        moved = false;
+        Thread enrolment = new Thread(() -> stayEnrolled(bind), "enrolment");
         enrolment.setDaemon(true);
         enrolment.start();
         try {
@@ -94,12 +98,14 @@ public final class EventService {
         long outdatedMs = 0;
         long limitMs = network.isFallback(bind) ? CHECK_MS : NETWORK_LOSS_MS;
         ServiceState.Phase phase = ServiceState.Phase.STARTING;
-        for (long ms = 0; isWanted() && !restartWanted && outdatedMs <= limitMs; ms += TICK_MS) {
-            if (phase != ServiceState.Phase.RUNNING && !nodes.ids().isEmpty()) {
+        for (long ms = 0; isWanted() && outdatedMs <= limitMs; ms += TICK_MS) {
+            if (phase != ServiceState.Phase.RUNNING && nodes.haveStarted()) {
                 listeningMs += TICK_MS;
-                phase = folder.read().role() == SavedEvent.Role.MEMBER
+                phase = event.role() == SavedEvent.Role.MEMBER
                         ? ServiceState.Phase.RUNNING
                         : listeningMs < ADMISSION_MS ? ServiceState.Phase.JOINING : ServiceState.Phase.NOT_ADMITTED;
+            } else if (phase != ServiceState.Phase.RUNNING) {
+                phase = nodes.haveFailed() ? ServiceState.Phase.FAILED : ServiceState.Phase.STARTING;
             }
             report(new ServiceState(phase, bind, awake.isWorking(), nodes.problem()));
             if (ms % CHECK_MS == 0) {
@@ -121,13 +127,13 @@ public final class EventService {
         }
     }
 
-    private void stayEnrolled(SavedEvent event, String bind) {
+    private void stayEnrolled(String bind) {
         EventNodes own = nodes;
         try {
             while (own.ids().isEmpty()) {
                 Thread.sleep(TICK_MS);
             }
-            while (!removed && !restartWanted) {
+            while (event.runsNodes()) {
                 try (GavelClient client = EventClients.open(event.name(), folder.passphrase(), event.network(), bind)) {
                     serve(new Enrolment(folder, client, platform), own);
                 } catch (ClientException | EventException e) {
@@ -141,11 +147,9 @@ public final class EventService {
     }
 
     private void serve(Enrolment enrolment, EventNodes own) throws InterruptedException {
-        while (enrolment.update(own.ids())) {
-            Thread.sleep(folder.read().role() == SavedEvent.Role.MEMBER ? CHECK_MS : TICK_MS);
+        while (event.runsNodes()) {
+            event = event.withRole(enrolment.update(own.ids(), own::set, () -> Thread.sleep(CHECK_MS)));
+            Thread.sleep(event.role() == SavedEvent.Role.MEMBER ? CHECK_MS : TICK_MS);
         }
-        log.accept("this computer was removed from the event, so its nodes leave");
-        removed = enrolment.leave(own.ids(), own::stop, () -> Thread.sleep(CHECK_MS));
-        restartWanted = !removed;
     }
 }

@@ -30,7 +30,7 @@ public final class Events {
     private final ServiceControl service;
 
     /**
-     * Creates the access to a user's events.
+     * Works with the events of one user.
      *
      * @param program the program that runs in the background, whose jar must outlast this process
      */
@@ -78,13 +78,13 @@ public final class Events {
         folder.create(
                 newEvent(name, title, currency, SavedEvent.Role.CREATING, network),
                 Phrase.draw(new SecureRandom()::nextInt));
-        service.start(folder);
+        service.start(folder, false);
         return folder;
     }
 
     private static SavedEvent newEvent(
             String name, String title, String currency, SavedEvent.Role role, EventNetwork network) {
-        return new SavedEvent(name, title, currency, role, EventClients.newId(), network, System.currentTimeMillis());
+        return new SavedEvent(name, title, currency, role, EventClients.newId(), network, System.currentTimeMillis(), WebPorts.free(WebPorts.FIRST, network.availableBind()));
     }
 
     /** Two events of one title could not be told apart in a list, and the second is usually a mistake. */
@@ -161,7 +161,10 @@ public final class Events {
         }
         EventProfile profile = readProfile(listing, passphrase, network);
         EventFolder folder = saved.folder(listing.name());
-        if (!isMember(folder)) {
+        boolean isMember = isMember(folder, profile);
+        if (isMember && !withNodes) {
+            throw new EventException(EventException.Kind.REFUSED, "This computer already stores the event. To make it only a desk, resume the event and remove this computer.");
+        } else if (!isMember) {
             if (withNodes) {
                 requireRoom(profile);
                 LocalChecks.requireRoomAndPort(folder, network);
@@ -172,14 +175,15 @@ public final class Events {
                     newEvent(listing.name(), listing.title(), profile.get(EventField.CURRENCY), role, network),
                     passphrase);
         }
-        resume(folder);
+        resume(folder, network, false);
         return folder;
     }
 
-    /** A computer whose file is damaged joins anew, and its nodes resume from their data. */
-    private static boolean isMember(EventFolder folder) {
+    /** A computer that was removed, or whose files are damaged, joins anew, and its nodes resume from their data. */
+    private static boolean isMember(EventFolder folder, EventProfile profile) {
         try {
-            return folder.exists() && folder.passphrase() != null && folder.read().role() == SavedEvent.Role.MEMBER;
+            folder.passphrase();
+            return profile.computer(folder.read().computer()).isPresent();
         } catch (EventException e) {
             return false;
         }
@@ -217,15 +221,23 @@ public final class Events {
 
     /** Starts this computer's nodes unless they are running. It does not wait for the other computers. */
     public void resume(EventFolder folder) throws InterruptedException {
-        SavedEvent event = folder.read();
-        if (!folder.isRunning()) {
-            if (event.runsNodes()) {
-                LocalChecks.requireRoomAndPort(folder, event.network());
-            }
-            folder.write(event.usedAt(System.currentTimeMillis()));
+        resume(folder, folder.read().network(), false);
+    }
+
+    /**
+     * Resumes an event on a network, which it then remembers.
+     *
+     * @param moved whether the user confirms that the event's folder was moved or restored on purpose
+     */
+    public void resume(EventFolder folder, EventNetwork network, boolean moved) throws InterruptedException {
+        if (moved || !network.equals(folder.read().network())) {
+            service.stop(folder);
         }
-        if (event.runsNodes()) {
-            service.start(folder);
+        if (!folder.isRunning()) {
+            folder.write(folder.read().usedAt(System.currentTimeMillis(), network));
+        }
+        if (folder.read().runsNodes()) {
+            service.start(folder, moved);
         }
     }
 

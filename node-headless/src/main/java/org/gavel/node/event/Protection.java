@@ -1,7 +1,7 @@
 package org.gavel.node.event;
 
 import java.util.List;
-import org.gavel.node.server.context.NodeSummary;
+import java.util.stream.Stream;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
@@ -24,6 +24,9 @@ public record Protection(Level level, String sentence, String advice) {
             Level.PAUSED,
             "This computer is cut off from the others",
             "Check its network connection, and that the event is running on the other computers.");
+
+    static final Protection SILENT =
+            new Protection(Level.PAUSED, "The event does not answer", "It needs half a minute to start, or to move to another network.");
 
     /** How safe the event is. */
     public enum Level implements Worded {
@@ -49,11 +52,13 @@ public record Protection(Level level, String sentence, String advice) {
         if (!Presence.hasQuorum(status) || status.auctions().stream().anyMatch(AuctionInfo::standsStill)) {
             return paused(status, on, off, own);
         }
-        long machines = status.nodes().stream()
-                .filter(node -> !node.isMissing())
-                .map(node -> MachineId.of(Address.parse(node.address())))
-                .distinct()
-                .count();
+        List<Computer> leaving = computers.stream()
+                .filter(one -> one.leaving() && on.contains(one))
+                .toList();
+        if (!leaving.isEmpty()) {
+            return new Protection(Level.DEGRADED, names(leaving) + " is handing over its copies", "Leave it on until it is no longer listed.");
+        }
+        long machines = machines(status).count();
         boolean survives = machines >= COMPUTERS_MIN && status.machineRisks().isEmpty();
         if (off.isEmpty()) {
             return complete(on, machines, survives, own);
@@ -64,6 +69,13 @@ public record Protection(Level level, String sentence, String advice) {
                         Level.DEGRADED,
                         areOff(off) + ": bidding continues, but " + (off.size() == 1 ? "a second" : "another") + " failure would pause it",
                         switchOn(off));
+    }
+
+    private static Stream<MachineId> machines(ClusterStatus status) {
+        return status.nodes().stream()
+                .filter(node -> !node.isMissing())
+                .map(node -> MachineId.of(Address.parse(node.address())))
+                .distinct();
     }
 
     private static Protection complete(List<Computer> on, long machines, boolean survives, Uid own) {
@@ -87,7 +99,9 @@ public record Protection(Level level, String sentence, String advice) {
         if (off.isEmpty() || isElecting(status)) {
             return new Protection(Level.PAUSED, "The computers are reconnecting", "This takes a few seconds.");
         }
-        if (off.size() > 1 && on.size() == 1 && on.get(0).id().equals(own)) {
+        // One silent computer may simply be off, unless this one has no network at all.
+        boolean isAlone = on.size() == 1 && on.get(0).id().equals(own);
+        if (isAlone && (off.size() > 1 || machines(status).allMatch(MachineId::isLocal))) {
             return CUT_OFF;
         }
         // A computer that the ring has evicted has no current copy, so it cannot end the pause.
@@ -112,6 +126,8 @@ public record Protection(Level level, String sentence, String advice) {
     }
 
     static String names(List<Computer> computers) {
-        return NodeSummary.joinNames(computers.stream().map(Computer::name).toList());
+        List<String> names = computers.stream().map(Computer::name).toList();
+        int last = names.size() - 1;
+        return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
     }
 }

@@ -15,9 +15,10 @@ import org.gavel.protocol.wire.Worded;
  * @param name the cluster's name
  * @param computer this computer's ID in the event
  * @param lastUsedMs when this computer last created, joined or resumed the event, in ms since 1970
+ * @param webPort the port that the page for phones prefers, or 0
  */
 public record SavedEvent(
-        String name, String title, String currency, Role role, Uid computer, EventNetwork network, long lastUsedMs) {
+        String name, String title, String currency, Role role, Uid computer, EventNetwork network, long lastUsedMs, int webPort) {
     /** The format of {@code event.json}. */
     static final int FORMAT = 1;
 
@@ -41,11 +42,11 @@ public record SavedEvent(
     }
 
     SavedEvent withRole(Role other) {
-        return new SavedEvent(name, title, currency, other, computer, network, lastUsedMs);
+        return new SavedEvent(name, title, currency, other, computer, network, lastUsedMs, webPort);
     }
 
-    SavedEvent usedAt(long atMs) {
-        return new SavedEvent(name, title, currency, role, computer, network, atMs);
+    SavedEvent usedAt(long atMs, EventNetwork where) {
+        return new SavedEvent(name, title, currency, role, computer, where, atMs, webPort);
     }
 
     JsonObject toJson() {
@@ -59,7 +60,8 @@ public record SavedEvent(
                 "bind", network.bind(),
                 "port", network.port(),
                 "peers", Json.array(network.peers(), peer -> Json.object("address", peer.toString())),
-                "lastUsedMs", lastUsedMs);
+                "lastUsedMs", lastUsedMs,
+ "webPort", webPort);
     }
 
     static SavedEvent fromJson(JsonFields in) throws MalformedException {
@@ -76,6 +78,7 @@ public record SavedEvent(
                         in.text("bind", TEXT_CHARS_MAX),
                         (int) in.number("port"),
                         in.list("peers", PEERS_MAX, peer -> Address.parse(peer.text("address", TEXT_CHARS_MAX)))),
-                in.number("lastUsedMs"));
+                in.number("lastUsedMs"),
+ (int) in.number("webPort"));
     }
 }

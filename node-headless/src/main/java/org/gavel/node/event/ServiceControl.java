@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.processes.JvmFlags;
@@ -34,7 +35,7 @@ final class ServiceControl {
     }
 
     /** Starts the service unless it is running, and returns once its nodes are listening and the event lists them. */
-    void start(EventFolder folder) throws InterruptedException {
+    void start(EventFolder folder, boolean moved) throws InterruptedException {
         SavedEvent event = folder.read();
         if (folder.isStopRequested()) {
             stop(folder);
@@ -42,10 +43,10 @@ final class ServiceControl {
         Process process = null;
         if (!folder.isRunning()) {
             LocalChecks.requireRoomAndPort(folder, event.network());
-            process = launch(folder, event);
+            process = launch(folder, event, moved);
         }
         for (long ms = 0; ms < START_MS_MAX; ms += POLL_MS) {
-            Optional<ServiceState> state = folder.lastState();
+            Optional<ServiceState> state = folder.state();
             if (state.isPresent() && isStarted(folder, state.get())) {
                 return;
             }
@@ -58,7 +59,7 @@ final class ServiceControl {
     }
 
     private boolean isStarted(EventFolder folder, ServiceState state) throws InterruptedException {
-        if (state.phase() == ServiceState.Phase.STARTING && !state.problem().isEmpty()) {
+        if (state.phase() == ServiceState.Phase.FAILED) {
             stop(folder);
             throw new EventException(EventException.Kind.LOCAL, state.problem());
         }
@@ -74,13 +75,13 @@ final class ServiceControl {
                 EventException.Kind.LOCAL, sentence + " The file " + SystemText.name(folder.log()) + " has the details.");
     }
 
-    private Process launch(EventFolder folder, SavedEvent event) {
+    private Process launch(EventFolder folder, SavedEvent event, boolean moved) {
         List<String> command = new ArrayList<>(detached());
         List<String> flags = JvmFlags.beside(OwnProgram.inheritedFlags(environment), JvmFlags.WEB_NODE);
-        command.addAll(program.command(flags, List.of("event", "run", event.name(), "--config=none")));
-        ProcessBuilder builder = OwnProgram.process(command);
+        command.addAll(withAbsolutePaths(program).command(flags, List.of("event", "run", event.name(), "--config=none", "--moved=" + moved)));
+        ProcessBuilder builder = OwnProgram.process(command).directory(folder.path().toFile());
         // The user's settings are meant for other clusters. The event's folder has everything that its nodes need.
-        builder.environment().putAll(placesOf(environment));
+        builder.environment().putAll(changedVariables(environment));
         builder.environment().keySet().removeIf(name -> name.startsWith("GAVEL_"));
         try {
             folder.resetService();
@@ -101,8 +102,16 @@ final class ServiceControl {
         }
     }
 
+    /** The service runs in the event's folder, because the caller's may be deleted or unplugged. */
+    private static OwnProgram withAbsolutePaths(OwnProgram program) {
+        String classPath = Stream.of(program.classPath().split(File.pathSeparator))
+                .map(entry -> new File(entry).getAbsolutePath())
+                .collect(Collectors.joining(File.pathSeparator));
+        return new OwnProgram(program.java(), classPath, program.mainClass());
+    }
+
     /** Returns the variables that differ from this process's own, which the service inherits byte for byte. */
-    private static Map<String, String> placesOf(Map<String, String> environment) {
+    private static Map<String, String> changedVariables(Map<String, String> environment) {
         Map<String, String> own = SystemText.environment();
         Map<String, String> different = new HashMap<>(environment);
         different.entrySet().removeIf(variable -> variable.getValue().equals(own.get(variable.getKey())));
@@ -123,7 +132,8 @@ final class ServiceControl {
     /** Stops the service if it is running, and returns once its nodes have exited. */
     void stop(EventFolder folder) throws InterruptedException {
         try {
-            if (folder.isRunning()) {
+            // A service that has just been launched holds no lock yet.
+            if (folder.exists()) {
                 folder.requestStop();
             }
         } catch (IOException e) {

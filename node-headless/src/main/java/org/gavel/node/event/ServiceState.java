@@ -20,11 +20,13 @@ public record ServiceState(Phase phase, String bind, boolean awake, String probl
     public enum Phase implements Worded {
         /** Some nodes are not listening yet. */
         STARTING,
+        /** Too few nodes could start. */
+        FAILED,
         /** All nodes are listening, but the event does not list this computer yet. */
         JOINING,
         /** The same, for so long that something must be in the way. */
         NOT_ADMITTED,
-        /** All nodes are listening, and the event has listed this computer. */
+        /** Nodes are listening, and the event has listed this computer. */
         RUNNING
     }
 

@@ -124,18 +124,40 @@ class HostedEventTest {
         removal.run(second.house).join();
         event.world.run(1_000);
 
-        assertThat(first.enrolment.update(first.ids)).isFalse();
-        assertThat(first.enrolment.leave(
-                        first.ids,
-                        id -> first.nodes().filter(node -> node.uid().equals(id)).forEach(SimulatedNode::terminate),
-                        () -> event.world.run(2_000)))
-                .isTrue();
+        second.await("Desk 1 is handing over its copies");
 
-        assertThat(first.folder.read().role()).isEqualTo(SavedEvent.Role.DESK);
+        assertThat(first.update()).isEqualTo(SavedEvent.Role.DESK);
         second.await(ALONE);
         assertThat(takesABid(second)).isTrue();
         event.world.run(5_000);
         assertThat(second.house.status().join().auctions().get(0).bids()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldAskForAComputerThatIsSwitchedOffBeforeItHasHandedOver() throws InterruptedException {
+        Laptop first = host(14);
+        Laptop second = event.add();
+        ComputerRemoval.plan(first.house.status().join(), first.profile(), second.computer()).run(first.house).join();
+        second.switchOff();
+
+        assertThat(first.await("Desk 2 is off: bidding is paused").advice()).startsWith("Switch on Desk 2");
+    }
+
+    @Test
+    void shouldStayIfTheSalesNeedItsNodes() throws InterruptedException {
+        Laptop first = host(15);
+        Laptop second = event.add();
+        first.client("robin").start(StartRequest.of("globe", 3_600_000)).join();
+        assertThatThrownBy(() -> ComputerRemoval.plan(first.house.status().join(), first.profile(), second.computer()))
+                .hasMessageContaining("Each sale needs a computer");
+        first.house.changeEvent(second.computer().setLeaving(true)).join();
+        event.world.run(1_000);
+
+        assertThat(second.update()).isEqualTo(SavedEvent.Role.MEMBER);
+
+        first.await("Two computers: if either fails, bidding pauses");
+        assertThat(second.nodes()).allMatch(SimulatedNode::isAlive);
+        assertThat(takesABid(first)).isTrue();
     }
 
     @Test
@@ -154,7 +176,8 @@ class HostedEventTest {
         assertThat(takesABid(first)).isTrue();
         second.switchOn();
         event.world.run(30_000);
-        assertThat(second.enrolment.update(second.ids)).as("it learns of its removal").isFalse();
+        assertThat(second.update()).as("it learns of its removal").isEqualTo(SavedEvent.Role.DESK);
+        first.await(ALONE);
     }
 
     @Test

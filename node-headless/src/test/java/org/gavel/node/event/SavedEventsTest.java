@@ -40,7 +40,7 @@ class SavedEventsTest {
     private EventFolder save(String name, String title) {
         EventNetwork network = new EventNetwork("loopback", 4711, List.of(Address.parse("127.0.0.2:0")));
         EventFolder folder = events().folder(name);
-        folder.create(new SavedEvent(name, title, "£", SavedEvent.Role.MEMBER, new Uid(7), network, 5), WORDS);
+        folder.create(new SavedEvent(name, title, "£", SavedEvent.Role.MEMBER, new Uid(7), network, 5, 8081), WORDS);
         return folder;
     }
 
@@ -62,7 +62,7 @@ class SavedEventsTest {
         Files.writeString(folder.resolve("event.json"), """
                 {"format":1,"name":"fair-2345","title":"Fête","currency":"£","role":"member",
                  "computer":"0000000000000007","bind":"loopback","port":4711,"peers":[{"address":"127.0.0.2:0"}],
-                 "lastUsedMs":5}
+                 "lastUsedMs":5,"webPort":8081}
                 """);
 
         assertThat(events().find("fair-2345").read()).isEqualTo(save("fair-2345", "Fête").read());

@@ -46,11 +46,10 @@ final class SimulatedEvent {
     /** Adds a computer, and returns it once the event lists it. */
     Laptop add() throws InterruptedException {
         Laptop laptop = new Laptop(++added);
-        while (laptop.folder.read().role() != SavedEvent.Role.MEMBER) {
+        do {
             world.run(2_000);
-            assertThat(laptop.enrolment.update(laptop.ids)).isTrue();
             assertThat(world.nowMs()).isLessThan(10 * PATIENCE_MS);
-        }
+        } while (laptop.update() != SavedEvent.Role.MEMBER);
         return laptop;
     }
 
@@ -64,13 +63,13 @@ final class SimulatedEvent {
         final EventFolder folder;
         final List<Uid> ids = new ArrayList<>();
         final AuctionHouse house;
-        final Enrolment enrolment;
+        private final Enrolment enrolment;
         private final IdentityKey key = IdentityKey.make();
 
         Laptop(int number) {
             folder = new EventFolder(root.resolve("laptop-" + number));
             SavedEvent.Role role = number == 1 ? SavedEvent.Role.CREATING : SavedEvent.Role.JOINING;
-            folder.create(new SavedEvent("fair-2345", "Fair", "€", role, new Uid(number), EventNetwork.DEFAULT, 0), WORDS);
+            folder.create(new SavedEvent("fair-2345", "Fair", "€", role, new Uid(number), EventNetwork.DEFAULT, 0, 0), WORDS);
             useKey();
             for (int i = 0; i < EventNodes.COUNT; i++) {
                 ids.add(world.startNode(new Uid(random.nextLong() | 1), "laptop-" + number).uid());
@@ -102,6 +101,22 @@ final class SimulatedEvent {
 
         Stream<SimulatedNode> nodes() {
             return List.copyOf(world.nodes()).stream().filter(node -> ids.contains(node.uid()));
+        }
+
+        /** Does what the background service does every few seconds. */
+        SavedEvent.Role update() throws InterruptedException {
+            return enrolment.update(ids, this::set, () -> world.run(2_000));
+        }
+
+        private void set(Uid id, boolean on) {
+            useKey();
+            nodes().filter(node -> node.uid().equals(id) && node.isAlive() != on).forEach(node -> {
+                if (on) {
+                    world.restart(node, true, true);
+                } else {
+                    node.terminate();
+                }
+            });
         }
 
         void switchOff() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class PhoneArrivalsTest {
     private static final String URL = "http://192.168.1.1:8080";
     private static final EventProfile EVENT =
-            EventProfile.NONE.with(new EventChange.AddComputer(new Uid(1), Computer.Platform.LINUX, List.of()));
+            EventProfile.NONE.with(new EventChange.PutComputer(new Uid(1), Computer.Platform.LINUX, List.of()));
 
     private final List<EventChange> sent = new ArrayList<>();
     private final PhoneArrivals arrivals = new PhoneArrivals(URL, change -> CompletableFuture.completedFuture(sent.add(change)));

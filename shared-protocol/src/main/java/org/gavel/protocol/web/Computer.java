@@ -15,8 +15,9 @@ import org.gavel.protocol.wire.Worded;
  *
  * @param id identifies the computer for as long as it belongs to the event
  * @param name the name that staff see, such as "Desk 2"
+ * @param leaving whether it is handing its replicas over, after which it removes itself
  */
-public record Computer(Uid id, String name, Platform platform, List<Uid> nodes) {
+public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, boolean leaving) {
     static final int NODES_MAX = 16;
 
     /** The operating system, which decides what to click in a firewall. */
@@ -37,7 +38,12 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes) 
     }
 
     Computer withName(String other) {
-        return new Computer(id, other, platform, nodes);
+        return new Computer(id, other, platform, nodes, leaving);
+    }
+
+    /** Returns the change that makes this computer leave, or stay after all. */
+    public EventChange setLeaving(boolean leaves) {
+        return new EventChange.PutComputer(id, platform, nodes, leaves);
     }
 
     JsonObject toJson() {
@@ -45,7 +51,8 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes) 
                 "id", id.toString(),
                 "name", name,
                 "platform", platform.word(),
-                "nodes", Json.array(nodes, Uid::toString));
+                "nodes", Json.array(nodes, Uid::toString),
+ "leaving", leaving ? true : null);
     }
 
     static Computer fromJson(JsonFields in) throws MalformedException {
@@ -53,6 +60,7 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes) 
                 in.uid("id"),
                 in.text("name", Names.CHARS_MAX),
                 in.word("platform", Platform.class),
-                in.uids("nodes", NODES_MAX));
+                in.uids("nodes", NODES_MAX),
+ in.flagOr("leaving", false));
     }
 }

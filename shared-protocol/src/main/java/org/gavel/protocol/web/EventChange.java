@@ -20,11 +20,16 @@ public sealed interface EventChange {
         }
     }
 
-    /** Adds a computer under the first free name, or updates the nodes of a known one. */
-    record AddComputer(Uid id, Computer.Platform platform, List<Uid> nodes) implements EventChange {
+    /** Adds a computer under the first free name, or updates the one with this ID or with any of these nodes. */
+    record PutComputer(Uid id, Computer.Platform platform, List<Uid> nodes, boolean leaving) implements EventChange {
+        /** Adds or updates a computer that stays. */
+        public PutComputer(Uid id, Computer.Platform platform, List<Uid> nodes) {
+            this(id, platform, nodes, false);
+        }
+
         @Override
         public JsonObject toJson() {
-            return Json.add(new Computer(id, "", platform, nodes).toJson(), "action", "add");
+            return Json.add(new Computer(id, "", platform, nodes, leaving).toJson(), "action", "put");
         }
     }
 
@@ -36,7 +41,7 @@ public sealed interface EventChange {
         }
     }
 
-    /** Removes a computer. If it is running, it then stops its nodes one at a time. */
+    /** Removes a computer that is off. If it returns, it lists itself as leaving. */
     record RemoveComputer(Uid id) implements EventChange {
         @Override
         public JsonObject toJson() {
@@ -51,9 +56,9 @@ public sealed interface EventChange {
                 EventField field = in.word("field", EventField.class);
                 yield new SetField(field, in.text("value", field.charsMax()));
             }
-            case "add" -> {
+            case "put" -> {
                 Computer computer = Computer.fromJson(in);
-                yield new AddComputer(computer.id(), computer.platform(), computer.nodes());
+                yield new PutComputer(computer.id(), computer.platform(), computer.nodes(), computer.leaving());
             }
             case "rename" -> new RenameComputer(in.uid("id"), in.text("name", Names.CHARS_MAX));
             case "remove" -> new RemoveComputer(in.uid("id"));

@@ -2,6 +2,7 @@ package org.gavel.protocol.web;
 
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +56,26 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
             Map<EventField, String> changed = new HashMap<>(fields);
             changed.compute(set.field(), (field, old) -> set.value().isEmpty() ? null : set.value());
             return new EventProfile(changed, computers);
-        } else if (change instanceof EventChange.AddComputer add) {
-            String name = computer(add.id()).map(Computer::name).orElseGet(this::nameForNewComputer);
-            return withComputer(new Computer(add.id(), name, add.platform(), add.nodes()));
+        } else if (change instanceof EventChange.PutComputer put) {
+            return withPut(put);
         } else if (change instanceof EventChange.RenameComputer rename) {
             return withName(rename.id(), Names.parse(rename.name()));
         }
         return without(((EventChange.RemoveComputer) change).id());
+    }
+
+    /** Only one computer leaves at a time, because two could stop a majority of one group together. */
+    private EventProfile withPut(EventChange.PutComputer put) {
+        Optional<Computer> known = computers.stream()
+                .filter(one -> one.id().equals(put.id()) || !Collections.disjoint(one.nodes(), put.nodes()))
+                .findFirst();
+        for (Computer other : computers) {
+            if (put.leaving() && other.leaving() && !known.equals(Optional.of(other))) {
+                throw new IllegalArgumentException(other.name() + " is still handing over; wait until it has left");
+            }
+        }
+        String name = known.map(Computer::name).orElseGet(this::nameForNewComputer);
+        return replacing(known, new Computer(put.id(), name, put.platform(), put.nodes(), put.leaving()));
     }
 
     private String nameForNewComputer() {
@@ -85,15 +99,14 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
         if (named(name).filter(other -> !other.id().equals(id)).isPresent()) {
             throw new IllegalArgumentException("another computer is called " + name + "; choose another name");
         }
-        return withComputer(computer(id)
+        return replacing(computer(id), computer(id)
                 .orElseThrow(() -> new IllegalArgumentException("this computer has been removed from the event"))
                 .withName(name));
     }
 
-    private EventProfile withComputer(Computer computer) {
+    private EventProfile replacing(Optional<Computer> known, Computer computer) {
         List<Computer> changed = new ArrayList<>(computers);
-        computer(computer.id())
-                .ifPresentOrElse(old -> changed.set(changed.indexOf(old), computer), () -> changed.add(computer));
+        known.ifPresentOrElse(old -> changed.set(changed.indexOf(old), computer), () -> changed.add(computer));
         return new EventProfile(fields, changed);
     }
 

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** Tests the rules for an event's computers. */
 class EventProfileTest {
     private static EventChange add(long id) {
-        return new EventChange.AddComputer(new Uid(id), Computer.Platform.MACOS, List.of(new Uid(100 + id)));
+        return new EventChange.PutComputer(new Uid(id), Computer.Platform.MACOS, List.of(new Uid(100 + id)));
     }
 
     @Test
@@ -30,6 +30,18 @@ class EventProfileTest {
         assertThat(profile.computers()).extracting(Computer::name).containsExactly("Desk 2", "Stage", "Desk 1");
         assertThatThrownBy(() -> profile.with(new EventChange.RenameComputer(new Uid(2), "stage")))
                 .hasMessageContaining("choose another name");
+    }
+
+    @Test
+    void shouldRecogniseAComputerByItsNodesAndLetOneLeaveAtATime() {
+        EventProfile profile = EventProfile.NONE
+                .with(add(1))
+                .with(add(2))
+                .with(new EventChange.PutComputer(new Uid(9), Computer.Platform.MACOS, List.of(new Uid(101)), true));
+
+        assertThat(profile.computers()).extracting(Computer::id).containsExactly(new Uid(9), new Uid(2));
+        assertThatThrownBy(() -> profile.with(profile.computers().get(1).setLeaving(true)))
+                .hasMessageContaining("Desk 1 is still handing over");
     }
 
     @Test

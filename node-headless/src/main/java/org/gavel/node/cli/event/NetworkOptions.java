@@ -2,6 +2,7 @@ package org.gavel.node.cli.event;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.options.PeerConverter;
@@ -15,7 +16,7 @@ import org.gavel.protocol.identity.Address;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Says where a new or joined event runs. The event remembers these options. */
+/** Says where an event runs. The event remembers these options. */
 final class NetworkOptions {
     @Spec(Spec.Target.MIXEE)
     CommandSpec command;
@@ -41,6 +42,10 @@ final class NetworkOptions {
             converter = PeerConverter.class,
             description = "a computer that is contacted directly, for networks that block broadcasts; may be repeated")
     List<Address> peers = new ArrayList<>();
+
+    boolean isTyped() {
+        return Stream.of("--bind", "--port", "--peer").anyMatch(command.commandLine().getParseResult()::hasMatchedOption);
+    }
 
     EventNetwork network() {
         ClusterOptions.checkPort(command, port);

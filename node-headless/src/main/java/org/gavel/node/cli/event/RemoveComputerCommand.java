@@ -38,7 +38,7 @@ final class RemoveComputerCommand extends SavedEventCommand {
                             "the event has no computer '" + PlainText.line(typed) + "'; 'event status' lists them"));
             ComputerRemoval removal = ComputerRemoval.plan(Waiting.on(client.status()), profile, chosen);
             if (removal.mayLoseData() && !yes) {
-                Question.ask(context, removal.consequences(), "Remove it?");
+                Question.ask(context, removal.consequences(), "Continue without them?");
             }
             Waiting.on(removal.run(client));
             print(

@@ -8,6 +8,7 @@ import picocli.CommandLine.Parameters;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventService;
 import org.gavel.node.event.Events;
+import picocli.CommandLine.Mixin;
 
 /** A command about one event that this computer remembers. */
 abstract class SavedEventCommand extends EventCommand {
@@ -24,9 +25,15 @@ abstract class SavedEventCommand extends EventCommand {
     /** Starts an event again. */
     @Command(name = "resume", description = "Starts this computer's nodes of an event again, in the background.")
     static final class Resume extends SavedEventCommand {
+        @Option(names = "--moved", description = "accept an event's folder that was moved here whole, or restored from a backup on purpose")
+        boolean moved;
+
+        @Mixin
+        NetworkOptions where;
+
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
-            events.resume(folder);
+            events.resume(folder, where.isTyped() ? where.network() : folder.read().network(), moved);
             printStarted(folder, toJson(folder));
         }
     }
@@ -41,16 +48,19 @@ abstract class SavedEventCommand extends EventCommand {
         }
     }
 
-    /** Is the background process that the other commands start. */
+    /** Runs as the background process that the other commands start. */
     @Command(name = "run", hidden = true, description = "Runs this computer's nodes of an event in the foreground.")
     static final class Serve extends SavedEventCommand {
         /** {@code Settings} reads this option. */
         @Option(names = "--config", hidden = true)
         String config;
 
+        @Option(names = "--moved", hidden = true)
+        boolean moved;
+
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
-            new EventService(folder, line -> context.lines().out(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line)).run();
+            new EventService(folder, moved, line -> context.lines().out(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line)).run();
         }
     }
 }

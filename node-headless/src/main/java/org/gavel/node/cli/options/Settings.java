@@ -101,6 +101,7 @@ public final class Settings implements IDefaultValueProvider {
 
     private final Map<String, String> environment;
     private final Map<String, Given> fromFiles = new LinkedHashMap<>();
+    /** A null value means that the option has its default, whatever the other settings say. */
     private final Map<String, Given> fromEvent = new LinkedHashMap<>();
 
     /**
@@ -141,11 +142,7 @@ public final class Settings implements IDefaultValueProvider {
                         "peer", event.network().peersOption(),
                         "passphrase-file", SystemText.name(folder.passphraseFile()),
                         "currency", event.currency())
-                .forEach((name, value) -> {
-                    if (!value.isEmpty()) {
-                        fromEvent.put(name, new Given(name, value, "the event " + event.name()));
-                    }
-                });
+                .forEach((name, value) -> fromEvent.put(name, value.isEmpty() ? null : new Given(name, value, "the event " + event.name())));
     }
 
     private static String named(String option, String... args) {
