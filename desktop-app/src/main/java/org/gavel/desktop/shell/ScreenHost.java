@@ -51,6 +51,7 @@ abstract class ScreenHost implements Desk {
      */
     final BorderPane frame(Bars above, Node toasts) {
         bars = above;
+        bars.makeRoomIn(area);
         return new BorderPane(new StackPane(area, bars.banners(), toasts), bars, null, null, null);
     }
 

@@ -87,7 +87,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     public static KnownEvent known(String name, String title, boolean running, String bind) {
         long usedMs = Instant.parse("2025-12-12T12:00:00Z").toEpochMilli();
         SavedEvent saved =
-                new SavedEvent(name, title, "€", SavedEvent.Role.MEMBER, new Uid(1), EventNetwork.DEFAULT, usedMs);
+                new SavedEvent(name, title, "€", SavedEvent.Role.MEMBER, new Uid(1), EventNetwork.DEFAULT, usedMs, 0);
         return new KnownEvent(saved, Phrase.parse(WORDS), bind, running, List.of());
     }
 

@@ -11,7 +11,7 @@ import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventProfile;
 
 /**
- * Removes computers from an event for good. One that is running hands its copies over by itself. The nodes of one that
+ * Removes computers from an event permanently. One that is running hands its copies over by itself. The nodes of one that
  * is off are forgotten if the event is waiting for them.
  *
  * @param computers the chosen computer, and any others without which the event cannot continue either

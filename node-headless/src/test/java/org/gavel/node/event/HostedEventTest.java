@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.web.PrintedAddress;
+import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.SimulatedEvent.Laptop;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -21,12 +21,14 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Takes a hosted event through its life on simulated computers, and checks that each sentence about it is true. */
+@Tag("full")
 class HostedEventTest {
     private static final String PROTECTED = "Protected: any one computer may fail";
     private static final long BID_WAIT_MS = 10_000;
@@ -161,7 +163,7 @@ class HostedEventTest {
     }
 
     @Test
-    void shouldContinueWithoutAComputerThatIsOffForGood() throws InterruptedException {
+    void shouldContinueWithoutAComputerThatIsPermanentlyOff() throws InterruptedException {
         Laptop first = host(10);
         Laptop second = event.add();
         Computer gone = second.computer();
@@ -189,6 +191,14 @@ class HostedEventTest {
         event.world.run(5_000);
 
         assertThat(house.status().join().auctions().get(0).endsInMs()).isGreaterThan(TimeUnit.DAYS.toMillis(29));
+    }
+
+    /** The app recognises this refusal by its words, and tells the organiser to connect another computer. */
+    @Test
+    void shouldRefuseASecondSaleOnOneComputerForLackOfIdleNodes() throws InterruptedException {
+        AuctionHouse house = host(16).client("robin");
+
+        assertThatThrownBy(() -> house.start(StartRequest.of("globe", 60_000)).join()).hasMessageContaining("idle nodes");
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.gavel.node.catalogue.results.ExportFile;
 import org.gavel.node.catalogue.results.PaddleCards;
 import org.gavel.node.catalogue.results.ResultsFile;
 import org.gavel.node.catalogue.results.ScanPoster;
-import org.gavel.node.client.web.PrintedAddress;
+import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bill;

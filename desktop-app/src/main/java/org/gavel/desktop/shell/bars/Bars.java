@@ -2,7 +2,11 @@ package org.gavel.desktop.shell.bars;
 
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.geometry.Insets;
 import javafx.scene.Node;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
@@ -12,7 +16,7 @@ import org.gavel.desktop.ui.ScreenId;
 
 /**
  * The bars above the screens, which presentation mode hides, and the banners. Those float over the bottom of a screen,
- * so that nothing moves when one appears.
+ * so that nothing moves when one appears. An event's banner can stay for hours, so the screen makes room for it.
  */
 public final class Bars extends VBox {
     private final Desk desk;
@@ -21,6 +25,7 @@ public final class Bars extends VBox {
     private final SimulationBar simulation;
     private final BannerBar banners;
     private final VBox controls;
+    private final BooleanProperty inEvent = new SimpleBooleanProperty();
     /** The header of an event's workspace. It is null above a replay. */
     private EventBar eventBar;
 
@@ -58,9 +63,20 @@ public final class Bars extends VBox {
                         .otherwise(0));
     }
 
+    /** Keeps an event's screens clear of the banners, which would cover the checkout's buttons. */
+    public void makeRoomIn(Region screens) {
+        screens.paddingProperty()
+                .bind(Bindings.createObjectBinding(
+                        () -> new Insets(0, 0, inEvent.get() && banners.isVisible() ? banners.getHeight() : 0, 0),
+                        inEvent,
+                        banners.visibleProperty(),
+                        banners.heightProperty()));
+    }
+
     /** Updates the bars. They show the present even while a screen plays an election in slow motion. */
     public void show(ScreenId front, ClusterView view) {
         Optional<EventStatus> event = desk.event().filter(any -> !front.isTechnical());
+        inEvent.set(event.isPresent());
         Node header = event.isPresent() ? eventBar.root() : top.root();
         if (controls.getChildren().get(0) != header) {
             controls.getChildren().set(0, header);

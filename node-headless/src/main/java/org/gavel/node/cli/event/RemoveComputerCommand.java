@@ -19,7 +19,7 @@ import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
 
 /** Takes a computer out of an event. */
-@Command(name = "remove-computer", description = "Removes a computer from an event for good, whether it is on or off.")
+@Command(name = "remove-computer", description = "Removes a computer from an event permanently, whether it is on or off.")
 final class RemoveComputerCommand extends SavedEventCommand {
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMPUTER", description = "its name, as 'event status' shows it")
     List<String> computer;

@@ -14,7 +14,7 @@ import org.gavel.node.cli.options.RangeConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.web.PrintedAddress;
+import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.text.SystemText;

@@ -12,7 +12,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.StandardStream;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.web.PrintedAddress;
+import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.web.QrCode;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.client.web.WebLinks;

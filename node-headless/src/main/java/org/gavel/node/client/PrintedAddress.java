@@ -1,7 +1,7 @@
-package org.gavel.node.client.web;
+package org.gavel.node.client;
 
 import java.util.concurrent.CompletableFuture;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 
