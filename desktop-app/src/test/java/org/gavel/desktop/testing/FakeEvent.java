@@ -79,7 +79,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     /** Creates an event of three computers, which this computer does not know yet. */
     public FakeEvent() {
         for (int i = 1; i <= Protection.COMPUTERS_MIN; i++) {
-            change(new EventChange.AddComputer(new Uid(i), Computer.Platform.WINDOWS, List.of()));
+            change(new EventChange.PutComputer(new Uid(i), Computer.Platform.WINDOWS, List.of()));
         }
         change(new EventChange.SetField(EventField.CURRENCY, "€"));
     }
