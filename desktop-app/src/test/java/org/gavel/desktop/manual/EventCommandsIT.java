@@ -60,7 +60,8 @@ class EventCommandsIT {
         run(1, 0, "ip addr flush dev eth0");
         String created = run(1, 0, "gavel-node event create 'Fête d’été' --currency € --json");
         assertThat(created).contains("not connected to a network");
-        JsonObject event = JsonParser.parseString(created.lines().findFirst().orElseThrow()).getAsJsonObject();
+        JsonObject event = JsonParser.parseString(created.lines().findFirst().orElseThrow())
+                .getAsJsonObject();
         String name = event.get("name").getAsString();
         String status = "gavel-node event status " + name;
         run(1, 0, "gavel-node sell docs/examples/lots.csv --way silent --each 1h --prepare --event " + name);
@@ -86,18 +87,24 @@ class EventCommandsIT {
         assertThat(run(2, 3, status)).contains("stopped", "event resume " + name);
         run(2, 0, "gavel-node event resume " + name);
         assertThat(run(1, 0, "gavel-node sale sale-1 --event " + name)).contains("Bicycle", "€");
-        assertThat(machines.programs(1)).as("a desk runs nothing in the background").isEmpty();
+        assertThat(machines.programs(1))
+                .as("a desk runs nothing in the background")
+                .isEmpty();
     }
 
     @Test
     void shouldRefuseToStartWithABusyPortOrAFullDiskAndLeaveNothingBehind() throws Exception {
-        machines.type(1, "python3 -c 'import socket, signal; s = socket.socket(type=socket.SOCK_DGRAM); s.bind((\"\", 45454)); signal.pause()'");
+        machines.type(
+                1,
+                "python3 -c 'import socket, signal; s = socket.socket(type=socket.SOCK_DGRAM); s.bind((\"\", 45454)); signal.pause()'");
         await(1, "ss -lun", ":45454");
         assertThat(run(1, 2, "gavel-node event create Fair")).contains("Another program is using UDP port 45454");
         assertThat(run(1, 0, "gavel-node event list")).contains("no event yet");
 
-        String onSmallDisk = "mkdir small && unshare --mount sh -c 'mount -t tmpfs -o size=1m none small && XDG_STATE_HOME=$PWD/small ";
-        assertThat(run(2, 2, onSmallDisk + "gavel-node event create Fair'")).contains("only 1 MB free", "Delete some files");
+        String onSmallDisk =
+                "mkdir small && unshare --mount sh -c 'mount -t tmpfs -o size=1m none small && XDG_STATE_HOME=$PWD/small ";
+        assertThat(run(2, 2, onSmallDisk + "gavel-node event create Fair'"))
+                .contains("only 1 MB free", "Delete some files");
 
         run(3, 0, "ip addr flush dev eth0");
         assertThat(run(3, 3, "gavel-node event join Fair")).contains("not connected to a network");

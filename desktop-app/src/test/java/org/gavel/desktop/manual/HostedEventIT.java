@@ -20,7 +20,8 @@ class HostedEventIT {
     private static final String PROTECTED = "Protected: any one computer may fail";
     private static final int PHONE = 4;
     /** Does what the page does: it checks in with the join code, and bids 20 on lot 2. */
-    private static final String GUEST = """
+    private static final String GUEST =
+            """
             import json, sys, urllib.request
             def post(path, body, headers):
                 request = urllib.request.Request(f'http://{sys.argv[1]}/api/v1{path}', json.dumps(body).encode(), headers)
@@ -41,7 +42,8 @@ class HostedEventIT {
         try (Machines room = new Machines(root)) {
             machines = room;
             room.switchOn();
-            Terminal tools = room.run(PHONE, "for tool in Xvfb openbox xdotool python3; do command -v $tool || exit; done");
+            Terminal tools =
+                    room.run(PHONE, "for tool in Xvfb openbox xdotool python3; do command -v $tool || exit; done");
             assumeTrue(tools.shell().exitValue() == 0, "Xvfb, openbox, xdotool or python3 is not installed");
             List<Laptop> laptops = List.of(new Laptop(room, 1), new Laptop(room, 2), new Laptop(room, 3));
 

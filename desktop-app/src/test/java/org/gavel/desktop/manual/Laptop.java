@@ -38,7 +38,11 @@ final class Laptop {
         await("the display", () -> app.output().contains("\n"));
         app = machines.type(number, "openbox --sm-disable --startup 'echo ready'");
         await("the window manager", () -> app.output().contains("ready"));
-        Path observer = Path.of(ReadableDesktop.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path observer = Path.of(ReadableDesktop.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         app = machines.type(
                 number,
                 "%s='%s' '%s' -XX:TieredStopAtLevel=1 -Duser.home=\"$HOME\" -Djava.io.tmpdir=\"$TMPDIR\" -cp '%s' %s"
@@ -56,7 +60,8 @@ final class Laptop {
 
     /** Waits until a text on the screen matches, and returns it. */
     String read(String pattern) {
-        return find("a text like " + pattern, line -> line.split("\t")[0].matches(pattern)).split("\t")[0];
+        return find("a text like " + pattern, line -> line.split("\t")[0].matches(pattern))
+                .split("\t")[0];
     }
 
     void awaitText(String text) {

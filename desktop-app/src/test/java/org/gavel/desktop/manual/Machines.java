@@ -206,13 +206,18 @@ final class Machines implements AutoCloseable {
     /** Runs a command to its end. */
     Terminal run(int machine, String command) throws IOException, InterruptedException {
         Terminal terminal = type(machine, command);
-        assertThat(terminal.shell().waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)).as("it ends: %s", terminal).isTrue();
+        assertThat(terminal.shell().waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES))
+                .as("it ends: %s", terminal)
+                .isTrue();
         return terminal;
     }
 
     /** Pulls out a machine's network cable, or plugs it in again. */
     void plug(int machine, boolean in) throws IOException, InterruptedException {
-        assertThat(run(machine, "nsenter --target " + holders.get(0).pid() + " --net ip link set port" + machine + (in ? " up" : " down"))
+        assertThat(run(
+                                machine,
+                                "nsenter --target " + holders.get(0).pid() + " --net ip link set port" + machine
+                                        + (in ? " up" : " down"))
                         .output())
                 .isEmpty();
     }
@@ -229,7 +234,9 @@ final class Machines implements AutoCloseable {
         ProcessHandle holder = holders.get(machine).toHandle();
         Optional<Path> own = namespace(holder);
         return ProcessHandle.allProcesses()
-                .filter(process -> own.isPresent() && !process.equals(holder) && namespace(process).equals(own))
+                .filter(process -> own.isPresent()
+                        && !process.equals(holder)
+                        && namespace(process).equals(own))
                 .toList();
     }
 

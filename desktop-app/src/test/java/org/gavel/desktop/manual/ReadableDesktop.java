@@ -1,10 +1,10 @@
 package org.gavel.desktop.manual;
 
 import java.io.IOException;
-import java.nio.file.StandardCopyOption;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,7 +82,8 @@ public final class ReadableDesktop {
         String text = node instanceof Labeled label
                 ? label.getText()
                 : node instanceof TextInputControl field ? field.getText() : null;
-        Bounds place = node instanceof ButtonBase && !node.isDisabled() ? node.localToScreen(node.getLayoutBounds()) : null;
+        Bounds place =
+                node instanceof ButtonBase && !node.isDisabled() ? node.localToScreen(node.getLayoutBounds()) : null;
         if (text != null && !text.isEmpty()) {
             lines.add(text.replaceAll("\\p{Cf}", "").replaceAll("\\s+", " ")
                     + (place == null ? "" : "\t" + (int) place.getCenterX() + " " + (int) place.getCenterY()));

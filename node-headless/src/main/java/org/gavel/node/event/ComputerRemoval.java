@@ -11,8 +11,8 @@ import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventProfile;
 
 /**
- * Removes computers from an event permanently. One that is running hands its copies over by itself. The nodes of one that
- * is off are forgotten if the event is waiting for them.
+ * Removes computers from an event permanently. One that is running hands its copies over by itself. The nodes of one
+ * that is off are forgotten if the event is waiting for them.
  *
  * @param computers the chosen computer, and any others without which the event cannot continue either
  * @param forgotten the nodes that will count towards no quorum any more
@@ -23,13 +23,15 @@ public record ComputerRemoval(List<Computer> computers, List<NodeInfo> forgotten
         boolean running = Presence.isUp(status, chosen);
         List<Computer> others =
                 profile.computers().stream().filter(one -> !one.equals(chosen)).toList();
-        long othersUp = others.stream().filter(one -> Presence.isUp(status, one)).count();
+        long othersUp =
+                others.stream().filter(one -> Presence.isUp(status, one)).count();
         if (othersUp == 0) {
             throw refusal(chosen.name() + " is the only computer that runs the event. Add or switch on another first.");
         }
         if (Presence.hasQuorum(status)) {
             others.stream().filter(other -> running && other.leaving()).forEach(other -> {
-                throw refusal(other.name() + " is still handing over. Wait until it is no longer listed, or remove it if it is off.");
+                throw refusal(other.name()
+                        + " is still handing over. Wait until it is no longer listed, or remove it if it is off.");
             });
             requireRoomForSales(status, chosen, running, othersUp);
             return new ComputerRemoval(List.of(chosen), List.of(), running);
@@ -39,7 +41,8 @@ public record ComputerRemoval(List<Computer> computers, List<NodeInfo> forgotten
         }
         List<Computer> awaited = profile.computers().stream()
                 .filter(one -> one.equals(chosen)
-                        || !Presence.isUp(status, one) && !Presence.members(status, one).isEmpty())
+                        || !Presence.isUp(status, one)
+                                && !Presence.members(status, one).isEmpty())
                 .toList();
         return new ComputerRemoval(
                 awaited, status.nodes().stream().filter(NodeInfo::isMissing).toList(), false);
@@ -47,14 +50,16 @@ public record ComputerRemoval(List<Computer> computers, List<NodeInfo> forgotten
 
     private static void requireRoomForSales(ClusterStatus status, Computer chosen, boolean running, long othersUp) {
         if (status.auctions().stream().anyMatch(AuctionInfo::standsStill)) {
-            throw refusal("A sale is waiting for a computer that is off. Switch that one on first, so that no bid is lost.");
+            throw refusal(
+                    "A sale is waiting for a computer that is off. Switch that one on first, so that no bid is lost.");
         }
         long sales = status.auctions().stream()
                 .filter(auction -> !auction.status().isOver())
                 .count();
         if (running && sales > othersUp) {
-            throw refusal("Each sale needs a computer until it has ended. End a sale or add a computer before you remove "
-                    + chosen.name() + ".");
+            throw refusal(
+                    "Each sale needs a computer until it has ended. End a sale or add a computer before you remove "
+                            + chosen.name() + ".");
         }
     }
 
@@ -71,11 +76,14 @@ public record ComputerRemoval(List<Computer> computers, List<NodeInfo> forgotten
     public String consequences() {
         String names = Protection.names(computers);
         if (mayLoseData()) {
-            return "The event continues without " + names + ". Do this only if nobody is using Gavel there, or the event splits in two."
-                    + " The latest bids and payments may exist only there, and would be lost. If you can, reconnect " + names + " instead, or save the results first.";
+            return "The event continues without " + names
+                    + ". Do this only if nobody is using Gavel there, or the event splits in two."
+                    + " The latest bids and payments may exist only there, and would be lost. If you can, reconnect "
+                    + names + " instead, or save the results first.";
         }
         return running
-                ? names + " hands its copies to the other computers. Leave it on until it is no longer listed, which takes about a minute."
+                ? names
+                        + " hands its copies to the other computers. Leave it on until it is no longer listed, which takes about a minute."
                 : "The event stops waiting for " + names + ". Nothing is lost.";
     }
 

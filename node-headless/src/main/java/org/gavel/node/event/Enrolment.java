@@ -15,8 +15,8 @@ import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
 
 /**
- * Keeps this computer's entry in the event's profile true, and hands its replicas over when staff remove it. On the computer that
- * created the event, it first gives the ring the title and the currency.
+ * Keeps this computer's entry in the event's profile true, and hands its replicas over when staff remove it. On the
+ * computer that created the event, it first gives the ring the title and the currency.
  */
 final class Enrolment {
     /** A sale reports a new follower before that one is an acceptor, so all must be well this many times in a row. */
@@ -107,7 +107,9 @@ final class Enrolment {
         return Waiting.on(house.currentWebDirectory()).event().computer(id);
     }
 
-    /** Stops the nodes one at a time, so that every group keeps its quorum. If one is not replaced, the computer stays. */
+    /**
+     * Stops the nodes one at a time, so that every group keeps its quorum. If one is not replaced, the computer stays.
+     */
     private SavedEvent.Role leave(Computer own, Switch power, Pause pause) throws InterruptedException {
         List<Uid> stopped = new ArrayList<>();
         while (awaitReplacement(stopped, pause)) {
@@ -128,7 +130,8 @@ final class Enrolment {
         int steady = 0;
         for (int checks = 0; checks < CHECKS_MAX && steady < STEADY_CHECKS; checks++) {
             pause.pass();
-            boolean isWell = Waiting.on(house.status().handle((status, failure) -> failure == null && isWell(status, stopped)));
+            boolean isWell =
+                    Waiting.on(house.status().handle((status, failure) -> failure == null && isWell(status, stopped)));
             steady = isWell ? steady + 1 : 0;
         }
         return steady == STEADY_CHECKS;

@@ -25,7 +25,8 @@ public final class EventClients {
     }
 
     static GavelClient open(String name, Phrase passphrase, EventNetwork network, String bind) {
-        Operators operators = new Operators(List.of(), PersonalKeyFile.of(SystemText.environment()).key());
+        Operators operators = new Operators(
+                List.of(), PersonalKeyFile.of(SystemText.environment()).key());
         try {
             return GavelClient.open(
                     BindAddress.resolve(bind),

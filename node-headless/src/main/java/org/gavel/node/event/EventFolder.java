@@ -125,7 +125,11 @@ public final class EventFolder {
 
     /** Opens the file that the service keeps locked. The system releases the lock however the service ends. */
     FileChannel openLock() throws IOException {
-        return FileChannel.open(path.resolve("service.lock"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        return FileChannel.open(
+                path.resolve("service.lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE);
     }
 
     /** Returns true if the event's service runs on this computer. The service itself must not call this. */
@@ -145,7 +149,9 @@ public final class EventFolder {
     /** Returns the service's latest report, or nothing if it is not running or has not reported yet. */
     public Optional<ServiceState> state() {
         try {
-            return isRunning() ? Optional.of(ServiceState.fromJson(JsonFields.parse(Files.readAllBytes(stateFile()), "the state"))) : Optional.empty();
+            return isRunning()
+                    ? Optional.of(ServiceState.fromJson(JsonFields.parse(Files.readAllBytes(stateFile()), "the state")))
+                    : Optional.empty();
         } catch (IOException | MalformedException e) {
             return Optional.empty();
         }

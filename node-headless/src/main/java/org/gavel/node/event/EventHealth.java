@@ -34,14 +34,14 @@ public record EventHealth(Protection protection, List<Row> computers, List<Strin
         List<Row> rows = lastKnown.computers().stream()
                 .map(one -> new Row(one, one.id().equals(own), false))
                 .toList();
-        return new EventHealth(rows.stream().allMatch(Row::own) ? Protection.SILENT : Protection.CUT_OFF, rows, List.of());
+        return new EventHealth(
+                rows.stream().allMatch(Row::own) ? Protection.SILENT : Protection.CUT_OFF, rows, List.of());
     }
 
     /** Asks the event, and tries the page for phones on each computer. It fails if the event does not answer. */
     public static CompletableFuture<EventHealth> read(AuctionHouse house, Uid own) {
-        return house.webDirectory()
-                .thenCompose(directory -> WebAddresses.living(directory)
-                        .thenCompose(living -> house.status().thenApply(status -> of(status, directory, living, own))));
+        return house.webDirectory().thenCompose(directory -> WebAddresses.living(directory)
+                .thenCompose(living -> house.status().thenApply(status -> of(status, directory, living, own))));
     }
 
     /**
@@ -57,8 +57,11 @@ public record EventHealth(Protection protection, List<Row> computers, List<Strin
                 .toList();
         List<String> problems = new ArrayList<>();
         // With a quorum, the only notice is that of a second ring.
-        if (Presence.hasQuorum(status) && status.notice() != null && !status.notice().startsWith("read-only")) {
-            problems.add("Another computer runs this event separately, because one of them was removed while it was in use. Save the results on both, and stop the event on one.");
+        if (Presence.hasQuorum(status)
+                && status.notice() != null
+                && !status.notice().startsWith("read-only")) {
+            problems.add(
+                    "Another computer runs this event separately, because one of them was removed while it was in use. Save the results on both, and stop the event on one.");
         }
         for (Row row : rows) {
             boolean isBlocked = directory.addresses().stream()
@@ -72,7 +75,9 @@ public record EventHealth(Protection protection, List<Row> computers, List<Strin
             }
         }
         String printed = directory.event().get(EventField.PRINTED_URL);
-        if (!printed.isEmpty() && !directory.urls().isEmpty() && !directory.urls().contains(printed)) {
+        if (!printed.isEmpty()
+                && !directory.urls().isEmpty()
+                && !directory.urls().contains(printed)) {
             problems.add("The printed cards and posters lead to " + printed.replaceFirst("^http://", "")
                     + ", which no computer has now. Switch that computer on, or print them again on this network.");
         }

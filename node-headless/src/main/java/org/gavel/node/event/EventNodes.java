@@ -156,7 +156,8 @@ final class EventNodes implements AutoCloseable {
 
         private synchronized NodeSupervisor newSupervisor() {
             supervisor = new NodeSupervisor(
-                    (only, restart) -> new RepeatedCommand(options(number, moved), null, JvmFlags.WEB_NODE).start(number, restart),
+                    (only, restart) ->
+                            new RepeatedCommand(options(number, moved), null, JvmFlags.WEB_NODE).start(number, restart),
                     NodeSupervisor.RESTART_DELAY_MS,
                     this::onOutput,
                     this::onNotice);

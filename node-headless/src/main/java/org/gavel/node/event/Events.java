@@ -84,7 +84,15 @@ public final class Events {
 
     private static SavedEvent newEvent(
             String name, String title, String currency, SavedEvent.Role role, EventNetwork network) {
-        return new SavedEvent(name, title, currency, role, EventClients.newId(), network, System.currentTimeMillis(), WebPorts.free(WebPorts.FIRST, network.availableBind()));
+        return new SavedEvent(
+                name,
+                title,
+                currency,
+                role,
+                EventClients.newId(),
+                network,
+                System.currentTimeMillis(),
+                WebPorts.free(WebPorts.FIRST, network.availableBind()));
     }
 
     /** Two events of one title could not be told apart in a list, and the second is usually a mistake. */
@@ -128,7 +136,8 @@ public final class Events {
         String shown = "'" + PlainText.line(typed) + "'";
         if (!fitting.isEmpty()) {
             throw new EventException(
-                    EventException.Kind.LOCAL, "Several events have the title " + shown + ". Name one of " + names + ".");
+                    EventException.Kind.LOCAL,
+                    "Several events have the title " + shown + ". Name one of " + names + ".");
         }
         throw found.isEmpty()
                 ? unreachable(shown, network, null)
@@ -163,7 +172,9 @@ public final class Events {
         EventFolder folder = saved.folder(listing.name());
         boolean isMember = isMember(folder, profile);
         if (isMember && !withNodes) {
-            throw new EventException(EventException.Kind.REFUSED, "This computer already stores the event. To make it only a desk, resume the event and remove this computer.");
+            throw new EventException(
+                    EventException.Kind.REFUSED,
+                    "This computer already stores the event. To make it only a desk, resume the event and remove this computer.");
         } else if (!isMember) {
             if (withNodes) {
                 requireRoom(profile);
@@ -205,7 +216,8 @@ public final class Events {
             EventProfile profile = Waiting.on(client.currentWebDirectory()).event();
             if (!profile.isEvent()) {
                 throw new EventException(
-                        EventException.Kind.UNREACHABLE, "The event " + title + " is still starting. Try again in a moment.");
+                        EventException.Kind.UNREACHABLE,
+                        "The event " + title + " is still starting. Try again in a moment.");
             }
             return profile;
         } catch (RefusedException e) {

@@ -16,8 +16,8 @@ final class Firewalls {
                 "open System Settings > Network > Firewall > Options on " + computer
                         + ", and allow incoming connections for Gavel and for java";
             case LINUX ->
-                "allow UDP ports 45454 to 45554 and TCP ports " + WebPorts.FIRST + " to "
-                        + WebPorts.LAST + " in the firewall of " + computer;
+                "allow UDP ports 45454 to 45554 and TCP ports " + WebPorts.FIRST + " to " + WebPorts.LAST
+                        + " in the firewall of " + computer;
         };
     }
 }

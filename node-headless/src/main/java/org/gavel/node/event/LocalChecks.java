@@ -14,7 +14,8 @@ import org.gavel.protocol.web.Computer;
 
 /** Finds what on this computer keeps an event from running well. */
 public final class LocalChecks {
-    static final String NO_NETWORK = "This computer is not connected to a network. Connect it to the event's router by Wi-Fi or cable; the internet is not needed.";
+    static final String NO_NETWORK =
+            "This computer is not connected to a network. Connect it to the event's router by Wi-Fi or cable; the internet is not needed.";
 
     /** The logs of four nodes and a few dozen photos fit in this space. */
     private static final long START_MB_MIN = 32;
@@ -55,7 +56,8 @@ public final class LocalChecks {
         }
         if (event.network().isFallback(folder.bind())) {
             problems.add(NO_NETWORK + " Until then, no phone or other computer can reach it.");
-        } else if (state.filter(it -> it.phase() == ServiceState.Phase.NOT_ADMITTED).isPresent()) {
+        } else if (state.filter(it -> it.phase() == ServiceState.Phase.NOT_ADMITTED)
+                .isPresent()) {
             problems.add(notAdmitted());
         }
         if (state.filter(it -> !it.awake()).isPresent()) {

@@ -25,8 +25,10 @@ public record Protection(Level level, String sentence, String advice) {
             "This computer is cut off from the others",
             "Check its network connection, and that the event is running on the other computers.");
 
-    static final Protection SILENT =
-            new Protection(Level.PAUSED, "The event does not answer", "It needs half a minute to start, or to move to another network.");
+    static final Protection SILENT = new Protection(
+            Level.PAUSED,
+            "The event does not answer",
+            "It needs half a minute to start, or to move to another network.");
 
     /** How safe the event is. */
     public enum Level implements Worded {
@@ -56,7 +58,10 @@ public record Protection(Level level, String sentence, String advice) {
                 .filter(one -> one.leaving() && on.contains(one))
                 .toList();
         if (!leaving.isEmpty()) {
-            return new Protection(Level.DEGRADED, names(leaving) + " is handing over its copies", "Leave it on until it is no longer listed.");
+            return new Protection(
+                    Level.DEGRADED,
+                    names(leaving) + " is handing over its copies",
+                    "Leave it on until it is no longer listed.");
         }
         long machines = machines(status).count();
         boolean survives = machines >= COMPUTERS_MIN && status.machineRisks().isEmpty();
@@ -64,10 +69,14 @@ public record Protection(Level level, String sentence, String advice) {
             return complete(on, machines, survives, own);
         }
         return survives
-                ? new Protection(Level.PROTECTED, areOff(off) + ": bidding continues, and one more computer may fail", switchOn(off))
+                ? new Protection(
+                        Level.PROTECTED,
+                        areOff(off) + ": bidding continues, and one more computer may fail",
+                        switchOn(off))
                 : new Protection(
                         Level.DEGRADED,
-                        areOff(off) + ": bidding continues, but " + (off.size() == 1 ? "a second" : "another") + " failure would pause it",
+                        areOff(off) + ": bidding continues, but " + (off.size() == 1 ? "a second" : "another")
+                                + " failure would pause it",
                         switchOn(off));
     }
 
@@ -83,7 +92,9 @@ public record Protection(Level level, String sentence, String advice) {
             return new Protection(Level.PROTECTED, "Protected: any one computer may fail", "");
         } else if (machines >= COMPUTERS_MIN) {
             return new Protection(
-                    Level.UNPROTECTED, "Not protected yet: the event is being copied", "This takes less than a minute.");
+                    Level.UNPROTECTED,
+                    "Not protected yet: the event is being copied",
+                    "This takes less than a minute.");
         } else if (machines == 2) {
             return new Protection(
                     Level.UNPROTECTED, "Two computers: if either fails, bidding pauses", "Add a third computer.");
@@ -114,7 +125,8 @@ public record Protection(Level level, String sentence, String advice) {
 
     private static boolean isElecting(ClusterStatus status) {
         return status.inm() == null
-                && 2 * status.nodes().stream().filter(NodeInfo::isMissing).count() < status.nodes().size();
+                && 2 * status.nodes().stream().filter(NodeInfo::isMissing).count()
+                        < status.nodes().size();
     }
 
     private static String areOff(List<Computer> off) {

@@ -18,7 +18,14 @@ import org.gavel.protocol.wire.Worded;
  * @param webPort the port that the page for phones prefers, or 0
  */
 public record SavedEvent(
-        String name, String title, String currency, Role role, Uid computer, EventNetwork network, long lastUsedMs, int webPort) {
+        String name,
+        String title,
+        String currency,
+        Role role,
+        Uid computer,
+        EventNetwork network,
+        long lastUsedMs,
+        int webPort) {
     /** The format of {@code event.json}. */
     static final int FORMAT = 1;
 
@@ -51,17 +58,28 @@ public record SavedEvent(
 
     JsonObject toJson() {
         return Json.object(
-                "format", FORMAT,
-                "name", name,
-                "title", title,
-                "currency", currency,
-                "role", role.word(),
-                "computer", computer.toString(),
-                "bind", network.bind(),
-                "port", network.port(),
-                "peers", Json.array(network.peers(), peer -> Json.object("address", peer.toString())),
-                "lastUsedMs", lastUsedMs,
- "webPort", webPort);
+                "format",
+                FORMAT,
+                "name",
+                name,
+                "title",
+                title,
+                "currency",
+                currency,
+                "role",
+                role.word(),
+                "computer",
+                computer.toString(),
+                "bind",
+                network.bind(),
+                "port",
+                network.port(),
+                "peers",
+                Json.array(network.peers(), peer -> Json.object("address", peer.toString())),
+                "lastUsedMs",
+                lastUsedMs,
+                "webPort",
+                webPort);
     }
 
     static SavedEvent fromJson(JsonFields in) throws MalformedException {
@@ -79,6 +97,6 @@ public record SavedEvent(
                         (int) in.number("port"),
                         in.list("peers", PEERS_MAX, peer -> Address.parse(peer.text("address", TEXT_CHARS_MAX)))),
                 in.number("lastUsedMs"),
- (int) in.number("webPort"));
+                (int) in.number("webPort"));
     }
 }

@@ -28,7 +28,8 @@ public final class SavedEvents {
     private static final String SUFFIX_LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
 
     private static final int SUFFIX_CHARS = 4;
-    private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1," + SLUG_CHARS_MAX + "}-[a-z0-9]{" + SUFFIX_CHARS + "}");
+    private static final Pattern NAME =
+            Pattern.compile("[a-z0-9-]{1," + SLUG_CHARS_MAX + "}-[a-z0-9]{" + SUFFIX_CHARS + "}");
 
     private final Path root;
 
@@ -38,7 +39,8 @@ public final class SavedEvents {
 
     /** Returns the events that lie beside the user's default data folders. */
     public static SavedEvents ofUser(Map<String, String> environment, String osName, String home) {
-        return new SavedEvents(NodeFolders.ofPerson(environment, osName, home).folder().resolve("events"));
+        return new SavedEvents(
+                NodeFolders.ofPerson(environment, osName, home).folder().resolve("events"));
     }
 
     /** Returns a new cluster name for a title. Its random end keeps this year's event apart from last year's. */

@@ -72,14 +72,17 @@ final class ServiceControl {
 
     private static EventException failure(String sentence, EventFolder folder) {
         return new EventException(
-                EventException.Kind.LOCAL, sentence + " The file " + SystemText.name(folder.log()) + " has the details.");
+                EventException.Kind.LOCAL,
+                sentence + " The file " + SystemText.name(folder.log()) + " has the details.");
     }
 
     private Process launch(EventFolder folder, SavedEvent event, boolean moved) {
         List<String> command = new ArrayList<>(detached());
         List<String> flags = JvmFlags.beside(OwnProgram.inheritedFlags(environment), JvmFlags.WEB_NODE);
-        command.addAll(withAbsolutePaths(program).command(flags, List.of("event", "run", event.name(), "--config=none", "--moved=" + moved)));
-        ProcessBuilder builder = OwnProgram.process(command).directory(folder.path().toFile());
+        command.addAll(withAbsolutePaths(program)
+                .command(flags, List.of("event", "run", event.name(), "--config=none", "--moved=" + moved)));
+        ProcessBuilder builder =
+                OwnProgram.process(command).directory(folder.path().toFile());
         // The user's settings are meant for other clusters. The event's folder has everything that its nodes need.
         builder.environment().putAll(changedVariables(environment));
         builder.environment().keySet().removeIf(name -> name.startsWith("GAVEL_"));

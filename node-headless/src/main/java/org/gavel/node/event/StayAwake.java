@@ -12,7 +12,8 @@ import org.gavel.protocol.web.Computer;
  */
 final class StayAwake implements AutoCloseable {
     /** The flags are ES_CONTINUOUS and ES_SYSTEM_REQUIRED. */
-    private static final String POWERSHELL = """
+    private static final String POWERSHELL =
+            """
             $ErrorActionPreference = 'Stop'
             $power = Add-Type -PassThru -Name Power -MemberDefinition `
               '[DllImport("kernel32.dll")] public static extern uint SetThreadExecutionState(uint flags);'

@@ -21,7 +21,8 @@ final class WebPorts {
     }
 
     private static boolean isFree(int port, String bind) {
-        try (ServerSocket probe = new ServerSocket(port, 1, BindAddress.resolve(bind).local())) {
+        try (ServerSocket probe =
+                new ServerSocket(port, 1, BindAddress.resolve(bind).local())) {
             return probe.isBound();
         } catch (IOException | IllegalArgumentException e) {
             return false;

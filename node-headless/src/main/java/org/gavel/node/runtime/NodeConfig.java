@@ -66,8 +66,8 @@ public record NodeConfig(
             long extendWindowMs,
             boolean allowFaults,
             boolean crashHints,
- boolean bootstraps,
- String eventTitle) {}
+            boolean bootstraps,
+            String eventTitle) {}
 
     /**
      * Says what the node reports about itself.
@@ -100,7 +100,7 @@ public record NodeConfig(
                 protocol.extendWindowMs,
                 protocol.allowFaults,
                 protocol.crashHints,
- protocol.bootstraps,
- protocol.eventTitle);
+                protocol.bootstraps,
+                protocol.eventTitle);
     }
 }

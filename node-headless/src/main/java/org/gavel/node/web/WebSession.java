@@ -52,7 +52,8 @@ final class WebSession implements AutoCloseable {
         announcer = new Announcer(url, () -> client.announceWebAddress(node, url));
         phones = new PhoneArrivals(url, client::changeEvent);
         String joinCode = JoinCode.of(settings.admission().key());
-        WebApi api = new WebApi(model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused, phones::onAdmitted);
+        WebApi api = new WebApi(
+                model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused, phones::onAdmitted);
         routes.addAll(api.routes());
         pictures = WebPictures.open(dataFolder, client, model::directory, () -> url);
         routes.addAll(pictures.routes());
@@ -87,7 +88,9 @@ final class WebSession implements AutoCloseable {
         return client;
     }
 
-    /** Tells the ring what it lacks about this node. It returns a warning for the node's user, if there is a new one. */
+    /**
+     * Tells the ring what it lacks about this node. It returns a warning for the node's user, if there is a new one.
+     */
     Optional<String> announce() {
         phones.check(model.directory());
         return announcer.check(model.event(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));

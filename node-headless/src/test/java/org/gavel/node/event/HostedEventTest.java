@@ -98,7 +98,8 @@ class HostedEventTest {
 
         first.await("This computer is cut off from the others");
         assertThat(takesABid(first)).isFalse();
-        Protection atADesk = Protection.of(first.house.status().join(), first.profile().computers(), Uid.NOBODY);
+        Protection atADesk =
+                Protection.of(first.house.status().join(), first.profile().computers(), Uid.NOBODY);
         assertThat(atADesk.sentence()).isEqualTo("Desk 2 and Desk 3 are off: bidding is paused");
         assertThat(atADesk.advice()).startsWith("Switch on Desk 3,");
 
@@ -112,7 +113,8 @@ class HostedEventTest {
         host(5);
         AuctionHouse elsewhere = event.add().client("robin");
 
-        assertThat(elsewhere.start(StartRequest.of("globe", 60_000)).join().auctionId()).isEqualTo("globe-2");
+        assertThat(elsewhere.start(StartRequest.of("globe", 60_000)).join().auctionId())
+                .isEqualTo("globe-2");
     }
 
     @ParameterizedTest
@@ -121,7 +123,8 @@ class HostedEventTest {
         Laptop first = host(seed);
         Laptop second = event.add();
         assertThat(takesABid(first)).isTrue();
-        ComputerRemoval removal = ComputerRemoval.plan(second.house.status().join(), second.profile(), first.computer());
+        ComputerRemoval removal =
+                ComputerRemoval.plan(second.house.status().join(), second.profile(), first.computer());
         assertThat(removal.mayLoseData()).isFalse();
         removal.run(second.house).join();
         event.world.run(1_000);
@@ -139,7 +142,9 @@ class HostedEventTest {
     void shouldAskForAComputerThatIsSwitchedOffBeforeItHasHandedOver() throws InterruptedException {
         Laptop first = host(14);
         Laptop second = event.add();
-        ComputerRemoval.plan(first.house.status().join(), first.profile(), second.computer()).run(first.house).join();
+        ComputerRemoval.plan(first.house.status().join(), first.profile(), second.computer())
+                .run(first.house)
+                .join();
         second.switchOff();
 
         assertThat(first.await("Desk 2 is off: bidding is paused").advice()).startsWith("Switch on Desk 2");
@@ -198,7 +203,8 @@ class HostedEventTest {
     void shouldRefuseASecondSaleOnOneComputerForLackOfIdleNodes() throws InterruptedException {
         AuctionHouse house = host(16).client("robin");
 
-        assertThatThrownBy(() -> house.start(StartRequest.of("globe", 60_000)).join()).hasMessageContaining("idle nodes");
+        assertThatThrownBy(() -> house.start(StartRequest.of("globe", 60_000)).join())
+                .hasMessageContaining("idle nodes");
     }
 
     @Test
@@ -207,7 +213,10 @@ class HostedEventTest {
 
         assertThatThrownBy(() -> ComputerRemoval.plan(first.house.status().join(), first.profile(), first.computer()))
                 .hasMessageContaining("only computer");
-        assertThatThrownBy(() -> first.house.changeEvent(new EventChange.RemoveComputer(first.computer().id())).join())
+        assertThatThrownBy(() -> first.house
+                        .changeEvent(
+                                new EventChange.RemoveComputer(first.computer().id()))
+                        .join())
                 .hasMessageContaining("only computer");
     }
 
@@ -216,8 +225,11 @@ class HostedEventTest {
         Laptop first = host(12);
         Laptop second = event.add();
         first.house.announceWebAddress(first.ids.get(0), "http://10.0.0.1:8080").join();
-        second.house.announceWebAddress(second.ids.get(0), "http://10.0.0.2:8080").join();
-        PrintedAddress.record(first.house, new WebLinks("http://10.0.0.1:8080", "")).join();
+        second.house
+                .announceWebAddress(second.ids.get(0), "http://10.0.0.2:8080")
+                .join();
+        PrintedAddress.record(first.house, new WebLinks("http://10.0.0.1:8080", ""))
+                .join();
         List<String> both = List.of("http://10.0.0.1:8080", "http://10.0.0.2:8080");
         assertThat(problems(first, both)).isEmpty();
 

@@ -59,13 +59,16 @@ class SavedEventsTest {
     @Test
     void shouldOpenFormat1() throws IOException {
         Path folder = Files.createDirectories(events().folder("fair-2345").path());
-        Files.writeString(folder.resolve("event.json"), """
+        Files.writeString(
+                folder.resolve("event.json"),
+                """
                 {"format":1,"name":"fair-2345","title":"Fête","currency":"£","role":"member",
                  "computer":"0000000000000007","bind":"loopback","port":4711,"peers":[{"address":"127.0.0.2:0"}],
                  "lastUsedMs":5,"webPort":8081}
                 """);
 
-        assertThat(events().find("fair-2345").read()).isEqualTo(save("fair-2345", "Fête").read());
+        assertThat(events().find("fair-2345").read())
+                .isEqualTo(save("fair-2345", "Fête").read());
     }
 
     @Test
@@ -106,13 +109,20 @@ class SavedEventsTest {
     @Test
     void shouldGiveCommandsTheEventsOptionsBeforeAnySetting() {
         EventFolder folder = save("fair-2345", "Fair");
-        Settings settings = new Settings(Map.of("GAVEL_CLUSTER", "other"), "Linux", home.toString(), "sell", "--event=fair");
-        Function<Object, Function<String, String>> defaults =
-                command -> option -> settings.defaultValue(new CommandLine(command).getCommandSpec().findOption(option));
+        Settings settings =
+                new Settings(Map.of("GAVEL_CLUSTER", "other"), "Linux", home.toString(), "sell", "--event=fair");
+        Function<Object, Function<String, String>> defaults = command -> option ->
+                settings.defaultValue(new CommandLine(command).getCommandSpec().findOption(option));
 
         assertThat(Stream.of("--cluster", "--bind", "--port", "--peer", "--passphrase-file", "--currency")
                         .map(defaults.apply(new SellCommand())))
-                .containsExactly("fair-2345", "loopback", "4711", "127.0.0.2", folder.passphraseFile().toString(), "£");
+                .containsExactly(
+                        "fair-2345",
+                        "loopback",
+                        "4711",
+                        "127.0.0.2",
+                        folder.passphraseFile().toString(),
+                        "£");
         assertThat(defaults.apply(new CheckoutCommand()).apply("--currency")).isNull();
     }
 }

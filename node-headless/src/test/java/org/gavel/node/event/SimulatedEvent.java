@@ -54,7 +54,9 @@ final class SimulatedEvent {
     }
 
     <T> CompletableFuture<T> await(CompletableFuture<T> call) {
-        assertThat(world.runUntil(call::isDone, PATIENCE_MS)).as("the call ends").isTrue();
+        assertThat(world.runUntil(call::isDone, PATIENCE_MS))
+                .as("the call ends")
+                .isTrue();
         return call;
     }
 
@@ -69,17 +71,20 @@ final class SimulatedEvent {
         Laptop(int number) {
             folder = new EventFolder(root.resolve("laptop-" + number));
             SavedEvent.Role role = number == 1 ? SavedEvent.Role.CREATING : SavedEvent.Role.JOINING;
-            folder.create(new SavedEvent("fair-2345", "Fair", "€", role, new Uid(number), EventNetwork.DEFAULT, 0, 0), WORDS);
+            folder.create(
+                    new SavedEvent("fair-2345", "Fair", "€", role, new Uid(number), EventNetwork.DEFAULT, 0, 0), WORDS);
             useKey();
             for (int i = 0; i < EventNodes.COUNT; i++) {
-                ids.add(world.startNode(new Uid(random.nextLong() | 1), "laptop-" + number).uid());
+                ids.add(world.startNode(new Uid(random.nextLong() | 1), "laptop-" + number)
+                        .uid());
             }
             house = client("");
             enrolment = new Enrolment(folder, house, Computer.Platform.WINDOWS);
         }
 
         private void useKey() {
-            world.network().admit(Admission.to(world.settings().cluster(), KEY, new Operators(List.of(), key), () -> {}));
+            world.network()
+                    .admit(Admission.to(world.settings().cluster(), KEY, new Operators(List.of(), key), () -> {}));
         }
 
         /** Opens a client with this computer's key. It stays connected while the computer is off. */
@@ -110,13 +115,14 @@ final class SimulatedEvent {
 
         private void set(Uid id, boolean on) {
             useKey();
-            nodes().filter(node -> node.uid().equals(id) && node.isAlive() != on).forEach(node -> {
-                if (on) {
-                    world.restart(node, true, true);
-                } else {
-                    node.terminate();
-                }
-            });
+            nodes().filter(node -> node.uid().equals(id) && node.isAlive() != on)
+                    .forEach(node -> {
+                        if (on) {
+                            world.restart(node, true, true);
+                        } else {
+                            node.terminate();
+                        }
+                    });
         }
 
         void switchOff() {
@@ -137,7 +143,8 @@ final class SimulatedEvent {
         }
 
         Protection protection() {
-            return Protection.of(house.status().join(), profile().computers(), folder.read().computer());
+            return Protection.of(
+                    house.status().join(), profile().computers(), folder.read().computer());
         }
 
         /** Waits until this computer shows the sentence. */

@@ -55,7 +55,8 @@ class SurveyTest {
 
     @Test
     void shouldListAnEventWithItsWholeTitle() {
-        ClusterListing event = new ClusterListing("a".repeat(35), 4, 1, true, true, "春".repeat(SurveyCodec.TITLE_CHARS_MAX));
+        ClusterListing event =
+                new ClusterListing("a".repeat(35), 4, 1, true, true, "春".repeat(SurveyCodec.TITLE_CHARS_MAX));
         byte[] answer = SurveyCodec.answer(1, event);
 
         assertThat(SurveyCodec.listing(answer, answer.length)).contains(event);
@@ -67,7 +68,8 @@ class SurveyTest {
         SimulatedHost host = stranger(new ArrayList<>());
         host.execute(host::survey);
         cluster.run(100);
-        assertThat(host.surveyed()).containsExactly(new ClusterListing(SimulatedCluster.NAME, 1, 1, false, true, "Fair"));
+        assertThat(host.surveyed())
+                .containsExactly(new ClusterListing(SimulatedCluster.NAME, 1, 1, false, true, "Fair"));
 
         cluster.ofEvent("Fair", true).startNode(1);
         cluster.settle();

@@ -24,7 +24,8 @@ class PhoneArrivalsTest {
             EventProfile.NONE.with(new EventChange.PutComputer(new Uid(1), Computer.Platform.LINUX, List.of()));
 
     private final List<EventChange> sent = new ArrayList<>();
-    private final PhoneArrivals arrivals = new PhoneArrivals(URL, change -> CompletableFuture.completedFuture(sent.add(change)));
+    private final PhoneArrivals arrivals =
+            new PhoneArrivals(URL, change -> CompletableFuture.completedFuture(sent.add(change)));
 
     private void visit(String address, EventProfile profile) throws UnknownHostException {
         arrivals.onAdmitted(InetAddress.getByName(address));

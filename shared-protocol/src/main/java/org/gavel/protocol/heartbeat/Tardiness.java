@@ -6,8 +6,8 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * Remembers how late this node and its peers have been in the last minutes, and derives from it how long a stall
- * to tolerate from a peer (protocol.md section 5).
+ * Remembers how late this node and its peers have been in the last minutes, and derives from it how long a stall to
+ * tolerate from a peer (protocol.md section 5).
  */
 final class Tardiness {
     /** A delay is forgotten gradually over this time. */

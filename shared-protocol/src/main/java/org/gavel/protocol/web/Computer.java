@@ -48,11 +48,16 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, 
 
     JsonObject toJson() {
         return Json.object(
-                "id", id.toString(),
-                "name", name,
-                "platform", platform.word(),
-                "nodes", Json.array(nodes, Uid::toString),
- "leaving", leaving ? true : null);
+                "id",
+                id.toString(),
+                "name",
+                name,
+                "platform",
+                platform.word(),
+                "nodes",
+                Json.array(nodes, Uid::toString),
+                "leaving",
+                leaving ? true : null);
     }
 
     static Computer fromJson(JsonFields in) throws MalformedException {
@@ -61,6 +66,6 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, 
                 in.text("name", Names.CHARS_MAX),
                 in.word("platform", Platform.class),
                 in.uids("nodes", NODES_MAX),
- in.flagOr("leaving", false));
+                in.flagOr("leaving", false));
     }
 }

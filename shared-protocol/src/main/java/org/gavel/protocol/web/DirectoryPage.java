@@ -84,7 +84,8 @@ public record DirectoryPage(
                 addresses.isEmpty() ? null : Json.array(addresses, WebAddress::toJson),
                 "earlierUrls",
                 earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url),
- "event", event.toJson());
+                "event",
+                event.toJson());
     }
 
     /** Reads what {@link #toJson} wrote. */
@@ -96,6 +97,6 @@ public record DirectoryPage(
                 in.list("pictures", WebLimits.PAGE_ENTRIES_MAX, LotPicture::fromJson),
                 in.list("addresses", RingView.MEMBERS_MAX, WebAddress::fromJson),
                 WebAddress.earlierUrls(in),
- EventProfile.within(in));
+                EventProfile.within(in));
     }
 }

@@ -99,9 +99,12 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
         if (named(name).filter(other -> !other.id().equals(id)).isPresent()) {
             throw new IllegalArgumentException("another computer is called " + name + "; choose another name");
         }
-        return replacing(computer(id), computer(id)
-                .orElseThrow(() -> new IllegalArgumentException("this computer has been removed from the event"))
-                .withName(name));
+        return replacing(
+                computer(id),
+                computer(id)
+                        .orElseThrow(
+                                () -> new IllegalArgumentException("this computer has been removed from the event"))
+                        .withName(name));
     }
 
     private EventProfile replacing(Optional<Computer> known, Computer computer) {

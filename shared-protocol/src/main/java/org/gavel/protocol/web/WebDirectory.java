@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * A client's copy of the guests, the web nodes' addresses, the pictures' IDs and the event's profile. It is immutable, and a client returns
- * the same object until something changes.
+ * A client's copy of the guests, the web nodes' addresses, the pictures' IDs and the event's profile. It is immutable,
+ * and a client returns the same object until something changes.
  */
 public final class WebDirectory {
     /** The directory of an open cluster before anything was read. */
@@ -43,11 +43,7 @@ public final class WebDirectory {
         }
     }
 
-    private WebDirectory(
-            String joinCode,
-            DirectoryPage latest,
-            Map<Integer, WebGuest> byPaddle,
-            Paddles paddles) {
+    private WebDirectory(String joinCode, DirectoryPage latest, Map<Integer, WebGuest> byPaddle, Paddles paddles) {
         this.byPaddle = byPaddle;
         this.paddles = paddles;
         this.joinCode = joinCode;
@@ -81,8 +77,7 @@ public final class WebDirectory {
         page.guests().forEach(guest -> guests.put(guest.paddle(), guest));
         Paddles index =
                 continues && page.guests().stream().allMatch(this::isIndexed) ? paddles : Paddles.of(guests.values());
-        WebDirectory next =
-                new WebDirectory(joinCode, page, guests, index);
+        WebDirectory next = new WebDirectory(joinCode, page, guests, index);
         if (continues) {
             pictures.forEach((subject, lots) -> next.pictures.put(subject, new LinkedHashMap<>(lots)));
         }

@@ -55,7 +55,8 @@ public final class SurveyCodec {
     }
 
     public static byte[] answer(long nonce, ClusterListing listing) {
-        byte[] name = (listing.name() + (listing.isEvent() ? "\n" + listing.title() : "")).getBytes(StandardCharsets.UTF_8);
+        byte[] name =
+                (listing.name() + (listing.isEvent() ? "\n" + listing.title() : "")).getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(Math.min(QUESTION_BYTES, NAME_AT + name.length))
                 .putShort(MAGIC)
                 .put(ANSWER)

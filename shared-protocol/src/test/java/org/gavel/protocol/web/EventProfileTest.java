@@ -1,14 +1,14 @@
 package org.gavel.protocol.web;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Tests the rules for an event's computers. */
 class EventProfileTest {
@@ -66,11 +66,14 @@ class EventProfileTest {
                 new EventChange.RemoveComputer(new Uid(1)));
         EventProfile profile = EventProfile.NONE;
         for (EventChange change : changes) {
-            assertThat(EventChange.fromJson(JsonFields.of(change.toJson(), "the change"))).isEqualTo(change);
+            assertThat(EventChange.fromJson(JsonFields.of(change.toJson(), "the change")))
+                    .isEqualTo(change);
             profile = profile.with(change);
         }
 
-        assertThat(EventProfile.within(JsonFields.of(Json.object("event", profile.toJson()), "the page"))).isEqualTo(profile);
-        assertThat(EventProfile.within(JsonFields.of(Json.object(), "the page"))).isEqualTo(EventProfile.NONE);
+        assertThat(EventProfile.within(JsonFields.of(Json.object("event", profile.toJson()), "the page")))
+                .isEqualTo(profile);
+        assertThat(EventProfile.within(JsonFields.of(Json.object(), "the page")))
+                .isEqualTo(EventProfile.NONE);
     }
 }

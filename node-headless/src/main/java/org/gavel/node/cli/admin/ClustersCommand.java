@@ -65,7 +65,9 @@ public final class ClustersCommand implements Callable<Integer> {
                 Integer.toString(cluster.nodes()),
                 Integer.toString(cluster.machines()),
                 cluster.secured() ? "secured" : "open",
-                cluster.compatible() ? (cluster.isEvent() ? "event: " + cluster.title() : "") : "runs another version of Gavel")));
+                cluster.compatible()
+                        ? (cluster.isEvent() ? "event: " + cluster.title() : "")
+                        : "runs another version of Gavel")));
         TerminalColumns.aligned(rows, 4).forEach(context.lines()::out);
     }
 }

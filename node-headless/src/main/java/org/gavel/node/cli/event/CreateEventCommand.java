@@ -1,21 +1,28 @@
 package org.gavel.node.cli.event;
 
 import java.util.List;
+import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.Events;
+import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import org.gavel.node.event.EventFolder;
-import org.gavel.node.event.Events;
-import org.gavel.protocol.wire.Json;
 
 /** Hosts a new event. */
-@Command(name = "create", description = "Creates an event, starts this computer's nodes in the background, and prints the event's name and passphrase.")
+@Command(
+        name = "create",
+        description =
+                "Creates an event, starts this computer's nodes in the background, and prints the event's name and passphrase.")
 final class CreateEventCommand extends EventCommand {
     @Parameters(paramLabel = "TITLE", arity = "1..*", description = "the title that guests see")
     List<String> title;
 
-    @Option(names = "--currency", paramLabel = "SIGN", defaultValue = "", description = "the currency of its sales, such as EUR")
+    @Option(
+            names = "--currency",
+            paramLabel = "SIGN",
+            defaultValue = "",
+            description = "the currency of its sales, such as EUR")
     String currency;
 
     @Mixin
@@ -28,7 +35,8 @@ final class CreateEventCommand extends EventCommand {
         printStarted(
                 folder,
                 Json.add(toJson(folder), "passphrase", passphrase),
-                "On other computers, run 'gavel-node event join " + folder.read().name() + "' and type these five words:",
+                "On other computers, run 'gavel-node event join "
+                        + folder.read().name() + "' and type these five words:",
                 passphrase);
     }
 }

@@ -1,8 +1,6 @@
 package org.gavel.node.cli.event;
 
 import com.google.gson.JsonObject;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.gavel.node.cli.command.ClientCommand;
@@ -16,6 +14,8 @@ import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.processes.OwnProgram;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** What the subcommands of {@code event} share. */
 abstract class EventCommand implements Callable<Integer> {
@@ -60,7 +60,9 @@ abstract class EventCommand implements Callable<Integer> {
                 ? "'" + event.title() + "' runs in the background until 'gavel-node event stop " + event.name() + "'."
                 : "This computer is a desk of '" + event.title() + "', without nodes.";
         String second = "Add --event " + event.name() + " to other commands.";
-        print(forPrograms, Stream.concat(Stream.of(first, second), Stream.of(more)).toArray(String[]::new));
+        print(
+                forPrograms,
+                Stream.concat(Stream.of(first, second), Stream.of(more)).toArray(String[]::new));
         LocalChecks.problems(folder).forEach(context.lines()::err);
     }
 }

@@ -15,7 +15,8 @@ public final class EventCommands {
     public static CommandLine group(CommandContext context) {
         CommandSpec group = CommandSpec.wrapWithoutInspection(context).name("event");
         group.usageMessage()
-                .description("Hosts an event: a secured cluster that this computer remembers and runs in the background.")
+                .description(
+                        "Hosts an event: a secured cluster that this computer remembers and runs in the background.")
                 .footer(
                         "",
                         "Examples:",

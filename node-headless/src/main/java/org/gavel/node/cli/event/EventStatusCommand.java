@@ -3,7 +3,6 @@ package org.gavel.node.cli.event;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Command;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.event.EventClients;
@@ -17,6 +16,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
+import picocli.CommandLine.Command;
 
 /** Shows what the app's Overview shows about the computers. */
 @Command(name = "status", description = "Shows an event's computers, which failures it survives, and any problems.")
@@ -36,10 +36,14 @@ final class EventStatusCommand extends SavedEventCommand {
         print(
                 Json.add(
                         toJson(folder),
-                        "protection", protection.level().word(),
-                        "sentence", protection.sentence(),
-                        "computers", Json.array(health.computers(), EventStatusCommand::rowJson),
-                        "problems", Json.array(problems, problem -> problem)),
+                        "protection",
+                        protection.level().word(),
+                        "sentence",
+                        protection.sentence(),
+                        "computers",
+                        Json.array(health.computers(), EventStatusCommand::rowJson),
+                        "problems",
+                        Json.array(problems, problem -> problem)),
                 lines.toArray(String[]::new));
     }
 
@@ -53,7 +57,8 @@ final class EventStatusCommand extends SavedEventCommand {
             return Waiting.on(EventHealth.read(client, event.computer()));
         } catch (NoClusterException | NoAnswerException e) {
             if (event.runsNodes() && !folder.isRunning()) {
-                throw new NoClusterException("the event is stopped; 'gavel-node event resume " + event.name() + "' starts it");
+                throw new NoClusterException(
+                        "the event is stopped; 'gavel-node event resume " + event.name() + "' starts it");
             }
             return EventHealth.unreachable(EventProfile.NONE, event.computer());
         }

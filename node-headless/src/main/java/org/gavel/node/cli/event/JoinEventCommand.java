@@ -1,10 +1,6 @@
 package org.gavel.node.cli.event;
 
 import java.nio.file.Path;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.options.StandardInput;
 import org.gavel.node.cli.output.CliException;
@@ -15,14 +11,23 @@ import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.ClusterListing;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Adds this computer to an event that runs on the network. */
-@Command(name = "join", description = "Joins an event on the network, and starts this computer's nodes in the background.")
+@Command(
+        name = "join",
+        description = "Joins an event on the network, and starts this computer's nodes in the background.")
 final class JoinEventCommand extends EventCommand {
     @Parameters(paramLabel = "NAME", description = "the event's name or title, as 'clusters --bind lan' shows it")
     String name;
 
-    @Option(names = "--passphrase-file", paramLabel = "FILE", description = "file with the event's five words; - reads them from standard input (default: ask)")
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description = "file with the event's five words; - reads them from standard input (default: ask)")
     Path passphraseFile;
 
     @Option(names = "--no-nodes", description = "use this computer only as a desk or a projector")
@@ -45,7 +50,8 @@ final class JoinEventCommand extends EventCommand {
         }
         try {
             if (passphraseFile == null) {
-                return Passphrases.parse(Question.secret(context, "Enter the five words of '" + listing.title() + "':"));
+                return Passphrases.parse(
+                        Question.secret(context, "Enter the five words of '" + listing.title() + "':"));
             }
             return passphraseFile.toString().equals("-")
                     ? Passphrases.parse(StandardInput.readLine(context.in()))

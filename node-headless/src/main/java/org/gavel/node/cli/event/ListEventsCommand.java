@@ -1,7 +1,5 @@
 package org.gavel.node.cli.event;
 
-import picocli.CommandLine.Command;
-
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -12,6 +10,7 @@ import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.protocol.text.PlainText;
+import picocli.CommandLine.Command;
 
 /** Lists the events that this computer remembers. */
 @Command(name = "list", description = "Lists the events that this computer has created or joined.")
@@ -27,7 +26,8 @@ final class ListEventsCommand extends EventCommand {
                     event.name(),
                     PlainText.line(event.title()),
                     !event.runsNodes() ? "desk" : folder.isRunning() ? "running" : "stopped",
-                    LocalDate.ofInstant(Instant.ofEpochMilli(event.lastUsedMs()), ZoneId.systemDefault()).toString()));
+                    LocalDate.ofInstant(Instant.ofEpochMilli(event.lastUsedMs()), ZoneId.systemDefault())
+                            .toString()));
         }
         if (all.isEmpty()) {
             context.lines().err("this computer has no event yet; 'event create TITLE' creates one");

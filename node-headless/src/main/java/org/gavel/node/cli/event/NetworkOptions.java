@@ -3,7 +3,6 @@ package org.gavel.node.cli.event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine.Option;
 import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.options.PeerConverter;
 import org.gavel.node.cli.output.CliException;
@@ -12,8 +11,8 @@ import org.gavel.node.event.EventNetwork;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHostSettings;
 import org.gavel.protocol.identity.Address;
-
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Says where an event runs. The event remembers these options. */
@@ -44,7 +43,8 @@ final class NetworkOptions {
     List<Address> peers = new ArrayList<>();
 
     boolean isTyped() {
-        return Stream.of("--bind", "--port", "--peer").anyMatch(command.commandLine().getParseResult()::hasMatchedOption);
+        return Stream.of("--bind", "--port", "--peer")
+                .anyMatch(command.commandLine().getParseResult()::hasMatchedOption);
     }
 
     EventNetwork network() {

@@ -1,9 +1,6 @@
 package org.gavel.node.cli.event;
 
 import java.util.List;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -17,11 +14,20 @@ import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Takes a computer out of an event. */
-@Command(name = "remove-computer", description = "Removes a computer from an event permanently, whether it is on or off.")
+@Command(
+        name = "remove-computer",
+        description = "Removes a computer from an event permanently, whether it is on or off.")
 final class RemoveComputerCommand extends SavedEventCommand {
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMPUTER", description = "its name, as 'event status' shows it")
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "COMPUTER",
+            description = "its name, as 'event status' shows it")
     List<String> computer;
 
     @Option(names = "--yes", description = "do not ask, even if the latest bids may be lost")

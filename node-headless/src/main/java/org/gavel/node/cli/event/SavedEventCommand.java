@@ -2,13 +2,13 @@ package org.gavel.node.cli.event;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventService;
 import org.gavel.node.event.Events;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** A command about one event that this computer remembers. */
 abstract class SavedEventCommand extends EventCommand {
@@ -25,7 +25,10 @@ abstract class SavedEventCommand extends EventCommand {
     /** Starts an event again. */
     @Command(name = "resume", description = "Starts this computer's nodes of an event again, in the background.")
     static final class Resume extends SavedEventCommand {
-        @Option(names = "--moved", description = "accept an event's folder that was moved here whole, or restored from a backup on purpose")
+        @Option(
+                names = "--moved",
+                description =
+                        "accept an event's folder that was moved here whole, or restored from a backup on purpose")
         boolean moved;
 
         @Mixin
@@ -33,7 +36,8 @@ abstract class SavedEventCommand extends EventCommand {
 
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
-            events.resume(folder, where.isTyped() ? where.network() : folder.read().network(), moved);
+            events.resume(
+                    folder, where.isTyped() ? where.network() : folder.read().network(), moved);
             printStarted(folder, toJson(folder));
         }
     }
@@ -60,7 +64,9 @@ abstract class SavedEventCommand extends EventCommand {
 
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
-            new EventService(folder, moved, line -> context.lines().out(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line)).run();
+            new EventService(folder, moved, line -> context.lines()
+                            .out(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line))
+                    .run();
         }
     }
 }

@@ -30,7 +30,8 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * Supplies the values of options that are not on the command line. Environment variables such as {@code GAVEL_CLUSTER}
  * come first, then files with lines such as {@code cluster = hall}. The file named by {@code --config} or
- * {@code GAVEL_CONFIG} is read if there is one, and otherwise the user's file and the machine's. An event that is named with {@code --event} comes before all of these.
+ * {@code GAVEL_CONFIG} is read if there is one, and otherwise the user's file and the machine's. An event that is named
+ * with {@code --event} comes before all of these.
  */
 public final class Settings implements IDefaultValueProvider {
     static final String PREFIX = "GAVEL_";
@@ -142,7 +143,8 @@ public final class Settings implements IDefaultValueProvider {
                         "peer", event.network().peersOption(),
                         "passphrase-file", SystemText.name(folder.passphraseFile()),
                         "currency", event.currency())
-                .forEach((name, value) -> fromEvent.put(name, value.isEmpty() ? null : new Given(name, value, "the event " + event.name())));
+                .forEach((name, value) -> fromEvent.put(
+                        name, value.isEmpty() ? null : new Given(name, value, "the event " + event.name())));
     }
 
     private static String named(String option, String... args) {
@@ -241,7 +243,8 @@ public final class Settings implements IDefaultValueProvider {
         }
         String name = name(option);
         // At the checkout, a currency leaves the guest's other bills unpaid.
-        if (fromEvent.containsKey(name) && !(name.equals("currency") && option.command().name().equals("checkout"))) {
+        if (fromEvent.containsKey(name)
+                && !(name.equals("currency") && option.command().name().equals("checkout"))) {
             return fromEvent.get(name);
         }
         Stream<String> aliases =

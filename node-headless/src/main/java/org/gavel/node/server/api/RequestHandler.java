@@ -120,7 +120,8 @@ public final class RequestHandler {
             case PADDLE -> current.desk().ledger().onPaddle(client, request);
             case ERASE_NAMES -> current.desk().ledger().onErase(client, request);
             case CHECK_IN -> current.desk().web().onCheckIn(client, request);
-            case ADD_TOKENS, BLOCK, SIGN_OUT, PICTURES, EVENT -> current.desk().web().onChange(client, request);
+            case ADD_TOKENS, BLOCK, SIGN_OUT, PICTURES, EVENT ->
+                current.desk().web().onChange(client, request);
             case WEB_ADDRESS -> current.desk().web().onAnnounce(client, request);
             case NO_WEB_ADDRESS -> current.desk().web().onWithdraw(client, request);
             case WEB ->

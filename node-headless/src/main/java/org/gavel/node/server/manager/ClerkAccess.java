@@ -43,7 +43,9 @@ final class ClerkAccess {
                     ? Optional.empty()
                     : Optional.of("only this cluster's operator (" + operators.names() + ") and " + clerks);
         }
-        return desk.isClosed() && !ring.state().web().event().isEvent() ? Optional.of("the desk is closed, so only " + clerks) : Optional.empty();
+        return desk.isClosed() && !ring.state().web().event().isEvent()
+                ? Optional.of("the desk is closed, so only " + clerks)
+                : Optional.empty();
     }
 
     /** A sale that is over cannot be joined, so the newcomer is admitted by ID, through any such sale. */

@@ -14,7 +14,10 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.text.Names;
 
-/** Records who owns each name in a secured cluster. A name belongs to its first user until an operator moves it. The staff of a hosted event change computers, so their names belong to nobody. */
+/**
+ * Records who owns each name in a secured cluster. A name belongs to its first user until an operator moves it. The
+ * staff of a hosted event change computers, so their names belong to nobody.
+ */
 public final class NameService {
     /** This many refused claims are remembered. */
     static final int MAX_REFUSED = 1_024;
@@ -45,7 +48,9 @@ public final class NameService {
         if (refusal.isPresent()) {
             refused.put(Names.key(name), new Refused(owner, false));
             answers.give(client, requestId, ReplyCode.REFUSED, refusal.get());
-        } else if (owner.key().isEmpty() || people().isKnown(owner) || ring.state().web().event().isEvent()) {
+        } else if (owner.key().isEmpty()
+                || people().isKnown(owner)
+                || ring.state().web().event().isEvent()) {
             answers.give(client, requestId, ReplyCode.OK, "{}");
         } else {
             answers.decide(client, requestId, new RingCommand.Name(Answers.name(requestId), false, false, owner));

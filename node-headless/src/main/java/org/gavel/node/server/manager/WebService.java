@@ -96,7 +96,12 @@ public final class WebService {
         WebChange change = read(request, in -> WebChange.read(request.kind(), in));
         Optional<String> refusal = change instanceof WebChange.Pictures set
                 ? pictureRefusal(client, request.client(), set.pictures())
-                : access.refusal(client, request.client(), change instanceof WebChange.OfEvent ? "change the event" : "block guests and give out sign-in codes");
+                : access.refusal(
+                        client,
+                        request.client(),
+                        change instanceof WebChange.OfEvent
+                                ? "change the event"
+                                : "block guests and give out sign-in codes");
         if (refusal.isPresent()) {
             answers.decide(
                     client,

@@ -23,8 +23,8 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The web directory as part of the ring's state. Every change of a guest, a picture, the addresses or the event's profile raises its
- * version, so that a client can ask for what has changed since it last read.
+ * The web directory as part of the ring's state. Every change of a guest, a picture, the addresses or the event's
+ * profile raises its version, so that a client can ask for what has changed since it last read.
  */
 public final class WebState {
     private final GuestRegister guests;
@@ -174,7 +174,7 @@ public final class WebState {
                 upTo(changedPictures, end),
                 List.copyOf(addresses.values()),
                 earlierUrls,
- event);
+                event);
     }
 
     private static <T> List<T> upTo(List<Versioned<T>> entries, long end) {
@@ -189,12 +189,18 @@ public final class WebState {
         return version == 0
                 ? null
                 : Json.object(
-                        "version", version,
-                        "guests", guests.toJson(),
-                        "pictures", pictures.toJson(),
-                        "addresses", Json.array(addresses.values(), WebAddress::toJson),
-                        "earlierUrls", earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url),
- "event", event.toJson());
+                        "version",
+                        version,
+                        "guests",
+                        guests.toJson(),
+                        "pictures",
+                        pictures.toJson(),
+                        "addresses",
+                        Json.array(addresses.values(), WebAddress::toJson),
+                        "earlierUrls",
+                        earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url),
+                        "event",
+                        event.toJson());
     }
 
     static WebState fromJson(JsonFields in, Map<Uid, String> givenNames) throws MalformedException {

@@ -44,7 +44,7 @@ public final class WebApi {
             Limits limits,
             ScheduledExecutorService streamThread,
             BooleanSupplier isPaused,
- Consumer<InetAddress> onAdmitted) {
+            Consumer<InetAddress> onAdmitted) {
         this.model = model;
         this.clusterName = clusterName;
         Cluster cluster = new Cluster(model, limits.answerMs());
