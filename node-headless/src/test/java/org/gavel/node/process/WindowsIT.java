@@ -54,7 +54,7 @@ class WindowsIT {
                         .isPresent();
                 sale.awaitMoreBids(BIDS);
 
-                // The auction's only other node is no quorum, so bids go on only if this one returns with its log.
+                // The auction's only other node is no quorum, so bids resume only if this one returns with its log.
                 windows.destroyForcibly().waitFor();
                 start(cluster, "node --exit-with-parent --data C:/node");
                 sale.awaitMoreBids(BIDS);
