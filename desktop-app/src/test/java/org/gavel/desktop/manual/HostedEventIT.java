@@ -84,7 +84,7 @@ class HostedEventIT {
         addSale(host, "Silent");
         addSale(host, "Live");
         host.click("Start bidding…");
-        host.click("Start silent");
+        host.click("Start “silent”");
         host.awaitText("1 sale still to start");
 
         Files.writeString(machines.folder(PHONE).resolve("guest.py"), GUEST);
@@ -93,7 +93,7 @@ class HostedEventIT {
         host.awaitText("A phone has reached this event");
 
         host.click("Start bidding…");
-        host.click("Start live");
+        host.click("Start “live”");
         host.awaitFocus(Ids.Sale.CLERK_LINE);
         host.enter("17 130");
         host.read(".*130.*17.*|.*17.*130.*");

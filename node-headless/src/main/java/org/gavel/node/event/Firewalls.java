@@ -11,7 +11,7 @@ final class Firewalls {
         return switch (platform) {
             case WINDOWS ->
                 "open Windows Security > Firewall & network protection > Allow an app through firewall on " + computer
-                        + ", and tick Private and Public for Gavel and for Java (OpenJDK Platform binary)";
+                        + ", and tick Private and Public for Gavel and for its Java (Zulu or OpenJDK Platform)";
             case MACOS ->
                 "open System Settings > Network > Firewall > Options on " + computer
                         + ", and allow incoming connections for Gavel and for java";

@@ -44,7 +44,7 @@ public final class HostingDialogs {
     public void host(EventNetwork network) {
         VBox form = new VBox(
                 GAP_PX, Labels.wrapping("You can prepare everything on this computer, and add others at the venue."));
-        TextField title = field(form, HOST + "-title", "Title, as your guests will see it", "");
+        TextField title = field(form, HOST + "-title", "Title, for the poster and the bills", "");
         title.setPromptText("Spring auction");
         TextField currency = field(
                 form,

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.stage.FileChooser.ExtensionFilter;
 import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.ui.Browser;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
@@ -162,7 +163,7 @@ public final class LedgerFiles {
             ExportFile.writePage(target, html);
             String more =
                     notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
-            return Notice.of("Saved", "Open " + target + " in a browser to print it." + more);
+            return Notice.of("Saved", "Open " + target + " in a browser to print it." + more).withAction("Open to print", () -> Browser.open(desk, target));
         });
     }
 

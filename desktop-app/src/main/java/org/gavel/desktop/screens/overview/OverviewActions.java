@@ -3,6 +3,9 @@ package org.gavel.desktop.screens.overview;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -38,6 +41,7 @@ import org.gavel.protocol.web.EventField;
 final class OverviewActions {
     static final String START = "start-bidding";
 
+    private static final DateTimeFormatter END_TIME = DateTimeFormatter.ofPattern("HH:mm");
     private static final double WIDTH_EM = 36;
     private static final double GAP_PX = 12;
 
@@ -144,11 +148,11 @@ final class OverviewActions {
             SaleInfo info = sale.details().orElseThrow();
             String effect =
                     switch (info.saleWay()) {
-                        case SILENT -> "Opens all its lots to your guests, and starts the clock.";
+                        case SILENT -> "Opens all its lots to your guests. The first ends at about " + END_TIME.format(LocalTime.now().plus(info.terms().eachMs(), ChronoUnit.MILLIS)) + ".";
                         case TIMED -> "Opens its first lot, and starts the clock.";
                         case LIVE -> "Opens its first lot, with you as the clerk.";
                     };
-            choices.add("Start " + sale.title(), effect, () -> desk.feeds().withClerkName(() -> start(info)));
+            choices.add("Start “" + sale.title() + "”", effect, () -> desk.feeds().withClerkName(() -> start(info))).getStyleClass().add("accent");
         }
         choices.show();
     }
@@ -200,7 +204,7 @@ final class OverviewActions {
             overlay = new Overlay(id, heading, rows, WIDTH_EM);
         }
 
-        void add(String text, String explanation, Runnable action) {
+        Button add(String text, String explanation, Runnable action) {
             Button button = new Button(text);
             button.setId(overlay.getId() + "-" + (rows.getRowCount() + 1));
             button.setMnemonicParsing(false);
@@ -212,6 +216,7 @@ final class OverviewActions {
                 desk.ui().execute(action);
             });
             rows.addRow(rows.getRowCount(), button, Labels.wrapping(explanation, "small"));
+            return button;
         }
 
         void show() {

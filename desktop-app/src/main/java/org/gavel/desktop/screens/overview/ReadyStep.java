@@ -84,7 +84,7 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
         boolean done = event.protection().level() == Protection.Level.PROTECTED;
         String detail = connected >= Protection.COMPUTERS_MIN
                 ? connected + " computers are connected"
-                : connected + " connected; " + Protection.COMPUTERS_MIN + " protect the event";
+                : "Optional: with " + Protection.COMPUTERS_MIN + ", any one may fail";
         return new ReadyStep(Kind.COMPUTERS, done, detail, done ? "" : "Add a computer…");
     }
 

@@ -16,6 +16,7 @@ import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.identity.Uid;
@@ -36,7 +37,8 @@ final class ClerkDialogs {
     void closeAll() {
         long open = sale.get().rows().stream().filter(row -> row.lot().isOpen()).count();
         String text = (open == 1 ? "1 lot is" : open + " lots are")
-                + " open. A lot is sold to its high bidder, or passed if it has no bid or misses its reserve.";
+                + " open. A lot is sold to its high bidder, or passed if it has no bid or misses its reserve."
+                + (sale.get().info().saleWay() == SaleWay.SILENT ? " This ends the sale." : "");
         Dialogs.confirm(
                 desk,
                 new Question("sale-close-all", "Close all open lots now?", text, "Close the lots", CANCEL),
@@ -129,7 +131,13 @@ final class ClerkDialogs {
                 () -> send(SaleWord.closeDesk()));
     }
 
+    /** A silent sale ends with its last lot, and cannot end before it. */
     void end() {
+        if (sale.get().info().saleWay() == SaleWay.SILENT
+                && sale.get().rows().stream().anyMatch(row -> row.lot().isOpen())) {
+            closeAll();
+            return;
+        }
         String text = ClerkQuestion.before(
                         SaleWord.end(), sale.get().info(), Map.of(), sale.get().money()::format)
                 .map(ClerkQuestion::text)

@@ -85,10 +85,11 @@ final class PictureLoader {
     private void publish(PictureFolder folder) {
         PicturePublisher publisher = new PicturePublisher(desk.house());
         String saleId = sale.info().saleId();
+        String title = sale.info().title();
         CompletableFuture<?> asClerk = sale.isClerk()
                 ? CompletableFuture.completedFuture(null)
                 : desk.house().say(saleId, SaleWord.clerk());
-        Thread worker = new Thread(() -> publish(asClerk, publisher, saleId, folder), "publish-pictures");
+        Thread worker = new Thread(() -> publish(asClerk, publisher, saleId, title, folder), "publish-pictures");
         worker.setDaemon(true);
         status.setId(ID + "-status");
         progress.setMaxWidth(Double.MAX_VALUE);
@@ -108,12 +109,13 @@ final class PictureLoader {
 
     /** Runs on the worker's thread. */
     private void publish(
-            CompletableFuture<?> asClerk, PicturePublisher publisher, String saleId, PictureFolder folder) {
+            CompletableFuture<?> asClerk, PicturePublisher publisher, String saleId, String title, PictureFolder folder) {
         try {
             Waiting.on(asClerk);
             PictureReport report = publisher.publishFolder(
                     saleId, folder, (done, total) -> desk.ui().execute(() -> showProgress(done, total)));
-            finishLater(report.summary(), report.problems());
+            String hint = report.lotsWithout().stream().findFirst().map(lot -> ". To add one, name it like " + lot + ".jpg and load the folder again.").orElse("");
+            finishLater(report.summary(title) + hint, report.problems());
         } catch (InterruptedException e) {
             finishLater("Publishing was stopped", List.of("Load the folder again to publish the remaining pictures."));
         } catch (RuntimeException e) {

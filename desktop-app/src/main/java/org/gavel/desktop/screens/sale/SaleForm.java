@@ -143,7 +143,7 @@ public final class SaleForm extends VBox {
         ImportPreview.addColumn(lots, "Lot", 60, Lot::lot);
         ImportPreview.addColumn(lots, "Title", 340, Lot::title);
         addAmounts("Start price", Lot::startPriceCents);
-        addAmounts("Step", Lot::incrementCents);
+        addAmounts("Increment", Lot::incrementCents);
         addAmounts("Reserve", Lot::reserveCents);
         addAmounts("Buy now", Lot::buyNowCents);
         ImportPreview.addColumn(lots, "Seller", 160, lot -> Objects.requireNonNullElse(lot.seller(), ""));
@@ -159,8 +159,8 @@ public final class SaleForm extends VBox {
         ToggleGroup group = new ToggleGroup();
         addWay(group, SaleWay.LIVE, "Live", "An auctioneer calls one lot after another.")
                 .fire();
-        addWay(group, SaleWay.TIMED, "Timed", "Lots open one at a time, on a timer.");
-        addWay(group, SaleWay.SILENT, "Silent", "All lots are open at once.");
+        addWay(group, SaleWay.TIMED, "Timed", "Lots open one at a time, on a timer. It runs once you start bidding.");
+        addWay(group, SaleWay.SILENT, "Silent", "All lots are open at once. The time runs once you start bidding.");
     }
 
     private ToggleButton addWay(ToggleGroup group, SaleWay way, String name, String help) {
@@ -184,7 +184,7 @@ public final class SaleForm extends VBox {
             draft.way(way);
             each.setText(SaleDraft.usualTime(way).orElse(""));
         }
-        eachLabel.setText(way == SaleWay.SILENT ? "First lot ends in" : "Time per lot");
+        eachLabel.setText(way == SaleWay.SILENT ? "Bidding lasts" : "Time per lot");
         Visibility.show(way != SaleWay.LIVE, each.getParent(), softClose.getParent());
         Visibility.show(way == SaleWay.SILENT, stagger.getParent());
         refresh();

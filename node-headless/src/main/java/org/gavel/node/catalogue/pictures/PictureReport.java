@@ -73,10 +73,15 @@ public record PictureReport(
 
     /** Returns one line, such as "evening-1: 10 of 12 lots have a picture (10 added); none for lots 3, 7". */
     public String summary() {
+        return summary(subject);
+    }
+
+    /** Returns the same line with the sale or item called by this name. */
+    public String summary(String name) {
         int lots = pictures.size() + lotsWithout.size();
         String state = lots == 1
-                ? subject + (pictures.isEmpty() ? " has no picture" : " has a picture")
-                : subject + ": " + pictures.size() + " of " + lots + " lots " + (pictures.size() == 1 ? "has" : "have")
+                ? name + (pictures.isEmpty() ? " has no picture" : " has a picture")
+                : name + ": " + pictures.size() + " of " + lots + " lots " + (pictures.size() == 1 ? "has" : "have")
                         + " a picture";
         List<String> counts = new ArrayList<>();
         count(counts, added, "added");

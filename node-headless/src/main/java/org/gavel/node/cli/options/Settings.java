@@ -25,6 +25,7 @@ import org.gavel.node.text.Spelling;
 import org.gavel.node.text.SystemText;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
@@ -238,7 +239,8 @@ public final class Settings implements IDefaultValueProvider {
         }
         if (option.hidden()
                 || isForOnce(option)
-                || OTHER_MEANING.contains(option.command().name() + " " + option.longestName())) {
+                || OTHER_MEANING.contains(option.command().name() + " " + option.longestName())
+                || isEventsPassphrase(option)) {
             return null;
         }
         String name = name(option);
@@ -254,6 +256,12 @@ public final class Settings implements IDefaultValueProvider {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(fromFiles.get(name));
+    }
+
+    /** The settings' passphrase is that of another cluster, such as the one that the machine's service runs. */
+    private static boolean isEventsPassphrase(OptionSpec option) {
+        CommandSpec parent = option.command().parent();
+        return parent != null && parent.name().equals("event") && name(option).equals("passphrase-file");
     }
 
     private Given fromEnvironment(String name) {
