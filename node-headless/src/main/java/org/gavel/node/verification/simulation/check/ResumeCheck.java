@@ -48,13 +48,22 @@ public final class ResumeCheck {
                         world.nowMs(),
                         leftMs(node),
                         mostLeftMs(node),
-                        !node.inside().isAuctionPaused());
+                        !node.inside().isAuctionPaused() && !hasSuccessor(node));
                 expected.merge(
                         node.inside().auctionId(),
                         left,
                         (one, other) -> one.atMs == other.atMs && one.epoch > other.epoch ? one : other);
             }
         }
+    }
+
+    /** A deposed auctioneer hears its followers again a moment before it learns that a successor has used up time. */
+    private boolean hasSuccessor(SimulatedNode auctioneer) {
+        NodeInspection own = auctioneer.inside();
+        return world.livingNodes().stream()
+                .map(SimulatedNode::inside)
+                .anyMatch(other -> own.auctionId().equals(other.auctionId())
+                        && other.auctionGroup().lastEpoch() > own.auctionGroup().epoch());
     }
 
     /**
