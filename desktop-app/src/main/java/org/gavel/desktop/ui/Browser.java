@@ -13,7 +13,11 @@ public final class Browser {
     private static List<String> command(Computer.Platform platform, Path page) {
         String address = page.toUri().toASCIIString();
         return switch (platform) {
-            case WINDOWS -> List.of("rundll32", "url.dll,FileProtocolHandler", page.toAbsolutePath().toString());
+            case WINDOWS ->
+                List.of(
+                        "rundll32",
+                        "url.dll,FileProtocolHandler",
+                        page.toAbsolutePath().toString());
             case MACOS -> List.of("open", address);
             case LINUX -> List.of("xdg-open", address);
         };

@@ -190,7 +190,10 @@ public final class Events {
         return folder;
     }
 
-    /** A computer that was removed, or whose files are damaged, joins as a new one, and its nodes resume from their data. */
+    /**
+     * A computer that was removed, or whose files are damaged, joins as a new one, and its nodes resume from their
+     * data.
+     */
     private static boolean isMember(EventFolder folder, EventProfile profile) {
         try {
             folder.passphrase();

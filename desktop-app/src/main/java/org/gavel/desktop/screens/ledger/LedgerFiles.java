@@ -163,7 +163,8 @@ public final class LedgerFiles {
             ExportFile.writePage(target, html);
             String more =
                     notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
-            return Notice.of("Saved", "Open " + target + " in a browser to print it." + more).withAction("Open to print", () -> Browser.open(desk, target));
+            return Notice.of("Saved", "Open " + target + " in a browser to print it." + more)
+                    .withAction("Open to print", () -> Browser.open(desk, target));
         });
     }
 

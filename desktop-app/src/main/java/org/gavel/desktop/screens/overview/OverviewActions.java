@@ -148,11 +148,17 @@ final class OverviewActions {
             SaleInfo info = sale.details().orElseThrow();
             String effect =
                     switch (info.saleWay()) {
-                        case SILENT -> "Opens all its lots to your guests. The first ends at about " + END_TIME.format(LocalTime.now().plus(info.terms().eachMs(), ChronoUnit.MILLIS)) + ".";
+                        case SILENT ->
+                            "Opens all its lots to your guests. The first ends at about "
+                                    + END_TIME.format(
+                                            LocalTime.now().plus(info.terms().eachMs(), ChronoUnit.MILLIS)) + ".";
                         case TIMED -> "Opens its first lot, and starts the clock.";
                         case LIVE -> "Opens its first lot, with you as the clerk.";
                     };
-            choices.add("Start “" + sale.title() + "”", effect, () -> desk.feeds().withClerkName(() -> start(info))).getStyleClass().add("accent");
+            choices.add("Start “" + sale.title() + "”", effect, () -> desk.feeds()
+                            .withClerkName(() -> start(info)))
+                    .getStyleClass()
+                    .add("accent");
         }
         choices.show();
     }

@@ -109,12 +109,19 @@ final class PictureLoader {
 
     /** Runs on the worker's thread. */
     private void publish(
-            CompletableFuture<?> asClerk, PicturePublisher publisher, String saleId, String title, PictureFolder folder) {
+            CompletableFuture<?> asClerk,
+            PicturePublisher publisher,
+            String saleId,
+            String title,
+            PictureFolder folder) {
         try {
             Waiting.on(asClerk);
             PictureReport report = publisher.publishFolder(
                     saleId, folder, (done, total) -> desk.ui().execute(() -> showProgress(done, total)));
-            String hint = report.lotsWithout().stream().findFirst().map(lot -> ". To add one, name it like " + lot + ".jpg and load the folder again.").orElse("");
+            String hint = report.lotsWithout().stream()
+                    .findFirst()
+                    .map(lot -> ". To add one, name it like " + lot + ".jpg and load the folder again.")
+                    .orElse("");
             finishLater(report.summary(title) + hint, report.problems());
         } catch (InterruptedException e) {
             finishLater("Publishing was stopped", List.of("Load the folder again to publish the remaining pictures."));

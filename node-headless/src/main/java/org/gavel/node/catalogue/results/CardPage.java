@@ -101,6 +101,7 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
         return web.isLoopback()
                 ? "no phone can open " + web.url()
                         + ", which works only on this machine; start the nodes with --bind lan"
-                : "printed codes lead to " + web.url() + ", so they work only while that computer has this address; print them on the event's network";
+                : "printed codes lead to " + web.url()
+                        + ", so they work only while that computer has this address; print them on the event's network";
     }
 }
