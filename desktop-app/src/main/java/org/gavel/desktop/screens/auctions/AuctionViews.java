@@ -21,7 +21,8 @@ final class AuctionViews {
                         row.terms().sale() ? "Sale" : row.auctionId(),
                         row.title(),
                         row.terms().description(),
-                        photos.ofItem(row.terms().itemId())),
+                        photos.ofItem(row.terms().itemId()),
+                        true),
                 new ItemView.Price(priceCaption(row), row.price(), row.bids(), row.buyNow()),
                 clock(row),
                 badge(row),
@@ -32,7 +33,7 @@ final class AuctionViews {
     static ItemView recorded(String auctionId) {
         return new ItemView(
                 auctionId,
-                new ItemView.About("Replay", auctionId, "", Photo.NONE),
+                new ItemView.About("Replay", auctionId, "", Photo.NONE, false),
                 ItemView.Price.UNKNOWN,
                 new ItemView.Clock(ItemView.Section.OPEN, -1, false),
                 Badge.NONE,

@@ -38,7 +38,7 @@ public final class ItemPicture extends Region {
         }
         title = item.title();
         source = item.photo();
-        Optional<Drawing> own = Drawing.of(title);
+        Optional<Drawing> own = item.sample() ? Drawing.of(title) : Optional.empty();
         ground.setFill(own.map(Drawing::background)
                 .orElseGet(() -> Color.hsb(Math.floorMod(title.hashCode(), HUES) * 360.0 / HUES, 0.08, 0.94)));
         drawing.getChildren().setAll(own.orElseGet(Drawing::placeholder).shapes());

@@ -23,8 +23,9 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      * What is being sold.
      *
      * @param label a lot number or an auction ID
+     * @param sample whether the drawing of the sample item with this title may stand in for a photo
      */
-    public record About(String label, String title, String description, Photo photo) {}
+    public record About(String label, String title, String description, Photo photo, boolean sample) {}
 
     /**
      * The price.

@@ -148,10 +148,7 @@ final class OverviewActions {
             SaleInfo info = sale.details().orElseThrow();
             String effect =
                     switch (info.saleWay()) {
-                        case SILENT ->
-                            "Opens all its lots to your guests. The first ends at about "
-                                    + END_TIME.format(
-                                            LocalTime.now().plus(info.terms().eachMs(), ChronoUnit.MILLIS)) + ".";
+                        case SILENT -> "Opens all its lots to your guests." + firstEnd(info);
                         case TIMED -> "Opens its first lot, and starts the clock.";
                         case LIVE -> "Opens its first lot, with you as the clerk.";
                     };
@@ -161,6 +158,13 @@ final class OverviewActions {
                     .add("accent");
         }
         choices.show();
+    }
+
+    private static String firstEnd(SaleInfo sale) {
+        return sale.terms() == null
+                ? ""
+                : " The first ends at about "
+                        + END_TIME.format(LocalTime.now().plus(sale.terms().eachMs(), ChronoUnit.MILLIS)) + ".";
     }
 
     private void start(SaleInfo sale) {

@@ -21,12 +21,16 @@ import org.gavel.protocol.client.LotInfo;
 final class LotViews {
     private LotViews() {}
 
-    static ItemView item(SaleModel sale, LotRow row, Photo photo, long nowMs) {
+    static ItemView item(SaleModel sale, LotRow row, Photo photo, boolean sample, long nowMs) {
         LotInfo lot = row.lot();
         return new ItemView(
                 row.number(),
                 new ItemView.About(
-                        "Lot " + row.number(), lot.title(), Objects.requireNonNullElse(lot.description(), ""), photo),
+                        "Lot " + row.number(),
+                        lot.title(),
+                        Objects.requireNonNullElse(lot.description(), ""),
+                        photo,
+                        sample),
                 new ItemView.Price(
                         priceCaption(lot),
                         sale.money().format(lot.priceCents()),

@@ -99,6 +99,7 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
                 sale,
                 row,
                 pictures.photo(sale.info(), row.lot()),
+                desk.event().isEmpty(), // An organiser would think that her guests see the drawing too.
                 desk.view().get().nowMs());
     }
 

@@ -48,7 +48,7 @@ class SaleModelTest {
                 .bid(1, SampleSale.NOA, 2_000)
                 .end(1, "sold"));
         assertThat(sale.soldSummary()).isEqualTo("1 of 3 lots sold for 20.00 at the hammer");
-        ItemView card = LotViews.item(sale, sale.row("1"), null, 0);
+        ItemView card = LotViews.item(sale, sale.row("1"), null, true, 0);
         assertThat(card.price().caption()).isEqualTo("Hammer price");
         assertThat(card.status()).startsWith("At the hammer: sold to noa");
     }
