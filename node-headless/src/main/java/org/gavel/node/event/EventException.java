@@ -10,7 +10,7 @@ public final class EventException extends RuntimeException {
         LOCAL,
         /** The event cannot be reached. */
         UNREACHABLE,
-        /** The five words are not the event's. */
+        /** The passphrase is not the event's. */
         WRONG_PASSPHRASE,
         /** The event does not allow it now. */
         REFUSED

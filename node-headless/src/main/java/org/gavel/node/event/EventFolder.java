@@ -83,7 +83,6 @@ public final class EventFolder {
                 cause);
     }
 
-    /** Returns the five words. */
     public Phrase passphrase() {
         try {
             return Passphrases.read(passphraseFile());

@@ -157,7 +157,7 @@ public final class Events {
     }
 
     /**
-     * Joins an event that runs on the network. Nothing is remembered unless the five words are right.
+     * Joins an event that runs on the network. Nothing is remembered unless the passphrase is right.
      *
      * @param withNodes whether this computer stores the event too, or serves only as a desk or a projector
      */

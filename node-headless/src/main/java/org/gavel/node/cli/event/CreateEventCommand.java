@@ -36,7 +36,7 @@ final class CreateEventCommand extends EventCommand {
                 folder,
                 Json.add(toJson(folder), "passphrase", passphrase),
                 "On other computers, run 'gavel-node event join "
-                        + folder.read().name() + "' and type these five words:",
+                        + folder.read().name() + "' and type this passphrase:",
                 passphrase);
     }
 }

@@ -27,7 +27,7 @@ final class JoinEventCommand extends EventCommand {
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description = "file with the event's five words; - reads them from standard input (default: ask)")
+            description = "file with the event's passphrase; - reads it from standard input (default: ask)")
     Path passphraseFile;
 
     @Option(names = "--no-nodes", description = "use this computer only as a desk or a projector")
@@ -46,12 +46,12 @@ final class JoinEventCommand extends EventCommand {
 
     private Phrase passphrase(ClusterListing listing) {
         if (passphraseFile == null && !Question.isWelcome(context)) {
-            throw CliException.usage("give the event's five words with --passphrase-file FILE");
+            throw CliException.usage("give the event's passphrase with --passphrase-file FILE");
         }
         try {
             if (passphraseFile == null) {
                 return Passphrases.parse(
-                        Question.secret(context, "Enter the five words of '" + listing.title() + "':"));
+                        Question.secret(context, "Enter the passphrase of '" + listing.title() + "':"));
             }
             return passphraseFile.toString().equals("-")
                     ? Passphrases.parse(StandardInput.readLine(context.in()))
