@@ -45,9 +45,8 @@ public final class HelpSheet {
     private static final List<Section> RIGHT = List.of(
             new Section(
                     "Everywhere",
-                    new Key("Ctrl+1 … 4", "Cluster, Auctions, Timeline, Charts"),
-                    new Key("Ctrl+5 … 7", "Preferences, Learn, Checkout"),
-                    new Key("Ctrl+8, 9", "An event's Overview, Guests"),
+                    new Key("Ctrl+1 … 5", "Cluster, Auctions, Timeline, Charts, Preferences"),
+                    new Key("Ctrl+6 … 9", "Learn, Checkout, Overview, Guests"),
                     new Key("Ctrl+F", "Filter the auctions or the events"),
                     new Key("Ctrl+C", "Copy the selected events"),
                     new Key("Ctrl+ + - 0", "Change or reset the font size"),
