@@ -143,7 +143,7 @@ public final class SaleForm extends VBox {
         ImportPreview.addColumn(lots, "Lot", 60, Lot::lot);
         ImportPreview.addColumn(lots, "Title", 340, Lot::title);
         addAmounts("Start price", Lot::startPriceCents);
-        addAmounts("Increment", Lot::incrementCents);
+        addAmounts("Step", Lot::incrementCents);
         addAmounts("Reserve", Lot::reserveCents);
         addAmounts("Buy now", Lot::buyNowCents);
         ImportPreview.addColumn(lots, "Seller", 160, lot -> Objects.requireNonNullElse(lot.seller(), ""));
