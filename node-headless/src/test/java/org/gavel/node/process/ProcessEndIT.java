@@ -92,7 +92,7 @@ class ProcessEndIT {
                 cluster.awaitSettled(5);
                 supervisor.getOutputStream().close();
 
-                assertThat(ProcessCluster.exitCode(supervisor)).isZero();
+                assertThat(ProcessCluster.exitCode(supervisor)).isEqualTo(143);
                 cluster.awaitGoodbye(new Uid(2));
             } finally {
                 supervisor.destroyForcibly();

@@ -25,7 +25,7 @@ import org.gavel.protocol.web.Computer;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The card "Computers": how safe the event is, its computers, and the five words that add another. */
+/** The card "Computers": how safe the event is, its computers, and the passphrase that adds another. */
 final class ComputersCard extends VBox {
     private static final String HIDDEN = "••••  ••••  ••••  ••••  ••••";
 
@@ -75,7 +75,7 @@ final class ComputersCard extends VBox {
         reveal(false);
     }
 
-    /** Shows or hides the five words. */
+    /** Shows or hides the passphrase. */
     void reveal(boolean now) {
         revealed = now;
         words.setText(now ? passphrase : HIDDEN);

@@ -23,6 +23,9 @@ public final class NodeSupervisor {
     /** A node exits with these codes if its data folder fails, if it is refused, and on Ctrl-C and SIGTERM. */
     private static final Set<Integer> DELIBERATE_EXITS = Set.of(2, 4, 130, 143);
 
+    /** Scripts expect the exit code of SIGTERM when the nodes were stopped, whatever the nodes themselves return. */
+    private static final int STOPPED_EXIT = 143;
+
     /** Starts the process of a node. */
     public interface Launcher {
         /**
@@ -62,7 +65,7 @@ public final class NodeSupervisor {
      * Runs the nodes until none is left. They start one after the other, so that they take their ports and folders in
      * order, and a mistake in the options is reported once. If one cannot start, the others are stopped.
      *
-     * @return the exit code of the node that could not start, or else of the last one to exit
+     * @return the exit code of the node that could not start, or 143 after a stop, or else that of the last one to exit
      */
     public int run(int nodes) throws InterruptedException {
         CountDownLatch ended = new CountDownLatch(nodes);
@@ -80,7 +83,7 @@ public final class NodeSupervisor {
             }
         }
         ended.await();
-        return lastExitCode;
+        return isStopping() ? STOPPED_EXIT : lastExitCode;
     }
 
     /** Shuts all nodes down gracefully, and returns when they have exited. */

@@ -64,7 +64,7 @@ class NodeSupervisorTest {
         supervisor.stop();
 
         assertThat(started).extracting(Process::exitValue).containsExactly(0, 0);
-        assertThat(exit.get()).isZero();
+        assertThat(exit.get()).isEqualTo(143);
         assertThat(err).isEmpty();
     }
 
