@@ -164,6 +164,19 @@ public interface AuctionHouse extends AutoCloseable {
     }
 
     /**
+     * Puts one guest's purchases and payments on another's bill. Both paddles keep working, and reversing the entry
+     * separates them again. Each guest is given as for {@link Ledger#find}.
+     */
+    default CompletableFuture<Ledger> mergeBills(String from, String into) {
+        return recordPrepared(ledger -> ledger.changes().merge(ledger.guest(from), ledger.guest(into)), "");
+    }
+
+    /** Removes a sale from phones, the projector and the bills, and ends it. It can be repeated after a failure. */
+    default CompletableFuture<Ledger> cancelSale(String saleId, String reason) {
+        return SaleCancellation.run(this, saleId, reason);
+    }
+
+    /**
      * Replaces the names of all guests and bidders with pseudonyms on every node, which cannot be undone. It is refused
      * while an auction runs, and needs an operator if the cluster has any.
      */

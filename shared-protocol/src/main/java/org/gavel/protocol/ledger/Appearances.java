@@ -15,17 +15,21 @@ import java.util.stream.Stream;
  * @param posted the bidders that charges and payments mention
  * @param named the bidders that new names mention
  * @param buyers the bidders to whom corrections give lots
+ * @param merges the entries that make two guests one, and so mention both
  */
 record Appearances(
         List<Bidder> present,
         List<Bidder> posted,
         List<Bidder> named,
         List<Bidder> buyers,
-        List<Change.NewName> newNames) {
-    static final Appearances NONE = new Appearances(List.of(), List.of(), List.of(), List.of(), List.of());
+        List<Change.NewName> newNames,
+        List<Change.Merge> merges) {
+    static final Appearances NONE = new Appearances(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     Stream<Bidder> mentioned() {
-        return Stream.of(posted, named, buyers).flatMap(List::stream);
+        return Stream.concat(
+                Stream.of(posted, named, buyers).flatMap(List::stream),
+                merges.stream().flatMap(one -> Stream.of(one.from(), one.into())));
     }
 
     Appearances with(List<Change.NewName> more) {
@@ -35,13 +39,13 @@ record Appearances(
                 Stream.concat(named.stream(), more.stream().map(Change.NewName::bidder))
                         .toList(),
                 buyers,
-                Stream.concat(newNames.stream(), more.stream()).toList());
+                Stream.concat(newNames.stream(), more.stream()).toList(), merges);
     }
 
     Appearances replacing(Bidder before, Bidder after) {
         List<Bidder> replaced =
                 present.stream().map(one -> one.equals(before) ? after : one).toList();
-        return new Appearances(replaced, posted, named, buyers, newNames);
+        return new Appearances(replaced, posted, named, buyers, newNames, merges);
     }
 
     /** Divides the appearances by their bidders' positions, which may be null. */
@@ -50,12 +54,13 @@ record Appearances(
         Function<Bidder, Appearances> part = bidder -> parts.computeIfAbsent(
                 position.apply(bidder),
                 any -> new Appearances(
-                        new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+                        new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
         present.forEach(one -> part.apply(one).present.add(one));
         posted.forEach(one -> part.apply(one).posted.add(one));
         named.forEach(one -> part.apply(one).named.add(one));
         buyers.forEach(one -> part.apply(one).buyers.add(one));
         newNames.forEach(one -> part.apply(one.bidder()).newNames.add(one));
+        merges.forEach(one -> part.apply(one.into()).merges.add(one));
         return parts;
     }
 }

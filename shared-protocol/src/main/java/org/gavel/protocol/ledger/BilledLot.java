@@ -76,7 +76,7 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
                     "",
                     buyer,
                     late.priceCents(),
-                    Amount.premiumCents(late.priceCents(), sale.premiumPermille(), sale.currency()),
+                    premiumCents(late.priceCents()),
                     hasCollected(buyer, guests),
                     null,
                     null,
@@ -105,6 +105,10 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
                 lot.runnerUp() == null ? 0 : lot.runnerUp().priceCents());
     }
 
+    private long premiumCents(long priceCents) {
+        return lot.fixedPrice() ? 0 : Amount.premiumCents(priceCents, sale.premiumPermille(), sale.currency());
+    }
+
     private boolean hasCollected(Guest buyer, Guests guests) {
         return entries.stream()
                 .anyMatch(one -> one.change() instanceof Change.Collection it && buyer.equals(guests.of(it.guest())));
@@ -130,7 +134,7 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
                 voided ? "the sale was voided" : "",
                 voided ? null : buyer,
                 priceCents,
-                Amount.premiumCents(priceCents, sale.premiumPermille(), sale.currency()),
+                premiumCents(priceCents),
                 collected,
                 hammer,
                 winner,

@@ -26,6 +26,10 @@ final class Billing {
     /** See {@link Effects#excludedBy}. */
     final Map<String, Integer> excludedBy;
 
+    /** See {@link Effects#cancelled}. */
+    final Set<String> cancelled;
+
+    final boolean hasMerges;
     /** The IDs that may not bid by phone. */
     final Set<Uid> blocked;
 
@@ -50,6 +54,8 @@ final class Billing {
     Billing(List<SaleResult> sales, Effects effects, List<CheckedIn> checkedIn) {
         title = effects.title();
         excludedBy = effects.excludedBy;
+        cancelled = effects.cancelled;
+        hasMerges = !effects.merges.isEmpty();
         blocked =
                 checkedIn.stream().filter(CheckedIn::blocked).map(CheckedIn::id).collect(Collectors.toSet());
         spellings = new LinkedHashMap<>();
@@ -68,6 +74,8 @@ final class Billing {
     private Billing(Billing same, Revision revision) {
         title = same.title;
         excludedBy = same.excludedBy;
+        cancelled = same.cancelled;
+        hasMerges = same.hasMerges;
         blocked = same.blocked;
         guests = revision.newGuests;
         spellings = same.spellings;
@@ -116,7 +124,7 @@ final class Billing {
                 present.add(guest.bidder());
             }
         }
-        return Guests.of(new Appearances(present, effects.posted, effects.named, buyers, effects.names));
+        return Guests.of(new Appearances(present, effects.posted, effects.named, buyers, effects.names, effects.merges));
     }
 
     private void addAccounts(List<LedgerEntry> chargesAndPayments) {
@@ -165,6 +173,12 @@ final class Billing {
     List<ResultRow> rows(String saleId) {
         Span span = spans.get(saleId);
         return rows.subList(span.from, span.to);
+    }
+
+    /** Returns the lot from which a row was computed, or null if the row is not billed. */
+    SaleResult.Lot lotOf(ResultRow row) {
+        List<Integer> found = positions.get(row.address());
+        return found == null ? null : lots.get(found.get(0)).lot();
     }
 
     List<Bill> bills() {

@@ -54,6 +54,12 @@ public sealed interface Change {
     /** Leaves a sale out of the bills, or takes it back in. */
     record Exclusion(String saleId, boolean excluded) implements Change {}
 
+    /** Leaves a sale out of the bills, and hides it from phones and the projector. */
+    record Cancellation(String saleId) implements Change {}
+
+    /** Makes two guests one, who has both paddles and the name of {@code into}. */
+    record Merge(Bidder from, Bidder into) implements Change {}
+
     /** Sets the event's title. */
     record Title(String title) implements Change {}
 

@@ -1,11 +1,7 @@
 package org.gavel.protocol.ledger;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.LedgerException.Kind;
 import org.gavel.protocol.text.Names;
 
@@ -43,7 +39,7 @@ public final class Changes {
                 row,
                 ledger.guests(paddle).isEmpty()
                         ? Bidder.inTheRoom(
-                                row.saleId(), paddle(paddle), name == null || name.isBlank() ? "" : name(name))
+                                row.saleId(), NameChanges.paddle(paddle), name == null || name.isBlank() ? "" : NameChanges.name(name))
                         : ledger.guest(paddle, name).reference(),
                 priceCents);
     }
@@ -118,94 +114,28 @@ public final class Changes {
 
     /** Names a paddle, or renames its only holder. */
     public Change name(int paddle, String name) {
-        return checked(new Change.Naming(newNames(paddle, name(name))));
+        return checked(new NameChanges(ledger).name(paddle, name));
     }
 
     /** Renames a guest. If another holder of the paddle has that name, the two become one guest. */
     public Change rename(Guest guest, String name) {
-        return checked(new Change.Naming(newNames(guest, name(name))));
+        return checked(new NameChanges(ledger).rename(guest, name));
     }
 
     /** Names the paddles of a guest list, in as many entries as it takes. Lines that change nothing are skipped. */
     public List<Change> guestList(List<Listed> list) {
-        Map<Integer, String> names = new LinkedHashMap<>();
-        for (Listed line : list) {
-            String earlier = names.putIfAbsent(line.paddle(), name(line.name()));
-            if (earlier != null && !Names.isSame(earlier, line.name())) {
-                throw new LedgerException(
-                        Kind.INVALID,
-                        "the list gives paddle " + line.paddle() + " to both " + earlier + " and " + line.name()
-                                + "; give each guest a paddle of their own");
-            }
-        }
-        List<Change> changes = new ArrayList<>();
-        List<Change.NewName> batch = new ArrayList<>();
-        names.forEach((paddle, name) -> {
-            if (!isListed(paddle, name)) {
-                requireNoOtherClient(paddle, name);
-                List<Change.NewName> more = newNames(paddle, name);
-                if (batch.size() + more.size() > EntryJson.NAMES_MAX) {
-                    changes.add(checked(new Change.Naming(batch)));
-                    batch.clear();
-                }
-                batch.addAll(more);
-            }
-        });
-        if (!batch.isEmpty()) {
-            changes.add(checked(new Change.Naming(batch)));
-        }
-        return List.copyOf(changes);
+        return new NameChanges(ledger).guestList(list).stream().map(this::checked).toList();
     }
 
-    /** A guest with a phone or a program was allotted the paddle, so a list that names it means somebody else. */
-    private void requireNoOtherClient(int paddle, String name) {
-        for (Guest holder : ledger.guests(paddle)) {
-            if (holder.reference().isClient() && !Names.isSame(name, holder.name())) {
-                throw new LedgerException(
-                        Kind.INVALID,
-                        "the list gives paddle " + paddle + " to " + name + ", but " + holder.label()
-                                + " already bids with it from a phone or a computer, so nothing was imported; give "
-                                + name + " another paddle, or rename paddle " + paddle
-                                + " first if they are one person");
-            }
-        }
-    }
-
-    private boolean isListed(int paddle, String name) {
-        List<Guest> holders = ledger.guests(paddle);
-        return holders.stream()
-                .anyMatch(one -> holders.size() > 1
-                        ? Names.isSame(name, one.name())
-                        : one.name().equals(name) && one.bidders().contains(onTheList(paddle)));
-    }
-
-    private List<Change.NewName> newNames(int paddle, String name) {
-        List<Guest> holders = ledger.guests(paddle);
-        if (holders.size() > 1) {
+    /** Puts one guest's purchases, charges and payments on the bill of another. Both keep their paddles. */
+    public Change merge(Guest from, Guest into) {
+        Guest source = ledger.guest(from.reference()).orElse(from);
+        Guest target = ledger.guest(into.reference()).orElse(into);
+        if (source.equals(target)) {
             throw new LedgerException(
-                    Kind.AMBIGUOUS_GUEST,
-                    "paddle " + paddle + " stands for " + holders.size() + " guests: "
-                            + Ledger.join(holders, Guest::label) + "; say which one to rename: "
-                            + RenameCommands.choices(ledger, paddle, name));
+                    Kind.NOTHING_TO_DO, target.label() + " already has one bill; choose two different guests");
         }
-        return holders.isEmpty()
-                ? List.of(new Change.NewName(onTheList(paddle(paddle)), name))
-                : newNames(holders.get(0), name);
-    }
-
-    /** The name is also put on the guest list, so that it outlasts a sale that is left out of the bills. */
-    private List<Change.NewName> newNames(Guest guest, String name) {
-        List<Bidder> bidders =
-                new ArrayList<>(ledger.guest(guest.reference()).orElse(guest).bidders());
-        if (!guest.reference().isClient()
-                && ledger.guest(onTheList(guest.paddle())).isEmpty()) {
-            bidders.add(onTheList(guest.paddle()));
-        }
-        return bidders.stream().map(one -> new Change.NewName(one, name)).toList();
-    }
-
-    private static Bidder onTheList(int paddle) {
-        return Bidder.inTheRoom(Bidder.GUEST_LIST, paddle, "");
+        return checked(new Change.Merge(source.reference(), target.reference()));
     }
 
     /**
@@ -316,6 +246,15 @@ public final class Changes {
         return checked(new Change.Exclusion(id, excluded));
     }
 
+    /** Removes a sale from the bills, phones and the projector. It does not end the sale. */
+    public Change cancel(String saleId) {
+        String id = ledger.sale(saleId).saleId();
+        if (ledger.isCancelled(id)) {
+            throw new LedgerException(Kind.NOTHING_TO_DO, id + " is already cancelled");
+        }
+        return checked(new Change.Cancellation(id));
+    }
+
     public Change title(String title) {
         return checked(new Change.Title(title.strip()));
     }
@@ -330,20 +269,5 @@ public final class Changes {
             throw new LedgerException(Kind.INVALID, complaint.get());
         }
         return change;
-    }
-
-    private static int paddle(int paddle) {
-        if (paddle < 1 || paddle > SaleWord.PADDLE_MAX) {
-            throw new LedgerException(Kind.INVALID, "a paddle is a number from 1 to " + SaleWord.PADDLE_MAX);
-        }
-        return paddle;
-    }
-
-    private static String name(String typed) {
-        try {
-            return Names.parse(typed);
-        } catch (IllegalArgumentException e) {
-            throw new LedgerException(Kind.INVALID, e.getMessage());
-        }
     }
 }

@@ -24,6 +24,10 @@ record Descriptions(Guests guests, List<SaleResult> sales) {
             return it.excluded()
                     ? "left " + it.saleId() + " out of the bills"
                     : "took " + it.saleId() + " back into the bills";
+        } else if (change instanceof Change.Cancellation it) {
+            return "cancelled " + it.saleId();
+        } else if (change instanceof Change.Merge it) {
+            return "merged the bill of " + paddleOrName(it.from()) + " into that of " + paddleOrName(it.into());
         } else if (change instanceof Change.Title it) {
             return "set the event's title to " + it.title();
         }
@@ -37,9 +41,7 @@ record Descriptions(Guests guests, List<SaleResult> sales) {
 
     private static String naming(List<Change.NewName> names) {
         List<String> lines = names.stream()
-                .map(one -> (one.bidder().paddle() == 0
-                                ? one.bidder().name()
-                                : "paddle " + one.bidder().paddle()) + " as " + one.name())
+                .map(one -> paddleOrName(one.bidder()) + " as " + one.name())
                 .distinct()
                 .toList();
         return "named " + (lines.size() == 1 ? lines.get(0) : lines.size() + " paddles");
@@ -63,6 +65,10 @@ record Descriptions(Guests guests, List<SaleResult> sales) {
 
     private String label(Bidder bidder) {
         Guest guest = guests.of(bidder);
-        return guest != null ? guest.label() : bidder.paddle() == 0 ? bidder.name() : "paddle " + bidder.paddle();
+        return guest != null ? guest.label() : paddleOrName(bidder);
+    }
+
+    private static String paddleOrName(Bidder bidder) {
+        return bidder.paddle() == 0 ? bidder.name() : "paddle " + bidder.paddle();
     }
 }

@@ -2,14 +2,20 @@ package org.gavel.protocol.ledger;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Sorts the entries that are in effect by what they change. Of two entries about one thing, the later holds. */
 final class Effects {
     /** The sales that are left out of the bills, each with the number of the entry that says so. */
     final Map<String, Integer> excludedBy = new HashMap<>();
 
+    /** The sales among {@link #excludedBy} that are cancelled. */
+    final Set<String> cancelled = new HashSet<>();
+
+    final List<Change.Merge> merges = new ArrayList<>();
     final List<Change.NewName> names = new ArrayList<>();
     /** The bidders of {@link #names}, except for those of sales that are left out. */
     final List<Bidder> named = new ArrayList<>();
@@ -44,7 +50,13 @@ final class Effects {
                 excludedBy.put(it.saleId(), entry.number());
             } else {
                 excludedBy.remove(it.saleId());
+                cancelled.remove(it.saleId());
             }
+        } else if (change instanceof Change.Cancellation it) {
+            excludedBy.put(it.saleId(), entry.number());
+            cancelled.add(it.saleId());
+        } else if (change instanceof Change.Merge it) {
+            merges.add(it);
         } else if (change instanceof Change.Title it) {
             title = it.title();
         }

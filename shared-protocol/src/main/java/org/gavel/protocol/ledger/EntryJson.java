@@ -81,6 +81,10 @@ public final class EntryJson {
                     "kind", "collection", "guest", toJson(it.guest()), "lots", Json.array(it.lots(), lot -> lot));
         } else if (change instanceof Change.Exclusion it) {
             return Json.object("kind", it.excluded() ? "exclusion" : "inclusion", "saleId", it.saleId());
+        } else if (change instanceof Change.Cancellation it) {
+            return Json.object("kind", "cancellation", "saleId", it.saleId());
+        } else if (change instanceof Change.Merge it) {
+            return Json.object("kind", "merge", "from", toJson(it.from()), "into", toJson(it.into()));
         } else if (change instanceof Change.Title it) {
             return Json.object("kind", "title", "title", it.title());
         }
@@ -135,6 +139,10 @@ public final class EntryJson {
                     case "exclusion", "inclusion" ->
                         new Change.Exclusion(
                                 line(only(json, "kind", "saleId"), "saleId", ID_CHARS_MAX), kind.equals("exclusion"));
+                    case "cancellation" ->
+                        new Change.Cancellation(line(only(json, "kind", "saleId"), "saleId", ID_CHARS_MAX));
+                    case "merge" ->
+                        new Change.Merge(bidder(only(json, "kind", "from", "into"), "from"), bidder(json, "into"));
                     case "title" -> new Change.Title(line(only(json, "kind", "title"), "title", TEXT_CHARS_MAX));
                     case "reversal" ->
                         new Change.Reversal((int) number(only(json, "kind", "number"), "number", 1, Integer.MAX_VALUE));

@@ -1,5 +1,6 @@
 package org.gavel.protocol.ledger;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.wire.JsonFields;
@@ -38,12 +39,30 @@ public final class EntryRules {
         if (payment.seen() > entries.size()) {
             return Optional.of("the payment is based on entries that the ledger does not have; look at the bill again");
         }
-        return LedgerEntry.inEffect(entries.subList(payment.seen(), entries.size())).stream()
-                .filter(one ->
-                        one.change() instanceof Change.Payment other && mayBeSame(other.guest(), payment.guest()))
+        List<LedgerEntry> unseen = LedgerEntry.inEffect(entries.subList(payment.seen(), entries.size()));
+        List<Bidder> payers = unseen.isEmpty() ? List.of() : mergedWith(payment.guest(), entries);
+        return unseen.stream()
+                .filter(one -> one.change() instanceof Change.Payment other
+                        && payers.stream().anyMatch(own -> mayBeSame(other.guest(), own)))
                 .findFirst()
                 .map(one -> "another desk has just recorded a payment for this guest (entry " + one.number()
                         + "); look at the bill again before you take any money");
+    }
+
+    /** Returns a bidder together with those who share its bill, or once did, because of merges. */
+    private static List<Bidder> mergedWith(Bidder guest, List<LedgerEntry> entries) {
+        List<List<Bidder>> pairs = new ArrayList<>();
+        for (LedgerEntry entry : entries) {
+            if (entry.change() instanceof Change.Merge it) {
+                pairs.add(List.of(it.from(), it.into()));
+            }
+        }
+        List<Bidder> found = new ArrayList<>(List.of(guest));
+        for (int i = 0; i < found.size(); i++) {
+            Bidder known = found.get(i);
+            pairs.removeIf(pair -> pair.stream().anyMatch(one -> mayBeSame(one, known)) && found.addAll(pair));
+        }
+        return found;
     }
 
     private static boolean mayBeSame(Bidder one, Bidder other) {

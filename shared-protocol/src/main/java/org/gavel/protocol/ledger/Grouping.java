@@ -3,6 +3,7 @@ package org.gavel.protocol.ledger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +15,16 @@ import org.gavel.protocol.text.Names;
 /**
  * Decides which bidders are one guest. Bidders are one guest if they have the same client ID, or the same paddle and
  * name. A paddle without a name joins the only named holder of that paddle, and stays apart if there are several.
+ * Merges then join whole guests.
  */
 final class Grouping {
     private final Map<String, Bidder> bidders = new LinkedHashMap<>();
     private final Map<String, Set<Integer>> paddles = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, String> joinedTo = new HashMap<>();
+
+    /** The bidders whose guest was merged into another, and who therefore do not give the result its name. */
+    private final Set<String> absorbed = new HashSet<>();
 
     private Grouping() {}
 
@@ -35,6 +40,7 @@ final class Grouping {
         appearances.mentioned().forEach(one -> add(one, !namedInSales.contains(one.key())));
         appearances.newNames().forEach(this::rename);
         joinByPaddle();
+        merge(appearances.merges());
         Map<String, List<Bidder>> groups = new LinkedHashMap<>();
         bidders.forEach((key, one) ->
                 groups.computeIfAbsent(root(key), any -> new ArrayList<>()).add(one));
@@ -111,6 +117,18 @@ final class Grouping {
         }
     }
 
+    private void merge(List<Change.Merge> merges) {
+        if (merges.isEmpty()) {
+            return;
+        }
+        Map<String, String> rootsBefore = new HashMap<>();
+        bidders.keySet().forEach(key -> rootsBefore.put(key, root(key)));
+        merges.forEach(one -> join(one.from().key(), one.into().key()));
+        bidders.keySet().stream()
+                .filter(key -> !root(key).equals(rootsBefore.get(key)))
+                .forEach(absorbed::add);
+    }
+
     private void join(String one, String other) {
         if (!root(one).equals(root(other))) {
             joinedTo.put(root(one), root(other));
@@ -129,6 +147,7 @@ final class Grouping {
         List<Bidder> sorted = group.stream()
                 .sorted(Comparator.comparing(
                                 (Bidder one) -> names.get(one.key()).isEmpty())
+                        .thenComparing(one -> absorbed.contains(one.key()))
                         .thenComparing(one -> !one.isClient()))
                 .toList();
         String name = names.get(sorted.get(0).key());

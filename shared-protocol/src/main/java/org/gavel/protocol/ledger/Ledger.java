@@ -180,6 +180,24 @@ public final class Ledger {
         return billing.excludedBy.containsKey(saleId);
     }
 
+    /** Returns true if a sale is left out of the bills, and must not be shown to guests either. */
+    public boolean isCancelled(String saleId) {
+        return billing.cancelled.contains(saleId);
+    }
+
+    /** Returns this ledger as it would be if no bills had been merged, for changes to one of the merged guests. */
+    Ledger unmerged() {
+        return billing.hasMerges
+                ? new Ledger(
+                        sales,
+                        entries.stream()
+                                .filter(one -> !(one.change() instanceof Change.Merge))
+                                .toList(),
+                        checkedIn,
+                        gaps)
+                : this;
+    }
+
     public List<LedgerEntry> entries() {
         return entries;
     }
@@ -237,6 +255,26 @@ public final class Ledger {
                 .orElseThrow(() -> new LedgerException(
                         LedgerException.Kind.UNKNOWN_LOT,
                         saleId + " has no lot " + lot + "; look up its number in the results"));
+    }
+
+    /** Returns the value that the list of lots states for a row, or 0 if it states none. */
+    public long valueCents(ResultRow row) {
+        SaleResult.Lot lot = billing.lotOf(row);
+        return lot == null ? 0 : lot.valueCents();
+    }
+
+    /** Returns true if a row is a ticket, a donation or anything else that has a fixed price. */
+    public boolean hasFixedPrice(ResultRow row) {
+        SaleResult.Lot lot = billing.lotOf(row);
+        return lot != null && lot.fixedPrice();
+    }
+
+    /** Returns the other guests who have this guest's name, and so may be the same person. */
+    public List<Guest> namesakes(Guest guest) {
+        Guest own = guest(guest.reference()).orElse(guest);
+        return guests().stream()
+                .filter(one -> one != own && !own.name().isEmpty() && Names.isSame(one.name(), own.name()))
+                .toList();
     }
 
     /** Returns all guests, with or without a bill, sorted by label. */

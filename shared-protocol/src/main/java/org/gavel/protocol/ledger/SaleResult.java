@@ -36,6 +36,8 @@ public record SaleResult(
      * @param winner the winning bid, or null unless the lot is sold
      * @param runnerUp the highest bid that has not won, or null; an open lot has one only if its sale cannot be reached
      * @param hammers a number that differs each time that the lot is sold again
+     * @param valueCents the value that the list of lots states, or 0
+     * @param fixedPrice true for a lot with a fixed price, or one purchase of it, which bears no buyer's premium
      */
     public record Lot(
             String lot,
@@ -45,7 +47,26 @@ public record SaleResult(
             String reason,
             Bid winner,
             Bid runnerUp,
-            long hammers) {
+            long hammers,
+            long valueCents,
+            boolean fixedPrice) {
+        /** Creates a lot that is auctioned and has no stated value. */
+        public Lot(
+                String lot,
+                String title,
+                String seller,
+                State state,
+                String reason,
+                Bid winner,
+                Bid runnerUp,
+                long hammers) {
+            this(lot, title, seller, state, reason, winner, runnerUp, hammers, 0, false);
+        }
+
+        public Lot withDetails(long statedValueCents, boolean hasFixedPrice) {
+            return new Lot(lot, title, seller, state, reason, winner, runnerUp, hammers, statedValueCents, hasFixedPrice);
+        }
+
         public static Lot sold(String lot, String title, String seller, Bid winner, Bid runnerUp, long hammers) {
             return new Lot(lot, title, seller, State.SOLD, "", winner, runnerUp, hammers);
         }

@@ -14,6 +14,19 @@ public sealed interface EventChange {
 
     /** Sets a field, or clears it with an empty text. */
     record SetField(EventField field, String value) implements EventChange {
+        /** Sets the goal, or removes it with 0. */
+        public static SetField goal(long cents) {
+            return new SetField(EventField.GOAL, cents == 0 ? "" : String.valueOf(cents));
+        }
+
+        public static SetField contactRequest(ContactRequest request) {
+            return new SetField(EventField.CONTACT, request == ContactRequest.NONE ? "" : request.word());
+        }
+
+        public static SetField checkInClosed(boolean closed) {
+            return new SetField(EventField.CHECK_IN_CLOSED, closed ? "true" : "");
+        }
+
         @Override
         public JsonObject toJson() {
             return Json.object("action", "set", "field", field.word(), "value", value);

@@ -14,6 +14,7 @@ import org.gavel.protocol.text.Names;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * What the ring knows about a hosted event besides its sales and its ledger, which has the title. It is immutable.
@@ -42,6 +43,26 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
         return fields.getOrDefault(field, "");
     }
 
+    /** Returns the amount that the event hopes to raise, or 0 if it has no goal. */
+    public long goalCents() {
+        return get(EventField.GOAL).isEmpty() ? 0 : Long.parseLong(get(EventField.GOAL));
+    }
+
+    public ContactRequest contactRequest() {
+        return Worded.findOr(ContactRequest.class, get(EventField.CONTACT), ContactRequest.NONE);
+    }
+
+    public boolean isCheckInClosed() {
+        return !get(EventField.CHECK_IN_CLOSED).isEmpty();
+    }
+
+    /** Returns the payment note for the holder of a paddle, if the organiser has written one. */
+    public Optional<PaymentNote> paymentNote(int paddle) {
+        return Optional.of(get(EventField.PAYMENT_NOTE))
+                .filter(note -> !note.isEmpty())
+                .map(note -> PaymentNote.of(note, paddle));
+    }
+
     public Optional<Computer> computer(Uid id) {
         return computers.stream().filter(one -> one.id().equals(id)).findFirst();
     }
@@ -53,6 +74,9 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
      */
     public EventProfile with(EventChange change) {
         if (change instanceof EventChange.SetField set) {
+            set.field().complaint(set.value()).ifPresent(complaint -> {
+                throw new IllegalArgumentException(complaint);
+            });
             Map<EventField, String> changed = new HashMap<>(fields);
             changed.compute(set.field(), (field, old) -> set.value().isEmpty() ? null : set.value());
             return new EventProfile(changed, computers);

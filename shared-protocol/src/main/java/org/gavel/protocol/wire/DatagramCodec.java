@@ -10,7 +10,7 @@ import org.gavel.protocol.text.Names;
 public final class DatagramCodec {
     public static final short MAGIC = 0x6A7E;
     /** Of datagrams and of all that they carry. Nodes of which some would pass over what others say must not be one cluster: whoever makes them so raises it. */
-    public static final byte VERSION = 17;
+    public static final byte VERSION = 18;
     /** Fits an Ethernet frame (1,472) with room for a tunnel's or a seal's bytes. */
     public static final int DATAGRAM_BYTES_MAX = 1350;
     /** Between two parties of one machine, where a datagram costs much the same whatever its size. Eight of them fit a socket's buffer as Linux comes. */
