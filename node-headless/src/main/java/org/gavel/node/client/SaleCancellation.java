@@ -71,7 +71,8 @@ final class SaleCancellation {
     private CompletableFuture<Void> require(SaleWord command) {
         return house.say(saleId, command)
                 .handle((result, failure) -> failure != null
-                        ? Objects.requireNonNullElse(failure.getCause(), failure).getMessage()
+                        ? Objects.requireNonNullElse(failure.getCause(), failure)
+                                .getMessage()
                         : result.accepted() ? null : result.reason())
                 .thenCompose(refusal -> refusal == null ? done() : failUnlessEnded(refusal));
     }

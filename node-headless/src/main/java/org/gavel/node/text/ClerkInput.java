@@ -1,12 +1,16 @@
 package org.gavel.node.text;
 
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleLot;
@@ -17,6 +21,7 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.ClockTimes;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.Names;
 
@@ -29,6 +34,8 @@ public final class ClerkInput {
     private static final String BECAUSE = "because";
     private static final Pattern MAXIMUM = Pattern.compile("(?i)max(?:imum)?\\s*(.*)");
     private static final Pattern BUY_NOW = Pattern.compile("(?i)buy(?:[\\s-]*now)?\\s*(.*)");
+    private static final Pattern PADDLES_BUY = Pattern.compile("(?i)(\\d[\\d,\\s]*[,\\s])buys?(?:[\\s-]*now)?");
+    private static final Pattern PADDLE_UNDO = Pattern.compile("(?i)(\\d+)\\s+undo");
     private static final Pattern SEVERAL_NUMBERS = Pattern.compile(".*\\d\\s+\\d.*");
     private static final List<String> KNOWN = ClerkSyntax.allWords();
     private static final List<String> LOT_COMMANDS = ClerkSyntax.wordsAfterLot();
@@ -37,13 +44,20 @@ public final class ClerkInput {
     private final long askingCents;
     private final ToLongFunction<String> amounts;
     private String doubt = "";
+    private List<SaleWord> further = List.of();
 
     /**
      * A line as it was understood.
      *
      * @param doubt sentences that say how an ambiguous line was read, or an empty string
+     * @param further the purchases that follow the first one, if the line names several paddles
      */
-    public record Reading(SaleWord command, String doubt) {}
+    public record Reading(SaleWord command, String doubt, List<SaleWord> further) {
+        /** Returns the commands to send, in order. */
+        public List<SaleWord> commands() {
+            return Stream.concat(Stream.of(command), further.stream()).toList();
+        }
+    }
 
     private ClerkInput(SaleInfo sale, long askingCents, ToLongFunction<String> amounts) {
         this.sale = sale;
@@ -75,7 +89,7 @@ public final class ClerkInput {
         SaleWord command = text.startsWith("#")
                 ? input.ofLot(text.substring(1).strip())
                 : input.command(text.replaceFirst("^/\\s*", ""));
-        return new Reading(command, input.doubt);
+        return new Reading(command, input.doubt, input.further);
     }
 
     /** Parses a line that starts with a lot's number. */
@@ -88,9 +102,16 @@ public final class ClerkInput {
         }
         if (rest.isEmpty()) {
             if (isSilent(sale)) {
-                throw new IllegalArgumentException("add the paddle and the amount, as in: #" + lot.lot() + " 17 130");
+                throw new IllegalArgumentException(
+                        lot.hasFixedPrice()
+                                ? "add the paddles and 'buy', as in: #" + lot.lot() + " 17 buy"
+                                : "add the paddle and the amount, as in: #" + lot.lot() + " 17 130");
             }
             return SaleWord.next(lot.lot());
+        }
+        Optional<SaleWord> purchase = atFixedPrice(lot, rest);
+        if (purchase.isPresent()) {
+            return purchase.get();
         }
         if (!word.matches("\\d+")) {
             throw new IllegalArgumentException(
@@ -107,6 +128,10 @@ public final class ClerkInput {
 
     /** Parses a line that starts with a paddle. */
     private SaleWord ofPaddle(String text) {
+        Optional<SaleWord> purchase = isSilent(sale) ? Optional.empty() : atFixedPrice(sale.inFront(), text);
+        if (purchase.isPresent()) {
+            return purchase.get();
+        }
         if (isName(afterFirstWord(text))) {
             return named(text);
         }
@@ -125,8 +150,39 @@ public final class ClerkInput {
         return bid;
     }
 
+    /** Parses paddles before {@code buy}, or one before {@code undo}. Returns nothing for any other line. */
+    private Optional<SaleWord> atFixedPrice(LotInfo lot, String text) {
+        Matcher buy = PADDLES_BUY.matcher(text);
+        if (lot == null || !lot.hasFixedPrice()) {
+            if (lot != null
+                    && buy.matches()
+                    && SEVERAL_NUMBERS.matcher(text.replace(',', ' ')).matches()) {
+                throw new IllegalArgumentException(
+                        "lot " + lot.lot() + " has no fixed price, so only one paddle can buy it");
+            }
+            return Optional.empty();
+        }
+        Matcher undo = PADDLE_UNDO.matcher(text);
+        if (undo.matches()) {
+            return Optional.of(SaleWord.undoPurchase(lot.lot(), paddle(undo.group(1))));
+        }
+        if (!buy.matches()) {
+            return Optional.empty();
+        }
+        List<SaleWord> purchases = Stream.of(buy.group(1).split("[,\\s]+"))
+                .map(digits -> SaleWord.buyNow(lot.lot(), lot.priceCents(), paddle(digits)))
+                .toList();
+        further = purchases.subList(1, purchases.size());
+        return Optional.of(purchases.get(0));
+    }
+
     /** Parses a paddle, and the offer if one follows. */
     private SaleWord bid(String lot, long minimumCents, String text) {
+        if (known(lot).hasFixedPrice() && !BUY_NOW.matcher(afterFirstWord(text)).matches()) {
+            throw new IllegalArgumentException(
+                    "lot " + lot + " has a fixed price and takes no bids; write 'buy' after the paddles, as in: #" + lot
+                            + " " + firstWord(text) + " buy");
+        }
         int paddle = paddle(firstWord(text));
         String offer = afterFirstWord(text);
         return offer.isEmpty() ? SaleWord.bid(lot, minimumCents, paddle) : offer(lot, paddle, offer);
@@ -173,7 +229,7 @@ public final class ClerkInput {
         String[] words = typed.strip().split("\\s+", 2);
         String first = words.length == 1 ? spelledOut(words[0], sale) : words[0].toLowerCase(Locale.ROOT);
         String rest = words.length > 1 ? words[1].strip() : "";
-        if (first.matches("\\d+")) {
+        if (first.matches("\\d+") || PADDLES_BUY.matcher(typed).matches()) {
             return ofPaddle(typed);
         }
         ClerkSyntax syntax = ClerkSyntax.find(first).orElseThrow(() -> unknown(words[0], first));
@@ -192,7 +248,30 @@ public final class ClerkInput {
     }
 
     SaleWord buyNow(String rest) {
-        return slip(rest.replaceFirst("(?i)^now\\s+", ""), "buy ", "the lot and the paddle, as in: buy 12 47");
+        String text = rest.replaceFirst("(?i)^now\\s+", "");
+        LotInfo lot = sale.lot(firstWord(text));
+        String paddles = afterFirstWord(text);
+        if (lot != null
+                && lot.hasFixedPrice()
+                && SEVERAL_NUMBERS.matcher(paddles).matches()) {
+            throw new IllegalArgumentException("for several paddles, write: #" + lot.lot() + " " + paddles + " buy");
+        }
+        return slip(text, "buy ", "the lot and the paddle, as in: buy 12 47");
+    }
+
+    static SaleWord closes(String rest) {
+        if (rest.isEmpty()) {
+            throw new IllegalArgumentException("give the time, as in: closes 21:30");
+        }
+        return SaleWord.closes(ClockTimes.atMs(rest, ZonedDateTime.now()));
+    }
+
+    static SaleWord withText(SaleAction action, String rest, String example) {
+        if (rest.isEmpty() || rest.length() > Item.TITLE_CHARS_MAX) {
+            throw new IllegalArgumentException(
+                    "give a short " + action.word() + ", as in: " + action.word() + " " + example);
+        }
+        return SaleWord.of(action, "", rest);
     }
 
     static SaleWord closeLots(String word, String rest) {
@@ -374,6 +453,9 @@ public final class ClerkInput {
 
     private long buyNowCents(String number) {
         LotInfo lot = known(number);
+        if (lot.hasFixedPrice()) {
+            return lot.priceCents(); // The sale says so if it is sold out.
+        }
         if (lot.buyNowCents() == null) {
             throw new IllegalArgumentException("lot " + lot.lot() + " cannot be bought now"
                     + (lot.isOpen()

@@ -51,7 +51,8 @@ public record ClerkSyntax(
                         .help("max 12 47 200", "the same for lot 12");
             case BUY_NOW ->
                 typed("buy", (in, word, rest) -> in.buyNow(rest))
-                        .help("47 buy, buy 12 47", "paddle 47 buys the current lot, or lot 12, at the buy-now price");
+                        .help("47 buy, buy 12 47", "paddle 47 buys the current lot, or lot 12, at the buy-now price")
+                        .help("#2 5 8 13 buy", "sells one of lot 2, which has a fixed price, to each paddle");
             case BEGIN -> alone("begin", action, "'next 12' opens one lot").help("begin", "begins the sale");
             case NEXT ->
                 typed("next", (in, word, rest) -> SaleWord.next(rest))
@@ -71,7 +72,8 @@ public record ClerkSyntax(
                         .help("accept, accept 12", "sells an open or passed lot below its reserve, at the maximum");
             case UNDO ->
                 forLot("undo", (in, word, rest) -> in.undo(rest))
-                        .help("undo, undo 12", "reverses 'sold' or 'passed', or the last bid or maximum")
+                        .help("undo, undo 12", "reverses 'sold' or 'passed', or the last bid, maximum or purchase")
+                        .help("#2 5 undo", "takes back what paddle 5 last bought of lot 2 at its fixed price")
                         .help("undo because ...", "the same with a reason, which all participants see");
             case CLOSE_LOTS ->
                 forLot("close", (in, word, rest) -> ClerkInput.closeLots(word, rest))
@@ -80,6 +82,9 @@ public record ClerkSyntax(
                 forLot("extend shorten", (in, word, rest) -> ClerkInput.moveEnd(word, rest))
                         .help("extend 12 10m", "lets lot 12, or 'all' open lots, end 10 minutes later")
                         .help("shorten all 10m", "the reverse; bidders keep their last 30 seconds");
+            case CLOSES ->
+                typed("closes", (in, word, rest) -> ClerkInput.closes(rest))
+                        .help("closes 21:30", "sets or moves the closing time of a silent sale");
             case PAUSE ->
                 alone("pause", action, "'extend 12 10m' gives one lot more time")
                         .help("pause", "stops all timers");
@@ -94,6 +99,11 @@ public record ClerkSyntax(
             case REOFFER ->
                 withLotAndReason("reoffer", action)
                         .help("reoffer 12", "puts a sold or passed lot up again, without its bids");
+            case TITLE ->
+                withText("title", action, "Spring gala")
+                        .help("title Spring gala", "changes the sale's title, until the first bid");
+            case CURRENCY ->
+                withText("currency", action, "EUR").help("currency EUR", "changes its currency, until the first bid");
             case END ->
                 alone("end", action, "'sold', 'passed' or 'close 12' ends one lot")
                         .help("end", "ends the whole sale");
@@ -146,6 +156,10 @@ public record ClerkSyntax(
     /** A command for the whole sale. The remedy is offered if more was typed after it. */
     private static ClerkSyntax alone(String words, SaleAction action, String remedy) {
         return typed(words, (in, word, rest) -> in.alone(SaleWord.of(action, "", ""), rest, remedy));
+    }
+
+    private static ClerkSyntax withText(String words, SaleAction action, String example) {
+        return typed(words, (in, word, rest) -> ClerkInput.withText(action, rest, example));
     }
 
     private static ClerkSyntax withLot(String words, SaleAction action) {

@@ -26,18 +26,30 @@ public record SaleSentences(LongFunction<String> money, Map<Integer, String> gue
         String lot = "lot " + outcome.lot();
         String lots = outcome.lot().isEmpty() ? "all open lots" : lot;
         return switch (action) {
-            case BID, MAXIMUM, BUY_NOW, UNKNOWN -> "";
+            case BID, MAXIMUM, UNKNOWN -> "";
+            case BUY_NOW ->
+                outcome.purchased() == 0
+                        ? ""
+                        : outcome.name() + " buys " + outcome.purchased() + " of " + lot + " for "
+                                + money.apply(outcome.purchased() * outcome.priceCents());
             case LOTS -> "the list of lots has changed";
             case BEGIN, NEXT ->
                 outcome.lot().isEmpty()
                         ? "the sale begins"
                         : lot + " is open, from " + money.apply(outcome.minimumCents());
             case CALL -> lot + ": " + outcome.reason();
-            case SOLD, ACCEPT -> lot + " is sold to " + leader(outcome) + " for " + money.apply(outcome.priceCents());
+            case SOLD, ACCEPT ->
+                outcome.bids() == 0
+                        ? lot + " is closed, and its purchases stand"
+                        : lot + " is sold to " + leader(outcome) + " for " + money.apply(outcome.priceCents());
             case PASSED -> lot + " is passed, not sold";
             case UNDO -> lot + ": " + undone(outcome) + because(outcome) + standing(outcome);
             case CLOSE_LOTS -> "bidding on " + lots + " is closed";
             case MOVE_END -> "the end of " + lots + " has moved";
+            case CLOSES -> "the closing time has changed";
+            case TITLE -> "the sale is now called " + outcome.reason();
+            case CURRENCY ->
+                outcome.reason() == null ? "the sale now shows no currency" : "the currency is now " + outcome.reason();
             case PAUSE -> "the sale is paused, and its clocks are stopped";
             case RESUME -> "the sale resumes";
             case PADDLE -> "a paddle was assigned to " + outcome.name();

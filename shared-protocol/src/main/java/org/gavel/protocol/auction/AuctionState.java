@@ -111,7 +111,7 @@ public final class AuctionState {
         }
         terms = opened;
         standing = Standing.opening(opened.item().startPriceCents(), timeMs + opened.durationMs());
-        sale = opened.item().sale() == null ? null : new Sale(opened, bidders, rules);
+        sale = opened.item().sale() == null ? null : new Sale(opened, bidders, rules, standing.endsAtMs());
         phase = AuctionPhase.RUNNING;
         return outcome("open", Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
     }
@@ -179,6 +179,7 @@ public final class AuctionState {
     private Outcome say(CommandId id, SaleWord word) {
         Optional<Reason> closed = AuctionRules.checkOpen(this, timeMs);
         CommandResult ruling = closed.isPresent() ? CommandResult.rejected(word, null, null, closed.get()) : sale.apply(id, word, timeMs);
+        terms = sale.auctionTerms();
         if (ruling.announced() == SaleAction.END) {
             return finish();
         }
@@ -385,7 +386,7 @@ public final class AuctionState {
         reason = snapshot.reason();
         bidders.replaceAll(snapshot.participants());
         relayed.restore(snapshot.guests());
-        sale = terms == null || terms.item().sale() == null ? null : new Sale(terms, bidders, RuleSet.FORMAT_7);
+        sale = terms == null || terms.item().sale() == null ? null : new Sale(terms, bidders, RuleSet.FORMAT_7, standing.endsAtMs());
         if (snapshot.sale() != null) {
             sale.restore(snapshot.sale());
         }

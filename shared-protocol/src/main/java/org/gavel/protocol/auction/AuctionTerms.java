@@ -34,6 +34,11 @@ public record AuctionTerms(String auctionId, Item item, Uid seller, String selle
         return name.isPresent() ? name : item.complaint();
     }
 
+    /** Returns the terms of this sale with another title and currency. */
+    AuctionTerms describedAs(String title, String currency) {
+        return new AuctionTerms(auctionId, Item.ofSale(item.id(), title, item.sale().withCurrency(currency)), seller, sellerName, durationMs, extendWindowMs);
+    }
+
     /** Adds the terms' fields to an object. */
     JsonObject toJson() {
         return Json.object("auctionId", auctionId, "item", item.toJson(), "seller", seller.toString(), "sellerName", sellerName, "durationMs", durationMs,

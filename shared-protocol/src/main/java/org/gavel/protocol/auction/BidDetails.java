@@ -4,21 +4,28 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The fields that only maxima, buy now and undo add to an {@link Outcome}.
+ * The fields that only maxima, purchases and undo add to an {@link Outcome}.
  *
  * @param buyNow true for a buy-now, and for the close of an item that was bought in that way
  * @param tied true for the close of an item on which a later bid equalled the winning one
  * @param outbid the losing bid if the command has placed two, and otherwise null
  * @param undone what an undo took back, and otherwise null
+ * @param count how many an accepted purchase bought at a fixed price, and otherwise 0
  */
-public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid, Undone undone) {
+public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid, Undone undone, int count) {
     public static final BidDetails NONE = new BidDetails(false, false, null);
 
     public static final String BUY_NOW_FIELD = "buyNow";
     public static final String TIED_FIELD = "tied";
     public static final String OUTBID_FIELD = "outbid";
+    public static final String COUNT_FIELD = "count";
 
     private static final BidDetails BUY_NOW = new BidDetails(true, false, null);
+
+    /** Creates the details of a command that is not a purchase at a fixed price. */
+    public BidDetails(boolean buyNow, boolean tied, PlacedBid outbid, Undone undone) {
+        this(buyNow, tied, outbid, undone, 0);
+    }
 
     /** Creates the details of a command that is not an undo. */
     public BidDetails(boolean buyNow, boolean tied, PlacedBid outbid) {
@@ -46,6 +53,9 @@ public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid, Undone 
         if (undone != null) {
             undone.writeTo(json);
         }
+        if (count != 0) {
+            json.field(COUNT_FIELD, count);
+        }
     }
 
     static BidDetails fromJson(JsonFields outcome) throws MalformedException {
@@ -61,6 +71,7 @@ public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid, Undone 
                 outcome.flagOr(BUY_NOW_FIELD, false),
                 outcome.flagOr(TIED_FIELD, false),
                 outbid,
-                Undone.fromJson(outcome));
+                Undone.fromJson(outcome),
+                outcome.numberOr(COUNT_FIELD, 0L).intValue());
     }
 }

@@ -57,6 +57,14 @@ record CommandResult(
                 effect.details(kind, bidder, bidders));
     }
 
+    /**
+     * Accepts a purchase at a fixed price. It is announced as a buy-now and not as a bid, because it outbids nobody.
+     */
+    static CommandResult purchased(LotState lot, Participant buyer, int count) {
+        return new CommandResult(
+                SaleAction.BUY_NOW, true, lot, buyer, Reason.NONE, 0, new BidDetails(false, false, null, null, count));
+    }
+
     /** Accepts a command that concerns this lot, or the whole sale if the lot is null. */
     static CommandResult done(LotState lot) {
         return announce(null, lot);

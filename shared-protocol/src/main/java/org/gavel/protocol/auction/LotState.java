@@ -20,6 +20,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param earlier up to {@link #EARLIER_MAX} previous states, newest first, to which an undo returns
  * @param runnerUp the best bid of another bidder, which is kept when the lot has ended
  * @param maximumCents the high bidder's maximum, which nobody else may be shown; or 0
+ * @param purchases what has been bought of a lot with a fixed price, which has neither bids nor a high bidder
  */
 public record LotState(
         SaleLot lot,
@@ -29,7 +30,8 @@ public record LotState(
         int calls,
         List<Lead> earlier,
         RunnerUp runnerUp,
-        long maximumCents) {
+        long maximumCents,
+        Purchases purchases) {
     /** The number of bids in a row that can be undone. A longer run of bids is unlikely to be a mistake. */
     static final int EARLIER_MAX = 3;
 
@@ -41,6 +43,19 @@ public record LotState(
         public Lead(Standing standing, CommandId bid, RunnerUp runnerUp) {
             this(standing, bid, runnerUp, 0);
         }
+    }
+
+    /** Creates the state of a lot without purchases. */
+    public LotState(
+            SaleLot lot,
+            LotPhase phase,
+            Standing standing,
+            CommandId leadingBid,
+            int calls,
+            List<Lead> earlier,
+            RunnerUp runnerUp,
+            long maximumCents) {
+        this(lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, Purchases.NONE);
     }
 
     /** Creates the state of a lot whose high bidder has no maximum. */
@@ -60,20 +75,21 @@ public record LotState(
     }
 
     LotState opened(long endsAtMs) {
-        Standing opening = Standing.opening(lot.startPriceCents(), endsAtMs);
-        return new LotState(lot, LotPhase.OPEN, opening, CommandId.NONE, 0, List.of(), RunnerUp.NONE, 0);
+        Standing opening = Standing.opening(lot.openingCents(), endsAtMs);
+        return new LotState(lot, LotPhase.OPEN, opening, CommandId.NONE, 0, List.of(), RunnerUp.NONE, 0, purchases);
     }
 
     /** Returns the lot after a command that has placed a bid; {@code leading} made the bid that is winning. */
     LotState withBid(BidEffect effect, CommandId leading, long endsAtMs) {
         RunnerUp second = effect.loser().bidder().isNobody() ? runnerUp : effect.loser();
         Standing now = effect.after().withEnd(endsAtMs);
-        return new LotState(lot, phase, now, leading, 0, historyWithPresent(), second, effect.maximumCents());
+        return new LotState(
+                lot, phase, now, leading, 0, historyWithPresent(), second, effect.maximumCents(), purchases);
     }
 
     /** Returns the lot after a clerk has changed the high bidder's maximum without placing a bid. It can be undone. */
     LotState withClerksMaximum(long cents) {
-        return new LotState(lot, phase, standing, leadingBid, calls, historyWithPresent(), runnerUp, cents);
+        return new LotState(lot, phase, standing, leadingBid, calls, historyWithPresent(), runnerUp, cents, purchases);
     }
 
     private List<Lead> historyWithPresent() {
@@ -117,7 +133,7 @@ public record LotState(
                 before.bids(),
                 standing.endsAtMs());
         List<Lead> rest = earlier.subList(1, earlier.size());
-        return new LotState(lot, phase, now, lead.bid(), 0, rest, lead.runnerUp(), maximumAfterUndo(lead));
+        return new LotState(lot, phase, now, lead.bid(), 0, rest, lead.runnerUp(), maximumAfterUndo(lead), purchases);
     }
 
     /** A bidder who stays winning may have changed the maximum since, and must not be held to a higher one. */
@@ -133,7 +149,7 @@ public record LotState(
     }
 
     LotState withMaximum(long cents) {
-        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, cents);
+        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, cents, purchases);
     }
 
     /** Returns this lot without any maximum, including those in its undo history. */
@@ -149,7 +165,7 @@ public record LotState(
                         : one)
                 .toList();
         long keptCents = ofBidder.test(standing.leader()) ? 0 : maximumCents;
-        return new LotState(lot, phase, standing, leadingBid, calls, leads, runnerUp, keptCents);
+        return new LotState(lot, phase, standing, leadingBid, calls, leads, runnerUp, keptCents, purchases);
     }
 
     /** Returns the bidders who have a maximum on this lot or in its undo history. */
@@ -164,22 +180,49 @@ public record LotState(
         return phase == LotPhase.OPEN && bidder.equals(standing.leader()) ? maximumCents : 0;
     }
 
-    /** Returns the buy-now price while the lot is waiting or open and the offer stands, and otherwise 0. */
+    /** Returns the buy-now or fixed price while the lot is waiting or open and the offer stands, and otherwise 0. */
     public long buyNowOffer(SaleTerms terms) {
-        return phase.isOver() ? 0 : PriceRules.of(lot, terms).buyNowOffer(standing.bids(), standing.priceCents());
+        if (phase.isOver() || left() == 0) {
+            return 0;
+        }
+        return lot.hasFixedPrice()
+                ? lot.fixedPriceCents()
+                : PriceRules.of(lot, terms).buyNowOffer(standing.bids(), standing.priceCents());
+    }
+
+    /** Returns how many more can be bought at a fixed price, which is {@link Integer#MAX_VALUE} without a quantity. */
+    int left() {
+        return lot.quantity() == 0 ? Integer.MAX_VALUE : lot.quantity() - purchases.sold();
+    }
+
+    /** Returns what the hammer adds to the sale's total. Purchases have counted since they were made. */
+    long hammerCents() {
+        return lot.hasFixedPrice() ? 0 : standing.priceCents();
+    }
+
+    LotState withPurchases(Purchases other) {
+        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, other);
     }
 
     LotState withPhase(LotPhase other) {
         return new LotState(
-                lot, other, standing, leadingBid, other.isOver() ? calls : 0, earlier, runnerUp, maximumCents);
+                lot,
+                other,
+                standing,
+                leadingBid,
+                other.isOver() ? calls : 0,
+                earlier,
+                runnerUp,
+                maximumCents,
+                purchases);
     }
 
     LotState withCalls(int number) {
-        return new LotState(lot, phase, standing, leadingBid, number, earlier, runnerUp, maximumCents);
+        return new LotState(lot, phase, standing, leadingBid, number, earlier, runnerUp, maximumCents, purchases);
     }
 
     LotState withLot(SaleLot other) {
-        return new LotState(other, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents);
+        return new LotState(other, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, purchases);
     }
 
     LotState withEnd(long endsAtMs) {
@@ -187,7 +230,7 @@ public record LotState(
     }
 
     LotState withStanding(Standing other) {
-        return new LotState(lot, phase, other, leadingBid, calls, earlier, runnerUp, maximumCents);
+        return new LotState(lot, phase, other, leadingBid, calls, earlier, runnerUp, maximumCents, purchases);
     }
 
     LotState withLeaderName(Uid leader, String name) {
@@ -209,7 +252,8 @@ public record LotState(
                                         one.maximumCents()))
                                 .toList(),
                         runnerUp,
-                        maximumCents);
+                        maximumCents,
+                        purchases);
     }
 
     private static Standing named(Standing standing, Uid leader, String name) {
@@ -220,16 +264,17 @@ public record LotState(
     LotState settled() {
         return earlier.isEmpty()
                 ? this
-                : new LotState(lot, phase, standing, leadingBid, calls, List.of(), runnerUp, maximumCents);
+                : new LotState(lot, phase, standing, leadingBid, calls, List.of(), runnerUp, maximumCents, purchases);
     }
 
-    /** Returns true if the highest bid reaches the reserve. */
+    /** Returns true if the highest bid reaches the reserve, or if anybody has bought at the fixed price. */
     public boolean canBeSold() {
-        return standing.bids() > 0 && standing.priceCents() >= lot.reserveCents();
+        return !purchases.isEmpty() || standing.bids() > 0 && standing.priceCents() >= lot.reserveCents();
     }
 
     JsonObject toJson() {
         JsonObject json = Json.add(lot.toJson(), "state", phase.word());
+        purchases.addTo(json);
         if (phase != LotPhase.WAITING) {
             Json.add(write(lead(), json), "endsAtMs", standing.endsAtMs());
         }
@@ -270,7 +315,7 @@ public record LotState(
         LotPhase phase = json.word("state", LotPhase.class);
         SaleLot lot = SaleLot.fromJson(json);
         if (phase == LotPhase.WAITING) {
-            return waiting(lot);
+            return waiting(lot).withPurchases(Purchases.fromJson(json));
         }
         long endsAtMs = json.number("endsAtMs");
         Lead now = readLead(json, endsAtMs);
@@ -282,7 +327,8 @@ public record LotState(
                 json.numberOr("calls", 0L).intValue(),
                 json.list("earlier", EARLIER_MAX, one -> readLead(one, endsAtMs)),
                 now.runnerUp(),
-                now.maximumCents());
+                now.maximumCents(),
+                Purchases.fromJson(json));
     }
 
     private static Lead readLead(JsonFields json, long endsAtMs) throws MalformedException {

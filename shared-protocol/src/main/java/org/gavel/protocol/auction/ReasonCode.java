@@ -66,6 +66,21 @@ public enum ReasonCode {
     BUY_NOW_DIFFERS("buy-now-differs", "the buy-now price is {1:money}, not {0:money}; nothing was bought"),
     BOUGHT("bought", "the item has just been bought at its buy-now price of {0:money}"),
 
+    // Lots with a fixed price
+    FIXED_PRICE_ONLY("fixed-price-only", "lot {0} takes no bids; buy it at its fixed price of {1:money}"),
+    FIXED_PRICE_DIFFERS("fixed-price-differs", "the price is {1:money} each, not {0:money}; nothing was bought"),
+    SOLD_OUT("sold-out", "lot {0} is sold out"),
+    TOO_FEW_LEFT("too-few-left", "lot {0} has only {1} left; nothing was bought"),
+    INVALID_COUNT("invalid-count", "buy 1 to {0} at a time"),
+    ONLY_ONE("only-one", "lot {0} has no fixed price, so it can be bought only once"),
+    TOO_MANY_PURCHASES("too-many-purchases", "a sale holds at most {0} purchases; offer the lot in another sale"),
+    QUANTITY_BELOW_SOLD(
+            "quantity-below-sold", "lot {0} has sold {1}, so it needs a fixed price and a quantity of at least {1}"),
+    LOT_HAS_PURCHASES(
+            "lot-has-purchases",
+            "lot {0} has sold {1}; enter '{2} {0}' to stop selling it, or undo its purchases first"),
+    NO_PURCHASE_TO_UNDO("no-purchase-to-undo", "paddle {1} has no purchase of lot {0} that can be undone"),
+
     // Bids in a sale of many lots
     LOT_REQUIRED("lot-required", "this sale has many lots; name one, such as {0}/{1}"),
     UNKNOWN_LOT("unknown-lot", "there is no lot '{0}' in this sale"),
@@ -135,6 +150,14 @@ public enum ReasonCode {
     RESUME_FIRST("resume-first", "the sale is paused; enter 'resume' first"),
     ALREADY_PAUSED("already-paused", "the sale is already paused; enter 'resume' to continue"),
     NOT_PAUSED("not-paused", "the sale is not paused"),
+    SILENT_SALES_ONLY("silent-sales-only", "only a silent sale has a closing time"),
+    CLOSING_TIME_PASSED("closing-time-passed", "the closing time has passed; set a later one, as in: closes 21:30"),
+    CLOSING_TIME_TOO_LATE("closing-time-too-late", "a sale must close within 30 days of being prepared"),
+    BIDDING_HAS_BEGUN(
+            "bidding-has-begun",
+            "the {0} can be changed only before the first bid; cancel the sale and start it again if it is wrong"),
+    INVALID_TITLE("invalid-title", "a title is one line of 1 to {0} characters"),
+    INVALID_CURRENCY("invalid-currency", "the currency must be a symbol or a short code, such as EUR"),
 
     // Announcements and results
     GOING_ONCE("going-once", "going once"),

@@ -17,14 +17,22 @@ import org.gavel.protocol.wire.MalformedException;
  * @param name the name under which the guest's first accepted bid admits them
  * @param key the hash of the guest's idempotency key, from {@link #hashOf}
  * @param lot the lot's number, which an auction of one item ignores
+ * @param cents the amount, which for a purchase is the price of one
+ * @param count how many a buy-now buys of a lot with a fixed price, all or none; otherwise 1
  */
-public record RelayedBid(Uid guest, String name, int paddle, long key, BidKind kind, String lot, long cents) {
+public record RelayedBid(
+        Uid guest, String name, int paddle, long key, BidKind kind, String lot, long cents, int count) {
     /** The type of the command, and of each of its outcomes that is not the outcome of a bid. */
     public static final String TYPE = "relay";
 
     private static final int KIND_CHARS_MAX = 20;
     /** Only a command that begins like this is a relayed bid, so that the others need not be parsed to find out. */
     private static final byte[] PREFIX = ("{\"type\":\"" + TYPE + "\",").getBytes(StandardCharsets.US_ASCII);
+
+    /** Creates a bid, a maximum, or the purchase of one. */
+    public RelayedBid(Uid guest, String name, int paddle, long key, BidKind kind, String lot, long cents) {
+        this(guest, name, paddle, key, kind, lot, cents, 1);
+    }
 
     /** Returns the hash by which an auction remembers an idempotency key. */
     public static long hashOf(String idempotencyKey) {
@@ -48,7 +56,8 @@ public record RelayedBid(Uid guest, String name, int paddle, long key, BidKind k
                 "key", new Uid(key).toString(),
                 "kind", kind.type(),
                 "lot", lot,
-                "cents", cents));
+                "cents", cents,
+                "count", count == 1 ? null : count));
     }
 
     /**
@@ -83,16 +92,22 @@ public record RelayedBid(Uid guest, String name, int paddle, long key, BidKind k
                 json.hex("key"),
                 kind,
                 json.text("lot", SaleLot.NUMBER_CHARS_MAX),
-                json.number("cents"));
+                json.number("cents"),
+                SaleWord.countIn(json));
     }
 
     /** Returns the guest's own command. */
     AuctionCommand command() {
-        return new AuctionCommand(kind.type(), name, cents, null, SaleWord.bid(kind, lot, cents, 0));
+        return new AuctionCommand(
+                kind.type(),
+                name,
+                cents,
+                null,
+                SaleWord.bid(kind, lot, cents, 0).times(count));
     }
 
     /** Returns a hash of what is asked for, which tells a repeat from another request with the same key. */
     int fingerprint() {
-        return (int) hashOf(kind.type() + " " + cents + " " + SaleLot.key(lot));
+        return (int) hashOf(kind.type() + " " + cents + (count == 1 ? "" : "x" + count) + " " + SaleLot.key(lot));
     }
 }

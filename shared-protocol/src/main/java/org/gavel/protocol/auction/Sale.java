@@ -15,12 +15,17 @@ final class Sale {
     static final long LEFT_MS_MIN = 30_000;
 
     private final SaleTerms terms;
-    private final String saleId;
+    /** The auction time at which the sale reaches its maximum duration. */
+    private final long lastsUntilMs;
+
     private final Bidders bidders;
     private final SaleDesk desk;
     private final SaleList lots = new SaleList();
     /** The keys of the lots that a clerk has closed and that the clock has yet to sell or pass. */
     private final Set<String> closing = new LinkedHashSet<>();
+
+    /** Holds the title and the currency, which a clerk can change. */
+    private AuctionTerms auction;
 
     private RuleSet rules;
     private boolean begun;
@@ -29,17 +34,25 @@ final class Sale {
     /** The key of the lot that was opened last, or empty. */
     private String front = "";
 
+    /** The closing time that a clerk last set, in ms since 1970; or 0. */
+    private long closesAtMs;
+
     private long bids;
     private long soldCents;
     /** The earliest end of any open lot, or -1 if it must be recomputed. */
     private long nextEndMs = -1;
 
-    Sale(AuctionTerms auction, Bidders bidders, RuleSet rules) {
+    Sale(AuctionTerms auction, Bidders bidders, RuleSet rules, long lastsUntilMs) {
         terms = auction.item().sale();
-        saleId = auction.auctionId();
+        this.auction = auction;
+        this.lastsUntilMs = lastsUntilMs;
         desk = new SaleDesk(auction.seller(), bidders);
         this.bidders = bidders;
         this.rules = rules;
+    }
+
+    AuctionTerms auctionTerms() {
+        return auction;
     }
 
     /** Applies newer rules from now on. */
@@ -83,17 +96,20 @@ final class Sale {
             case BID, MAXIMUM, BUY_NOW -> bid(id, word, timeMs);
             case CLERK -> desk.volunteer(id.client());
             case LOTS -> list(word.lots(), timeMs);
-            case BEGIN -> begin(timeMs);
+            case BEGIN -> begin(word.sentAtMs(), timeMs);
             case NEXT -> next(word.lot(), timeMs);
             case CALL -> call();
             case SOLD, PASSED -> hammer(word.lot(), action == SaleAction.SOLD, timeMs);
-            case UNDO -> undo(word.lot()).withRemark(Reason.ofText(word.text()));
+            case UNDO -> undo(word.lot(), word.paddle()).withRemark(Reason.ofText(word.text()));
             case WITHDRAW -> withdraw(word.lot()).withRemark(Reason.ofText(word.text()));
             case CLOSE_LOTS -> closeLots(word.lot(), timeMs);
             case ACCEPT -> accept(word.lot(), word.amountCents(), timeMs);
             case REOFFER -> reoffer(word.lot(), timeMs).withRemark(Reason.ofText(word.text()));
             case RESTORE -> restoreLot(word.lot(), timeMs);
             case MOVE_END -> moveEnd(word.lot(), word.byMs(), timeMs);
+            case CLOSES -> setClosingTime(word.atMs(), word.sentAtMs(), timeMs);
+            case TITLE -> describe(action, word.text(), auction.item().sale().currency());
+            case CURRENCY -> describe(action, auction.item().title(), word.text());
             case ADMIT -> desk.admit(word.text());
             case CLOSE_DESK -> desk.setClosed(id.client(), true);
             case OPEN_DESK -> desk.setClosed(id.client(), false);
@@ -119,21 +135,71 @@ final class Sale {
     private CommandResult list(List<SaleLot> given, long timeMs) {
         Optional<Reason> rejection = lots.merge(given);
         if (rejection.isEmpty() && begun && terms.way() == SaleWay.SILENT) {
-            openAll(timeMs);
+            // A late lot gets as much time as the first ones had, unless that would overrun a closing time.
+            openAll(closesAtMs == 0 ? fullTimeFrom(timeMs) : endOfSingleLot(timeMs));
         }
         return rejection.isEmpty() ? CommandResult.done(null) : CommandResult.rejected(rejection.get());
     }
 
-    private CommandResult begin(long timeMs) {
+    private CommandResult describe(SaleAction action, String title, String currency) {
+        if (bids > 0) {
+            return CommandResult.rejected(ReasonCode.BIDDING_HAS_BEGUN, action.word());
+        }
+        if (!SaleTerms.isCurrency(currency)) {
+            return CommandResult.rejected(ReasonCode.INVALID_CURRENCY);
+        }
+        AuctionTerms described = auction.describedAs(title, currency);
+        if (described.complaint().isPresent()) {
+            return CommandResult.rejected(ReasonCode.INVALID_TITLE, Item.TITLE_CHARS_MAX);
+        }
+        auction = described;
+        return CommandResult.done(null).withRemark(Reason.ofText(action == SaleAction.TITLE ? title : currency));
+    }
+
+    /** Sets the closing time. In a sale that has begun, it replaces the end of every lot that is still running. */
+    private CommandResult setClosingTime(long atMs, long sentAtMs, long timeMs) {
+        if (terms.way() != SaleWay.SILENT) {
+            return CommandResult.rejected(ReasonCode.SILENT_SALES_ONLY);
+        }
+        Optional<Reason> rejection = checkCountdown(atMs - sentAtMs, timeMs);
+        if (rejection.isPresent()) {
+            return CommandResult.rejected(rejection.get());
+        }
+        List<LotState> running = running("", timeMs);
+        if (begun && running.isEmpty()) {
+            return CommandResult.rejected(ReasonCode.NO_OPEN_LOT);
+        }
+        closesAtMs = atMs;
+        nextEndMs = -1;
+        long endsAtMs = lotTime(timeMs) + (atMs - sentAtMs);
+        for (LotState lot : running) {
+            lots.put(moved(lot, endsAtMs - lot.standing().endsAtMs(), timeMs));
+            endsAtMs += terms.staggerMs();
+        }
+        return CommandResult.done(null);
+    }
+
+    private Optional<Reason> checkCountdown(long leftMs, long timeMs) {
+        if (leftMs <= 0) {
+            return Optional.of(ReasonCode.CLOSING_TIME_PASSED.with());
+        }
+        return leftMs > lastsUntilMs - timeMs ? Optional.of(ReasonCode.CLOSING_TIME_TOO_LATE.with()) : Optional.empty();
+    }
+
+    private CommandResult begin(long sentAtMs, long timeMs) {
         if (begun) {
             return CommandResult.rejected(ReasonCode.ALREADY_BEGUN);
         }
         if (lots.first(LotPhase.WAITING) == null) {
             return CommandResult.rejected(lots.isEmpty() ? ReasonCode.NO_LOTS : ReasonCode.NO_LOT_TO_BEGIN_WITH);
         }
+        Optional<Reason> rejection = closesAtMs == 0 ? Optional.empty() : checkCountdown(closesAtMs - sentAtMs, timeMs);
+        if (rejection.isPresent()) {
+            return CommandResult.rejected(rejection.get());
+        }
         begun = true;
         if (terms.way() == SaleWay.SILENT) {
-            openAll(timeMs);
+            openAll(closesAtMs == 0 ? fullTimeFrom(timeMs) : lotTime(timeMs) + (closesAtMs - sentAtMs));
             return CommandResult.done(null);
         }
         return CommandResult.done(open(lots.first(LotPhase.WAITING), timeMs));
@@ -157,9 +223,9 @@ final class Sale {
         return lotTime(timeMs) + Math.min(LEFT_MS_MIN, terms.eachMs());
     }
 
-    /** Opens all waiting lots. Lots that are added late get as much time as the first ones had. */
-    private void openAll(long timeMs) {
-        long endsAtMs = fullTimeFrom(timeMs);
+    /** Opens all waiting lots. */
+    private void openAll(long firstEndMs) {
+        long endsAtMs = firstEndMs;
         for (LotState lot : lots.in(LotPhase.WAITING).toList()) {
             lots.put(lot.opened(endsAtMs));
             endsAtMs += terms.staggerMs();
@@ -249,6 +315,9 @@ final class Sale {
         if (lot == null) {
             return noneOpen(number);
         }
+        if (!sold && !lot.purchases().isEmpty()) {
+            return hasPurchases(lot);
+        }
         if (sold && !lot.canBeSold()) {
             return CommandResult.rejected(
                     lot.standing().bids() == 0 ? ReasonCode.LOT_HAS_NO_BIDS : ReasonCode.LOT_BELOW_RESERVE,
@@ -257,9 +326,19 @@ final class Sale {
         return end(lot.withEnd(timeMs), sold);
     }
 
+    /** Rejects a command that would leave a lot with purchases unsold. */
+    private CommandResult hasPurchases(LotState lot) {
+        String remedy = terms.way() == SaleWay.LIVE ? "sold" : "close";
+        return CommandResult.rejected(
+                ReasonCode.LOT_HAS_PURCHASES,
+                lot.lot().number(),
+                lot.purchases().sold(),
+                remedy);
+    }
+
     private CommandResult end(LotState lot, boolean sold) {
         nextEndMs = -1;
-        soldCents += sold ? lot.standing().priceCents() : 0;
+        soldCents += sold ? lot.hammerCents() : 0;
         closing.remove(lot.lot().key());
         LotState ended = lot.withPhase(sold ? LotPhase.SOLD : LotPhase.PASSED).withoutMaximums();
         if (!sold && rules.includes(RuleSet.FORMAT_8)) {
@@ -270,10 +349,13 @@ final class Sale {
                 lots.put(terms.way() == SaleWay.SILENT ? ended.settled() : ended));
     }
 
-    private CommandResult undo(String number) {
+    private CommandResult undo(String number, int paddle) {
         LotState lot = lots.lot(number.isEmpty() ? front : number);
         if (lot == null) {
             return CommandResult.rejected(number.isEmpty() ? ReasonCode.NOTHING_TO_UNDO.with() : unknown(number));
+        }
+        if (lot.lot().hasFixedPrice() && (paddle != 0 || lot.phase() == LotPhase.OPEN)) {
+            return undoPurchase(lot, paddle);
         }
         boolean isCurrent = lot.lot().key().equals(front);
         if (isClosing(lot)) {
@@ -285,12 +367,9 @@ final class Sale {
         if (terms.way() == SaleWay.LIVE
                 && isCurrent
                 && (lot.phase() == LotPhase.SOLD || lot.phase() == LotPhase.PASSED)) {
-            soldCents -= lot.phase() == LotPhase.SOLD ? lot.standing().priceCents() : 0;
+            soldCents -= lot.phase() == LotPhase.SOLD ? lot.hammerCents() : 0;
             Undone hammer = lot.phase() == LotPhase.SOLD
-                    ? Undone.of(
-                            Undone.Kind.SOLD,
-                            bidders.of(lot.standing().leader()),
-                            lot.standing().priceCents())
+                    ? Undone.of(Undone.Kind.SOLD, bidders.of(lot.standing().leader()), lot.hammerCents())
                     : Undone.of(Undone.Kind.PASSED, null, 0);
             return undone(hammer, lots.put(lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX)));
         }
@@ -299,6 +378,24 @@ final class Sale {
                         ? ReasonCode.NO_BID_TO_UNDO.with(lot.lot().number())
                         : ReasonCode.TOO_LATE_TO_UNDO.with(
                                 lot.lot().number(), lot.phase().word()));
+    }
+
+    /** Undoes the last purchase of a paddle, or of anybody if the paddle is 0. */
+    private CommandResult undoPurchase(LotState lot, int paddle) {
+        Purchases.Order order = lot.purchases()
+                .last(buyer -> paddle == 0 || bidders.of(buyer).paddle() == paddle)
+                .orElse(null);
+        if (order == null) {
+            ReasonCode code = paddle == 0 ? ReasonCode.NO_BID_TO_UNDO : ReasonCode.NO_PURCHASE_TO_UNDO;
+            return CommandResult.rejected(code, lot.lot().number(), paddle);
+        }
+        bids--;
+        soldCents -= order.totalCents();
+        LotState now = lot.withPurchases(lot.purchases().without(order));
+        boolean unsold = now.phase() == LotPhase.SOLD && !now.canBeSold();
+        return undone(
+                Undone.of(Undone.Kind.PURCHASE, bidders.of(order.buyer()), order.totalCents()),
+                lots.put(unsold ? now.withPhase(LotPhase.PASSED) : now));
     }
 
     private CommandResult undone(Undone what, LotState lot) {
@@ -310,6 +407,9 @@ final class Sale {
         LotState lot = lots.lot(number.isEmpty() ? front : number);
         if (lot == null || lot.phase() == LotPhase.SOLD) {
             return CommandResult.rejected(lot == null ? unknown(number) : alreadyOver(lot));
+        }
+        if (!lot.purchases().isEmpty()) {
+            return hasPurchases(lot);
         }
         if (isClosing(lot) && lot.canBeSold()) {
             return CommandResult.rejected(alreadyOver(lot.withPhase(LotPhase.SOLD)));
@@ -352,7 +452,7 @@ final class Sale {
             return CommandResult.rejected(
                     ReasonCode.CANNOT_REOFFER, lot.lot().number(), lot.phase().word());
         }
-        soldCents -= lot.phase() == LotPhase.SOLD ? lot.standing().priceCents() : 0;
+        soldCents -= lot.phase() == LotPhase.SOLD ? lot.hammerCents() : 0;
         return CommandResult.done(offerAfresh(lot, timeMs));
     }
 
@@ -376,11 +476,16 @@ final class Sale {
         return CommandResult.done(putCountingBids(lot, reopened));
     }
 
-    /** Discards a lot's bids. It opens at once in a silent sale that has begun, and otherwise waits for its turn. */
+    /**
+     * Discards a lot's bids, but no purchase. It opens at once in a silent sale that has begun, and otherwise waits.
+     */
     private LotState offerAfresh(LotState lot, long timeMs) {
         nextEndMs = -1;
         boolean opens = begun && terms.way() == SaleWay.SILENT;
-        return lots.put(opens ? lot.opened(endOfSingleLot(timeMs)) : LotState.waiting(lot.lot()));
+        return lots.put(
+                opens
+                        ? lot.opened(endOfSingleLot(timeMs))
+                        : LotState.waiting(lot.lot()).withPurchases(lot.purchases()));
     }
 
     private CommandResult moveEnd(String number, long byMs, long timeMs) {
@@ -390,10 +495,7 @@ final class Sale {
         if (byMs == 0 || byMs < -AuctionTerms.DURATION_MS_MAX || byMs > AuctionTerms.DURATION_MS_MAX) {
             return CommandResult.rejected(ReasonCode.INVALID_MOVE);
         }
-        List<LotState> running = lots.in(LotPhase.OPEN)
-                .filter(lot -> number.isEmpty() || lot.lot().isKey(SaleLot.key(number)))
-                .filter(lot -> lot.standing().endsAtMs() > lotTime(timeMs))
-                .toList();
+        List<LotState> running = running(number, timeMs);
         if (running.isEmpty()) {
             return CommandResult.rejected(
                     number.isEmpty() ? ReasonCode.NO_OPEN_LOT.with() : ReasonCode.LOT_NOT_OPEN.with(number));
@@ -401,6 +503,14 @@ final class Sale {
         nextEndMs = -1;
         running.forEach(lot -> lots.put(moved(lot, byMs, timeMs)));
         return CommandResult.done(number.isEmpty() ? null : lots.lot(number));
+    }
+
+    /** Returns the open lots whose time is not up: the one with this number, or all if the number is empty. */
+    private List<LotState> running(String number, long timeMs) {
+        return lots.in(LotPhase.OPEN)
+                .filter(lot -> number.isEmpty() || lot.lot().isKey(SaleLot.key(number)))
+                .filter(lot -> lot.standing().endsAtMs() > lotTime(timeMs))
+                .toList();
     }
 
     /** Moves a lot's end, but never so far forward that a slip of the clerk would end the bidding at once. */
@@ -507,21 +617,38 @@ final class Sale {
         if (rejection.isPresent()) {
             return CommandResult.rejected(word, lot, bidder, rejection.get());
         }
-        return accepted(lot, bidder, id, word, timeMs);
+        return lot.lot().hasFixedPrice() ? purchase(lot, bidder, word) : accepted(lot, bidder, id, word, timeMs);
+    }
+
+    /** Records a purchase. A lot that is sold out stays open, so that an undo or a higher quantity takes effect. */
+    private CommandResult purchase(LotState lot, Participant buyer, SaleWord word) {
+        bidders.put(buyer.withBid());
+        bids++;
+        soldCents += word.count() * word.amountCents();
+        Purchases purchases = lot.purchases().with(buyer.uid(), word.count(), word.amountCents());
+        return CommandResult.purchased(lots.put(lot.withPurchases(purchases).withCalls(0)), buyer, word.count());
     }
 
     /** Returns the reason for rejecting a bid, or an empty result if the bid is accepted. */
     private Optional<Reason> checkBid(LotState lot, Participant bidder, SaleWord word, long timeMs) {
         if (lot == null) {
             return Optional.of(
-                    word.lot().isEmpty() ? ReasonCode.LOT_REQUIRED.with(saleId, exampleLot()) : unknown(word.lot()));
+                    word.lot().isEmpty()
+                            ? ReasonCode.LOT_REQUIRED.with(auction.auctionId(), exampleLot())
+                            : unknown(word.lot()));
         }
         Optional<Reason> rejection = AuctionRules.checkLot(lot, bidder, pausedAtMs >= 0, timeMs);
         if (rejection.isEmpty()) {
             rejection = bidders.checkAdmission(bidder.uid(), bidder.name());
         }
-        return rejection.isPresent()
-                ? rejection
+        if (rejection.isPresent()) {
+            return rejection;
+        }
+        if (lot.lot().hasFixedPrice()) {
+            return FixedPriceRules.check(lot, word, lots.unitsSold());
+        }
+        return word.count() != 1
+                ? Optional.of(ReasonCode.ONLY_ONE.with(lot.lot().number()))
                 : PriceRules.of(lot.lot(), terms)
                         .check(word.bidKind(), lot.standing(), bidder.uid(), word.amountCents());
     }
@@ -639,7 +766,8 @@ final class Sale {
                 desk.isClosed(),
                 lots.all(),
                 rules,
-                List.copyOf(closing));
+                List.copyOf(closing),
+                closesAtMs);
     }
 
     void restore(SaleSnapshot snapshot) {
@@ -649,6 +777,7 @@ final class Sale {
         bids = snapshot.bids();
         soldCents = snapshot.soldCents();
         rules = snapshot.rules();
+        closesAtMs = snapshot.closesAtMs();
         closing.clear();
         closing.addAll(snapshot.closing());
         desk.restore(snapshot);

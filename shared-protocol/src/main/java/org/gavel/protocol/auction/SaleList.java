@@ -45,14 +45,20 @@ final class SaleList {
         others.forEach(this::put);
     }
 
+    /** Returns the number of units that all lots have sold at a fixed price. */
+    int unitsSold() {
+        return lots.values().stream().mapToInt(lot -> lot.purchases().sold()).sum();
+    }
+
     boolean isEmpty() {
         return lots.isEmpty();
     }
 
     /**
      * Merges a list into the sale. A sold lot never changes, because the clerk may have loaded the wrong list. Other
-     * lots take their texts from the new list, and their prices too unless they are open and have bids. A new lot is
-     * inserted after its predecessor in the new list. A lot that the new list omits is kept.
+     * lots take their texts from the new list, and their prices too unless they are open and have bids. A lot with bids
+     * never gets a fixed price. A new lot is inserted after its predecessor in the new list. A lot that the new list
+     * omits is kept.
      *
      * @return the reason for rejecting the list, in which case nothing has changed; empty if the list was merged
      */
@@ -62,6 +68,10 @@ final class SaleList {
         int place = order.size();
         for (SaleLot lot : given) {
             LotState known = all.get(lot.key());
+            Optional<Reason> rejection = known == null ? Optional.empty() : FixedPriceRules.checkChange(known, lot);
+            if (rejection.isPresent()) {
+                return rejection;
+            }
             place = known == null ? place : order.indexOf(lot.key());
             if (known == null) {
                 order.add(place, lot.key());
@@ -89,7 +99,7 @@ final class SaleList {
         if (known.phase() == LotPhase.SOLD) {
             return known;
         }
-        if (known.phase() == LotPhase.OPEN && known.standing().bids() > 0) {
+        if (known.standing().bids() > 0 && (known.phase() == LotPhase.OPEN || lot.hasFixedPrice())) {
             return known.withLot(lot.pricedAs(known.lot()));
         }
         return known.phase() == LotPhase.OPEN

@@ -20,10 +20,21 @@ import org.gavel.protocol.wire.MalformedException;
  * @param incrementCents the amount by which a bid must exceed the previous one; 0 uses the sale's increments
  * @param reserveCents the lowest price at which the lot is sold; 0 if it has no reserve
  * @param buyNowCents the price at which a bidder can buy the lot at once, except in a live sale; 0 if it has none
+ * @param fixedPriceCents the price at which many can buy the lot, which then has no other prices; 0 if it takes bids
+ * @param quantity how many can be bought at the fixed price; 0 if there is no limit or no fixed price
+ * @param valueCents the lot's stated value, which bills print; 0 if it has none
  */
 @JsonAdapter(FlatLotJson.class)
 public record SaleLot(
-        String number, LotTexts texts, long startPriceCents, long incrementCents, long reserveCents, long buyNowCents)
+        String number,
+        LotTexts texts,
+        long startPriceCents,
+        long incrementCents,
+        long reserveCents,
+        long buyNowCents,
+        long fixedPriceCents,
+        int quantity,
+        long valueCents)
         implements DescribedLot {
     public static final int NUMBER_CHARS_MAX = 12;
     public static final int TITLE_CHARS_MAX = LotField.TITLE.charsMax();
@@ -31,6 +42,26 @@ public record SaleLot(
 
     public SaleLot {
         texts = texts.withoutEmpty();
+    }
+
+    /** Creates a lot that takes bids and has no stated value. */
+    public SaleLot(
+            String number,
+            LotTexts texts,
+            long startPriceCents,
+            long incrementCents,
+            long reserveCents,
+            long buyNowCents) {
+        this(number, texts, startPriceCents, incrementCents, reserveCents, buyNowCents, 0, 0, 0);
+    }
+
+    /**
+     * Creates a lot that many can buy.
+     *
+     * @param quantity how many can be bought, or 0 for no limit
+     */
+    public static SaleLot atFixedPrice(String number, LotTexts texts, long priceCents, int quantity) {
+        return new SaleLot(number, texts, 0, 0, 0, 0, priceCents, quantity, 0);
     }
 
     /** Creates a lot from single texts, of which all but the title may be empty. */
@@ -72,6 +103,15 @@ public record SaleLot(
         return texts.get(field);
     }
 
+    public boolean hasFixedPrice() {
+        return fixedPriceCents != 0;
+    }
+
+    /** Returns the fixed price, or the start price of a lot that takes bids. */
+    public long openingCents() {
+        return hasFixedPrice() ? fixedPriceCents : startPriceCents;
+    }
+
     /** Returns the lookup key of a lot number, which is the same for 12A and 12a. */
     public static String key(String number) {
         return number.strip().toLowerCase(Locale.ROOT);
@@ -102,32 +142,51 @@ public record SaleLot(
                 .anyMatch(text -> text.chars().anyMatch(Character::isISOControl))) {
             return Optional.of("lot " + number + " contains a control character; use plain text");
         }
-        boolean priced = Stream.of(startPriceCents, incrementCents, reserveCents, buyNowCents)
+        boolean priced = Stream.of(
+                        startPriceCents, incrementCents, reserveCents, buyNowCents, fixedPriceCents, valueCents)
                 .allMatch(cents -> cents >= 0 && cents <= Money.AMOUNT_CENTS_MAX);
         if (!priced) {
             return Optional.of("lot " + number + " has a price that is negative or too large");
         }
-        return buyNowCents == 0
-                ? Optional.empty()
-                : PriceRules.buyNowComplaint(buyNowCents, startPriceCents, reserveCents)
-                        .map(complaint -> "lot " + number + ": " + complaint);
+        return FixedPriceRules.complaint(this)
+                .or(() -> buyNowCents == 0
+                        ? Optional.empty()
+                        : PriceRules.buyNowComplaint(buyNowCents, startPriceCents, reserveCents))
+                .map(complaint -> "lot " + number + ": " + complaint);
     }
 
     /** Returns this lot with the prices of another one. */
     SaleLot pricedAs(SaleLot other) {
+        return other.describedAs(number, texts, valueCents);
+    }
+
+    /** Returns this lot with a stated value, or without one if it is 0. */
+    public SaleLot withValue(long cents) {
+        return describedAs(number, texts, cents);
+    }
+
+    private SaleLot describedAs(String otherNumber, LotTexts otherTexts, long otherValueCents) {
         return new SaleLot(
-                number, texts, other.startPriceCents, other.incrementCents, other.reserveCents, other.buyNowCents);
+                otherNumber,
+                otherTexts,
+                startPriceCents,
+                incrementCents,
+                reserveCents,
+                buyNowCents,
+                fixedPriceCents,
+                quantity,
+                otherValueCents);
     }
 
     /** Returns this lot under another number. */
     public SaleLot withNumber(String other) {
-        return new SaleLot(other, texts, startPriceCents, incrementCents, reserveCents, buyNowCents);
+        return describedAs(other, texts, valueCents);
     }
 
     /** Returns this lot with no texts but its title and seller, which are all that results need. */
     SaleLot withoutDetails() {
         LotTexts kept = LotTexts.of(title(), null).with(LotField.SELLER, seller());
-        return new SaleLot(number, kept, startPriceCents, incrementCents, reserveCents, buyNowCents);
+        return describedAs(number, kept, valueCents);
     }
 
     /** Returns the lot as JSON without its empty fields. The order of the members is part of the stored format. */
@@ -140,7 +199,9 @@ public record SaleLot(
         for (LotField field : LotField.values()) { // The title and the description keep their places.
             Json.add(json, field.word(), texts.byField().get(field));
         }
-        return Json.add(json, "buyNowCents", given(buyNowCents));
+        Json.add(json, "buyNowCents", given(buyNowCents));
+        Json.add(json, "fixedPriceCents", given(fixedPriceCents), "quantity", given(quantity));
+        return Json.add(json, "valueCents", given(valueCents));
     }
 
     private static Long given(long cents) {
@@ -164,7 +225,10 @@ public record SaleLot(
                 json.numberOr("startPriceCents", 0L),
                 json.numberOr("incrementCents", 0L),
                 json.numberOr("reserveCents", 0L),
-                json.numberOr("buyNowCents", 0L));
+                json.numberOr("buyNowCents", 0L),
+                json.numberOr("fixedPriceCents", 0L),
+                (int) Math.max(-1, Math.min(json.numberOr("quantity", 0L), Integer.MAX_VALUE)),
+                json.numberOr("valueCents", 0L));
         Optional<String> complaint = lot.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());

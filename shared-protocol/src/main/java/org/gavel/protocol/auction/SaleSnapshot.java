@@ -13,13 +13,15 @@ import org.gavel.protocol.wire.MalformedException;
  * @param begun true once the sale has begun
  * @param pausedAtMs the auction time at which the sale was paused, or -1
  * @param front the key of the lot that was opened last, or empty
- * @param bids the number of accepted bids on all lots, excluding those that were undone
- * @param soldCents the sum of the prices of the sold lots
+ * @param bids the number of accepted bids and purchases on all lots, excluding those that were undone
+ * @param soldCents the sum of the prices of the sold lots and the purchases
  * @param clerks the clerks in addition to the organiser
  * @param deskClosed true if nobody can become a clerk without being admitted
  * @param lots the lots in list order
  * @param rules the rules that apply to the next entry
  * @param closing the keys of the lots that a clerk has closed and that the clock has yet to sell or pass
+ * @param closesAtMs the closing time that a clerk last set, in ms since 1970; or 0. Once the sale has begun, only the
+ *     ends of its lots tell when it closes.
  */
 public record SaleSnapshot(
         boolean begun,
@@ -31,10 +33,26 @@ public record SaleSnapshot(
         boolean deskClosed,
         List<LotState> lots,
         RuleSet rules,
-        List<String> closing) {
+        List<String> closing,
+        long closesAtMs) {
     static final int CLERKS_MAX = AuctionState.PARTICIPANTS_MAX;
     /** A number can grow when it is put in lower case. */
     private static final int KEY_CHARS_MAX = SaleLot.NUMBER_CHARS_MAX * 4;
+
+    /** Creates the state of a sale without a closing time. */
+    public SaleSnapshot(
+            boolean begun,
+            long pausedAtMs,
+            String front,
+            long bids,
+            long soldCents,
+            List<Uid> clerks,
+            boolean deskClosed,
+            List<LotState> lots,
+            RuleSet rules,
+            List<String> closing) {
+        this(begun, pausedAtMs, front, bids, soldCents, clerks, deskClosed, lots, rules, closing, 0);
+    }
 
     /** Creates the state of a sale under the rules of log format 7. */
     public SaleSnapshot(
@@ -88,6 +106,8 @@ public record SaleSnapshot(
                 rules == RuleSet.FORMAT_7 ? null : rules.number(),
                 "closing",
                 closing.isEmpty() ? null : Json.array(closing, key -> Json.object("lot", key)),
+                "closesAtMs",
+                closesAtMs == 0 ? null : closesAtMs,
                 "lots",
                 Json.array(lots, LotState::toJson));
     }
@@ -103,6 +123,7 @@ public record SaleSnapshot(
                 json.flagOr("deskClosed", false),
                 json.list("lots", SaleWord.LOTS_MAX, LotState::fromJson),
                 RuleSet.fromJson(json),
-                json.list("closing", SaleWord.LOTS_MAX, one -> one.text("lot", KEY_CHARS_MAX)));
+                json.list("closing", SaleWord.LOTS_MAX, one -> one.text("lot", KEY_CHARS_MAX)),
+                json.numberOr("closesAtMs", 0L));
     }
 }

@@ -8,7 +8,7 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The terms of a sale of many lots. They are fixed before the sale begins and apply to all its lots.
+ * The terms of a sale of many lots. They apply to all its lots, and only the currency can change.
  *
  * @param eachMs how long each lot of a timed sale, or the first lot of a silent sale, is open; unused in a live sale
  * @param staggerMs the time between the ends of consecutive lots in a silent sale
@@ -47,6 +47,10 @@ public record SaleTerms(
     /** Returns true if a sale can have this currency. */
     public static boolean isCurrency(String currency) {
         return currency.length() <= CURRENCY_CHARS_MAX && currency.chars().noneMatch(Character::isISOControl);
+    }
+
+    SaleTerms withCurrency(String other) {
+        return new SaleTerms(way, eachMs, staggerMs, softCloseMs, premiumPermille, other, steps);
     }
 
     /** Returns the buyer's premium on this price, rounded half up. */

@@ -13,13 +13,25 @@ import org.gavel.protocol.wire.MalformedException;
  * @param lot the lot's number, or empty for the current lot
  * @param paddle the paddle that bids or is given a name; 0 for the sender's own
  * @param amountCents the amount of a bid of any kind, or the price that an {@code accept} expects; otherwise 0
- * @param text the name for a paddle, the reason for an undo or a withdrawal, a bid's note, or the ID of a new clerk;
- *     may be empty
+ * @param text the name for a paddle, the reason for an undo or a withdrawal, a bid's note, the ID of a new clerk, or
+ *     the sale's new title or currency; may be empty
  * @param lots the lots of a {@code lots} command, otherwise empty
  * @param byMs how much later (or, if negative, earlier) {@code move-end} makes a lot end; otherwise 0
+ * @param count how many a {@code buy-now} buys of a lot with a fixed price; otherwise 1
+ * @param atMs the closing time that {@code closes} sets, in ms since 1970; otherwise 0
+ * @param sentAtMs the sender's clock in ms since 1970, which the client adds to {@code begin} and {@code closes}
  */
 public record SaleWord(
-        String type, String lot, int paddle, long amountCents, String text, List<SaleLot> lots, long byMs) {
+        String type,
+        String lot,
+        int paddle,
+        long amountCents,
+        String text,
+        List<SaleLot> lots,
+        long byMs,
+        int count,
+        long atMs,
+        long sentAtMs) {
     /** The maximum number of lots in a sale. A long evening sells about 800. */
     public static final int LOTS_MAX = 1_000;
     /**
@@ -40,6 +52,11 @@ public record SaleWord(
 
     public SaleWord {
         lots = List.copyOf(lots);
+    }
+
+    /** Creates a command that has no count and no time of day. */
+    public SaleWord(String type, String lot, int paddle, long amountCents, String text, List<SaleLot> lots, long byMs) {
+        this(type, lot, paddle, amountCents, text, lots, byMs, 1, 0, 0);
     }
 
     /** Creates a command that moves no end. */
@@ -114,6 +131,26 @@ public record SaleWord(
     }
 
     /**
+     * Sets or moves the time at which a silent sale's first lot closes; the others follow at the sale's intervals. The
+     * sender's clock turns it into a countdown, now or when the sale begins, which a break or an outage holds up.
+     *
+     * @param atMs in ms since 1970
+     */
+    public static SaleWord closes(long atMs) {
+        return new SaleWord(SaleAction.CLOSES.word(), "", 0, 0, "", List.of(), 0, 1, atMs, 0);
+    }
+
+    /** Changes the sale's title, which is possible until its first bid or purchase. */
+    public static SaleWord title(String title) {
+        return of(SaleAction.TITLE, "", title);
+    }
+
+    /** Changes the sale's currency, which is possible until its first bid or purchase. No amount is converted. */
+    public static SaleWord currency(String currency) {
+        return of(SaleAction.CURRENCY, "", currency);
+    }
+
+    /**
      * Makes somebody else a clerk, even if the desk is closed or that person is not an operator.
      *
      * @param bidderId the ID of a client that has joined the sale (16 hex digits)
@@ -136,9 +173,14 @@ public record SaleWord(
         return of(SaleAction.PASSED, lot, "");
     }
 
-    /** Reopens a lot that was just sold or passed. On an open lot, it undoes the last bid or maximum. */
+    /** Reopens a lot that was just sold or passed. On an open lot, it undoes the last bid, maximum or purchase. */
     public static SaleWord undo(String lot, String reason) {
         return of(SaleAction.UNDO, lot, reason);
+    }
+
+    /** Undoes a paddle's last purchase of a lot with a fixed price, even if the lot has closed. */
+    public static SaleWord undoPurchase(String lot, int paddle) {
+        return new SaleWord(SaleAction.UNDO, lot, paddle, 0, "", List.of());
     }
 
     public static SaleWord withdraw(String lot, String reason) {
@@ -202,7 +244,7 @@ public record SaleWord(
     }
 
     /**
-     * Buys a lot at once. A live sale rejects it.
+     * Buys a lot at once, or one of a lot with a fixed price. A live sale allows only the latter.
      *
      * @param lot the lot's number; empty in an auction of one item
      * @param priceCents the buy-now price that the buyer saw; the command is rejected if the price is another
@@ -224,7 +266,21 @@ public record SaleWord(
 
     /** Returns this bid with a short note, which is kept in its log entry. Null or an empty string means no note. */
     public SaleWord withNote(String note) {
-        return new SaleWord(type, lot, paddle, amountCents, note == null ? "" : note, lots, byMs);
+        return new SaleWord(
+                type, lot, paddle, amountCents, note == null ? "" : note, lots, byMs, count, atMs, sentAtMs);
+    }
+
+    /** Returns this {@link #buyNow} for several of a lot with a fixed price. It buys all of them or none. */
+    public SaleWord times(int otherCount) {
+        return new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, otherCount, atMs, sentAtMs);
+    }
+
+    /** Returns this command with the sender's clock, if it is one that needs it. */
+    public SaleWord sentAt(long wallClockMs) {
+        boolean needsClock = action() == SaleAction.BEGIN || action() == SaleAction.CLOSES;
+        return needsClock
+                ? new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, count, atMs, wallClockMs)
+                : this;
     }
 
     /** Returns true for every command except a bid for oneself. */
@@ -238,6 +294,7 @@ public record SaleWord(
             FlatJsonWriter bid =
                     new FlatJsonWriter().field("type", type).field("lot", lot).field("amountCents", amountCents);
             bid = paddle == 0 ? bid : bid.field("paddle", paddle);
+            bid = count == 1 ? bid : bid.field(BidDetails.COUNT_FIELD, count);
             return (text.isEmpty() ? bid : bid.field("note", text)).bytes();
         }
         return JsonFields.bytes(Json.object(
@@ -253,6 +310,10 @@ public record SaleWord(
                 text.isEmpty() ? null : text,
                 "byMs",
                 byMs == 0 ? null : byMs,
+                "atMs",
+                atMs == 0 ? null : atMs,
+                "sentAtMs",
+                sentAtMs == 0 ? null : sentAtMs,
                 "lots",
                 lots.isEmpty() ? null : Json.array(lots, SaleLot::toJson)));
     }
@@ -266,6 +327,14 @@ public record SaleWord(
                 in.numberOr("amountCents", 0L),
                 in.textOr("text", TEXT_CHARS_MAX, ""),
                 in.list("lots", LOTS_MAX, SaleLot::fromJson),
-                in.numberOr("byMs", 0L));
+                in.numberOr("byMs", 0L),
+                countIn(in),
+                Math.max(0, in.numberOr("atMs", 0L)),
+                Math.max(0, in.numberOr("sentAtMs", 0L)));
+    }
+
+    /** Reads a count. One that is out of range stays so. */
+    static int countIn(JsonFields in) throws MalformedException {
+        return (int) Math.max(0, Math.min(in.numberOr(BidDetails.COUNT_FIELD, 1L), Integer.MAX_VALUE));
     }
 }

@@ -10,8 +10,8 @@ import org.gavel.protocol.wire.Worded;
  * What an undo took back. All participants receive it, so it never holds the amount of a maximum.
  *
  * @param name the name of the bidder concerned, or an empty string if the paddle has none
- * @param paddle that bidder's paddle, or 0 if the lot was passed
- * @param amountCents the bid or the hammer price, and otherwise 0
+ * @param paddle that bidder's paddle, or 0 if the lot was passed or has a fixed price
+ * @param amountCents the bid, the hammer price or the total of a purchase, and otherwise 0
  */
 public record Undone(Kind kind, String name, int paddle, long amountCents) {
     private static final String FIELD = "undone";
@@ -23,7 +23,9 @@ public record Undone(Kind kind, String name, int paddle, long amountCents) {
         /** A change of the high bidder's maximum that placed no bid. */
         MAXIMUM,
         SOLD,
-        PASSED
+        PASSED,
+        /** All that one command bought at a fixed price. */
+        PURCHASE
     }
 
     /** @param bidder the bidder concerned, or null if there is none */
@@ -42,7 +44,9 @@ public record Undone(Kind kind, String name, int paddle, long amountCents) {
         return switch (kind) {
             case BID -> "the bid of " + money.apply(amountCents) + " by " + who;
             case MAXIMUM -> "the last change to the maximum of " + who;
-            case SOLD -> "the sale to " + who + " for " + money.apply(amountCents);
+            case SOLD ->
+                paddle == 0 ? "the closing of the lot" : "the sale to " + who + " for " + money.apply(amountCents);
+            case PURCHASE -> "the purchase by " + who + " for " + money.apply(amountCents);
             case PASSED -> "the decision to pass the lot";
         };
     }

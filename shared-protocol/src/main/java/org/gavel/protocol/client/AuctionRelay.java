@@ -76,6 +76,11 @@ public final class AuctionRelay {
         return lots.saleTerms();
     }
 
+    /** Returns the present title, or nothing until the auction's state has arrived. */
+    public Optional<String> title() {
+        return lots.title();
+    }
+
     /** Returns prepared, running, paused or finished. */
     public String state() {
         return lots.state();

@@ -30,6 +30,9 @@ import org.gavel.protocol.wire.Worded;
  * @param soldAtMs the time of the hammer by the sale's clock, which tells two sales of one lot apart; 0 unless sold
  * @param buyNowCents the buy-now price while it is offered, which includes the time before the lot opens; or null
  * @param maximumCents the maximum of the client that asked, while that client is winning the open lot; or null
+ * @param valueCents the lot's stated value, or null
+ * @param fixedPrice the offer and the purchases if many can buy the lot, and otherwise null. Its price is also the
+ *     {@code buyNowCents} while any are left.
  */
 @JsonAdapter(FlatLotJson.class)
 public record LotInfo(
@@ -48,7 +51,9 @@ public record LotInfo(
         Bid runnerUp,
         long soldAtMs,
         Long buyNowCents,
-        Long maximumCents)
+        Long maximumCents,
+        Long valueCents,
+        FixedPriceInfo fixedPrice)
         implements DescribedLot {
     /**
      * A bid and who made it.
@@ -61,6 +66,45 @@ public record LotInfo(
         public String who() {
             return LotInfo.who(name, paddle);
         }
+    }
+
+    /** Creates a lot without a stated value or a fixed price. */
+    public LotInfo(
+            String lot,
+            LotTexts texts,
+            String state,
+            Boolean reserveMet,
+            long priceCents,
+            long minimumCents,
+            long bids,
+            String leader,
+            String leaderName,
+            int paddle,
+            int calls,
+            long endsAtMs,
+            Bid runnerUp,
+            long soldAtMs,
+            Long buyNowCents,
+            Long maximumCents) {
+        this(
+                lot,
+                texts,
+                state,
+                reserveMet,
+                priceCents,
+                minimumCents,
+                bids,
+                leader,
+                leaderName,
+                paddle,
+                calls,
+                endsAtMs,
+                runnerUp,
+                soldAtMs,
+                buyNowCents,
+                maximumCents,
+                null,
+                null);
     }
 
     /** Creates a lot from single texts, of which all but the title may be null. */
@@ -181,7 +225,14 @@ public record LotInfo(
                 0);
     }
 
+    /** Describes a lot that takes bids. */
     public static LotInfo of(LotState state, int paddle, Bid runnerUp, SaleTerms terms, Uid reader) {
+        return of(state, paddle, runnerUp, null, terms, reader);
+    }
+
+    /** Describes a lot of either kind. */
+    public static LotInfo of(
+            LotState state, int paddle, Bid runnerUp, FixedPriceInfo fixedPrice, SaleTerms terms, Uid reader) {
         boolean clocked = terms.way() != SaleWay.LIVE;
         boolean led = state.standing().bids() > 0;
         boolean open = state.phase() == LotPhase.OPEN;
@@ -192,8 +243,8 @@ public record LotInfo(
                 state.lot().reserveCents() == 0
                         ? null
                         : led && state.standing().priceCents() >= state.lot().reserveCents(),
-                state.phase() == LotPhase.WAITING
-                        ? state.lot().startPriceCents()
+                state.phase() == LotPhase.WAITING || fixedPrice != null
+                        ? state.lot().openingCents()
                         : state.standing().priceCents(),
                 open ? state.standing().minimumCents() : 0,
                 state.standing().bids(),
@@ -205,10 +256,12 @@ public record LotInfo(
                 runnerUp,
                 state.phase() == LotPhase.SOLD ? state.standing().endsAtMs() : 0,
                 orNull(state.buyNowOffer(terms)),
-                orNull(state.maximumOf(reader)));
+                orNull(state.maximumOf(reader)),
+                orNull(state.lot().valueCents()),
+                fixedPrice);
     }
 
-    /** Returns this lot with names for a high bidder and a runner-up who have none. */
+    /** Returns this lot with names for a high bidder, a runner-up and buyers who have none. */
     LotInfo withGuestNames(Map<Integer, String> guests) {
         String name = "".equals(leaderName) ? guests.getOrDefault(paddle, "") : leaderName;
         Bid second = runnerUp == null || !runnerUp.name.isEmpty()
@@ -234,7 +287,9 @@ public record LotInfo(
                 second,
                 soldAtMs,
                 buyNowCents,
-                maximumCents);
+                maximumCents,
+                valueCents,
+                fixedPrice == null ? null : fixedPrice.withGuestNames(guests));
     }
 
     private static Long orNull(long cents) {
@@ -246,13 +301,22 @@ public record LotInfo(
         return leader == null ? "" : who(leaderName, paddle);
     }
 
-    private static String who(String name, int paddle) {
+    static String who(String name, int paddle) {
         return name.isEmpty() ? "paddle " + paddle : name + " (" + paddle + ")";
     }
 
     /** Returns the {@link #state} as a constant. */
     public LotPhase phase() {
         return Worded.of(LotPhase.class, state);
+    }
+
+    public boolean hasFixedPrice() {
+        return fixedPrice != null;
+    }
+
+    /** Returns what the lot has raised so far: its purchases, or its price once it is sold. */
+    public long soldCents() {
+        return hasFixedPrice() ? fixedPrice.totalCents() : isSold() ? priceCents : 0;
     }
 
     public boolean isOpen() {

@@ -140,6 +140,11 @@ public final class Outcome {
         return "true".equals(fields().text(BidDetails.BUY_NOW_FIELD, "false"));
     }
 
+    /** Returns how many an accepted purchase bought of a lot with a fixed price, and 0 for any other outcome. */
+    public int purchased() {
+        return isBid() ? 0 : (int) Math.max(0, number(BidDetails.COUNT_FIELD));
+    }
+
     /** Returns true for the close of a single item on which a later bid equalled the winning one. */
     public boolean isTied() {
         return "true".equals(fields().text(BidDetails.TIED_FIELD, "false"));

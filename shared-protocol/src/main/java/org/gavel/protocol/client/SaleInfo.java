@@ -4,6 +4,7 @@ import com.google.gson.annotations.JsonAdapter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.AuctionSnapshot;
@@ -37,6 +38,7 @@ import org.gavel.protocol.wire.Worded;
  * @param acceptPrices for a clerk, the price by lot number where {@code accept} would sell above the highest bid. It
  *     gives away a maximum, so show it only to a clerk who is about to accept that lot.
  * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
+ * @param plannedCloseMs the closing time of a sale that has not begun, in ms since 1970; or null. See {@link #closing}.
  */
 public record SaleInfo(
         String saleId,
@@ -54,9 +56,48 @@ public record SaleInfo(
         List<BidderInfo> bidders,
         boolean deskClosed,
         @JsonAdapter(NotInJson.class) Map<String, Long> acceptPrices,
-        @JsonAdapter(NotInJson.class) SaleTerms terms) {
+        @JsonAdapter(NotInJson.class) SaleTerms terms,
+        Long plannedCloseMs) {
     public SaleInfo {
         acceptPrices = acceptPrices == null ? Map.of() : acceptPrices;
+    }
+
+    /** Creates a sale without a planned closing time. */
+    public SaleInfo(
+            String saleId,
+            String title,
+            String way,
+            String state,
+            long seq,
+            long timeMs,
+            String front,
+            int premiumPermille,
+            String currency,
+            List<String> clerks,
+            String you,
+            List<LotInfo> lots,
+            List<BidderInfo> bidders,
+            boolean deskClosed,
+            Map<String, Long> acceptPrices,
+            SaleTerms terms) {
+        this(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                lots,
+                bidders,
+                deskClosed,
+                acceptPrices,
+                terms,
+                null);
     }
 
     /** Creates a sale in which every lot would be accepted at its highest bid. */
@@ -160,7 +201,8 @@ public record SaleInfo(
                         .toList(),
                 sale.deskClosed(),
                 clerks.contains(you.toString()) ? acceptPrices(sale) : Map.of(),
-                terms);
+                terms,
+                phase == SalePhase.PREPARED && sale.closesAtMs() != 0 ? sale.closesAtMs() : null);
     }
 
     private static Map<String, Long> acceptPrices(SaleSnapshot sale) {
@@ -200,7 +242,8 @@ public record SaleInfo(
                 bidders,
                 deskClosed,
                 acceptPrices,
-                terms);
+                terms,
+                plannedCloseMs);
     }
 
     /** Returns the {@link #state} as a constant. */
@@ -246,6 +289,19 @@ public record SaleInfo(
     /** Returns the buyer's premium on this price. */
     public long premiumCents(long priceCents) {
         return SaleTerms.premiumCents(priceCents, premiumPermille);
+    }
+
+    /**
+     * Returns when a silent sale closes. It is empty for other sales, for a finished one, and for a prepared one
+     * without a closing time. During a break, it is the time that would hold if the sale resumed now.
+     *
+     * @param wallClockMs the reader's clock at {@link #timeMs}, in ms since 1970
+     */
+    public Optional<ClosingTime> closing(long wallClockMs) {
+        if (plannedCloseMs != null) {
+            return Optional.of(ClosingTime.planned(this));
+        }
+        return saleWay() == SaleWay.SILENT ? ClosingTime.ofOpenLots(this, wallClockMs) : Optional.empty();
     }
 
     /** Returns the lot's remaining time, or 0 if no clock ends it. */

@@ -26,7 +26,7 @@ public interface Host {
     /** Monotonic time in ns, same origin as {@link #nowMs}; for round-trip estimates. */
     long nowNs();
 
-    /** Wall-clock time in ms since 1970; for incarnations and display only, never for deadlines. */
+    /** Wall-clock time in ms since 1970; for incarnations, display and a time of day that a user names, never for timers. */
     long wallClockMs();
 
     /** The unicast address that this host receives on, to be announced to others. It changes when the machine moves ({@link DatagramReceiver#onMoved}). */

@@ -39,7 +39,8 @@ record Appearances(
                 Stream.concat(named.stream(), more.stream().map(Change.NewName::bidder))
                         .toList(),
                 buyers,
-                Stream.concat(newNames.stream(), more.stream()).toList(), merges);
+                Stream.concat(newNames.stream(), more.stream()).toList(),
+                merges);
     }
 
     Appearances replacing(Bidder before, Bidder after) {
@@ -54,7 +55,12 @@ record Appearances(
         Function<Bidder, Appearances> part = bidder -> parts.computeIfAbsent(
                 position.apply(bidder),
                 any -> new Appearances(
-                        new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+                        new ArrayList<>(),
+                        new ArrayList<>(),
+                        new ArrayList<>(),
+                        new ArrayList<>(),
+                        new ArrayList<>(),
+                        new ArrayList<>()));
         present.forEach(one -> part.apply(one).present.add(one));
         posted.forEach(one -> part.apply(one).posted.add(one));
         named.forEach(one -> part.apply(one).named.add(one));

@@ -124,7 +124,8 @@ final class Billing {
                 present.add(guest.bidder());
             }
         }
-        return Guests.of(new Appearances(present, effects.posted, effects.named, buyers, effects.names, effects.merges));
+        return Guests.of(
+                new Appearances(present, effects.posted, effects.named, buyers, effects.names, effects.merges));
     }
 
     private void addAccounts(List<LedgerEntry> chargesAndPayments) {

@@ -3,7 +3,6 @@ package org.gavel.protocol.ledger;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.ledger.LedgerException.Kind;
-import org.gavel.protocol.text.Names;
 
 /**
  * Turns what a user asks for into a {@link Change} that a client can record. Each method makes the checks that need the
@@ -39,7 +38,9 @@ public final class Changes {
                 row,
                 ledger.guests(paddle).isEmpty()
                         ? Bidder.inTheRoom(
-                                row.saleId(), NameChanges.paddle(paddle), name == null || name.isBlank() ? "" : NameChanges.name(name))
+                                row.saleId(),
+                                NameChanges.paddle(paddle),
+                                name == null || name.isBlank() ? "" : NameChanges.name(name))
                         : ledger.guest(paddle, name).reference(),
                 priceCents);
     }
@@ -124,7 +125,8 @@ public final class Changes {
 
     /** Names the paddles of a guest list, in as many entries as it takes. Lines that change nothing are skipped. */
     public List<Change> guestList(List<Listed> list) {
-        return new NameChanges(ledger).guestList(list).stream().map(this::checked).toList();
+        return new NameChanges(ledger)
+                .guestList(list).stream().map(this::checked).toList();
     }
 
     /** Puts one guest's purchases, charges and payments on the bill of another. Both keep their paddles. */

@@ -64,7 +64,8 @@ public record SaleResult(
         }
 
         public Lot withDetails(long statedValueCents, boolean hasFixedPrice) {
-            return new Lot(lot, title, seller, state, reason, winner, runnerUp, hammers, statedValueCents, hasFixedPrice);
+            return new Lot(
+                    lot, title, seller, state, reason, winner, runnerUp, hammers, statedValueCents, hasFixedPrice);
         }
 
         public static Lot sold(String lot, String title, String seller, Bid winner, Bid runnerUp, long hammers) {

@@ -19,8 +19,8 @@ public record PaymentNote(List<Part> parts, String reference) {
     public static final String PLACEHOLDER = "{paddle}";
 
     /** An address ends before the punctuation that follows it. A host with a user name is not a link. */
-    private static final Pattern LINK = Pattern.compile(
-            "(?i)(?<![\\p{Alnum}:/])https://[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?(?::[0-9]+)?"
+    private static final Pattern LINK =
+            Pattern.compile("(?i)(?<![\\p{Alnum}:/])https://[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?(?::[0-9]+)?"
                     + "(?:[/?#](?:[!#-;=?-~]*[\\p{Alnum}/=#_~%+-])?)?(?![\\p{L}\\p{N}@]|[.:-]\\S*[\\p{L}\\p{N}@])");
 
     /** A piece of the note. The text of a link is its address. */

@@ -33,7 +33,19 @@ final class SaleLines {
                     WITHDRAW,
                     RESTORE,
                     REOFFER -> Op.ofWord(command.type());
-            case CALL, CLOSE_LOTS, MOVE_END, PADDLE, END, CLERK, ADMIT, CLOSE_DESK, OPEN_DESK, UNKNOWN -> null;
+            case CALL,
+                    CLOSE_LOTS,
+                    MOVE_END,
+                    CLOSES,
+                    TITLE,
+                    CURRENCY,
+                    PADDLE,
+                    END,
+                    CLERK,
+                    ADMIT,
+                    CLOSE_DESK,
+                    OPEN_DESK,
+                    UNKNOWN -> null;
         };
     }
 

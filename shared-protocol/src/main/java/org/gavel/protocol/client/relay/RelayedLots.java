@@ -17,6 +17,7 @@ import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RelayListener;
@@ -84,7 +85,7 @@ public final class RelayedLots {
             reportAll(false);
         } else if (!state.isSale()) {
             listener.onLot(SingleLot.of(state));
-        } else if (isBid) {
+        } else if (isBid || outcome.kind() == EntryKind.BUY_NOW) {
             report(state.lot(outcome.lot()).orElseThrow());
         } else {
             reportChanges();
@@ -171,7 +172,9 @@ public final class RelayedLots {
     private LotInfo info(LotState lot) {
         int paddle =
                 participant(lot.standing().leader()).map(Participant::paddle).orElse(0);
-        return LotInfo.of(lot, paddle, null, state.terms().item().sale(), Uid.NOBODY);
+        FixedPriceInfo fixedPrice =
+                FixedPriceInfo.of(lot, buyer -> participant(buyer).orElseThrow());
+        return LotInfo.of(lot, paddle, null, fixedPrice, state.terms().item().sale(), Uid.NOBODY);
     }
 
     private String lotNumber(String inState) {
@@ -203,6 +206,10 @@ public final class RelayedLots {
 
     public Optional<SaleTerms> saleTerms() {
         return Optional.ofNullable(state.terms()).map(terms -> terms.item().sale());
+    }
+
+    public Optional<String> title() {
+        return Optional.ofNullable(state.terms()).map(terms -> terms.item().title());
     }
 
     public Optional<Participant> participant(Uid bidder) {

@@ -154,7 +154,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     /** Whatever is said to a sale of many lots; a bidder joins first. */
     public CompletableFuture<BidResult> say(SaleWord word) {
         boolean joinsFirst = !word.isClerks();
-        return submit(Command.of(word), joinsFirst);
+        return submit(Command.of(word.sentAt(context.host().wallClockMs())), joinsFirst);
     }
 
     /** @param note null for none */

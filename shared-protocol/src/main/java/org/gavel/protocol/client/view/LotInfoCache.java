@@ -7,6 +7,7 @@ import java.util.Objects;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.identity.Uid;
 
@@ -28,12 +29,14 @@ public final class LotInfoCache {
         for (int i = 0; i < lots.size(); i++) {
             LotState lot = lots.get(i);
             LotInfo.Bid runnerUp = runnerUp(lot, bidders);
+            FixedPriceInfo fixedPrice = FixedPriceInfo.of(lot, bidders::get);
             boolean same = i < states.size()
                     && states.get(i) == lot
-                    && Objects.equals(infos.get(i).runnerUp(), runnerUp);
+                    && Objects.equals(infos.get(i).runnerUp(), runnerUp)
+                    && Objects.equals(infos.get(i).fixedPrice(), fixedPrice);
             Participant leader = bidders.get(lot.standing().leader());
             int paddle = leader == null ? 0 : leader.paddle();
-            now.add(same ? infos.get(i) : LotInfo.of(lot, paddle, runnerUp, terms, reader));
+            now.add(same ? infos.get(i) : LotInfo.of(lot, paddle, runnerUp, fixedPrice, terms, reader));
         }
         states = lots;
         infos = List.copyOf(now);

@@ -2,9 +2,11 @@ package org.gavel.protocol.client.view;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
@@ -46,7 +48,21 @@ public final class SaleResults {
                 sale.bidders().stream()
                         .map(one -> bidder(id, one.uid(), one.paddle(), one.name()))
                         .toList(),
-                sale.lots().stream().map(lots).toList());
+                sale.lots().stream().flatMap(lot -> rows(id, lot, lots)).toList());
+    }
+
+    /** Each purchase at a fixed price is a sold lot of its own, and the purchases stand for the listed lot. */
+    private static Stream<Lot> rows(String saleId, LotInfo lot, Function<LotInfo, Lot> whole) {
+        Stream<Lot> rows = lot.hasFixedPrice() && lot.fixedPrice().sold() > 0
+                ? lot.fixedPrice().purchases().stream().map(purchase -> purchase(saleId, lot, purchase))
+                : Stream.of(whole.apply(lot));
+        return rows.map(row -> row.withDetails(lot.valueCents() == null ? 0 : lot.valueCents(), lot.hasFixedPrice()));
+    }
+
+    private static Lot purchase(String saleId, LotInfo lot, FixedPriceInfo.Purchase purchase) {
+        Bid buyer =
+                new Bid(bidder(saleId, purchase.bidder(), purchase.paddle(), purchase.name()), purchase.priceCents());
+        return Lot.sold(purchase.lot(), lot.title(), orEmpty(lot.seller()), buyer, null, 0);
     }
 
     /** Converts an auction of one item. */
@@ -103,7 +119,7 @@ public final class SaleResults {
             return "withdrawn";
         }
         if (lot.bids() == 0) {
-            return "nobody bid";
+            return lot.hasFixedPrice() ? "nobody bought" : "nobody bid";
         }
         return Boolean.FALSE.equals(lot.reserveMet()) ? "the reserve was not reached" : "passed";
     }

@@ -11,6 +11,7 @@ import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.identity.Uid;
 
 /** One lot in the {@link ReferenceSale}, with its state after each command that can be undone. */
@@ -23,6 +24,7 @@ final class LotModel {
 
     private final LongUnaryOperator saleIncrement;
     private final Deque<Stage> stages = new ArrayDeque<>();
+    private final ReferenceStock stock = new ReferenceStock();
     private JsonObject terms;
     private LotPhase state;
     private int undoableBids;
@@ -71,8 +73,14 @@ final class LotModel {
         }
         JsonObject before = terms;
         terms = now.deepCopy();
-        if (is(LotPhase.OPEN) && bids() > 0) {
-            for (String price : List.of("startPriceCents", "incrementCents", "reserveCents", "buyNowCents")) {
+        if (bids() > 0 && (is(LotPhase.OPEN) || isFixed())) {
+            for (String price : List.of(
+                    "startPriceCents",
+                    "incrementCents",
+                    "reserveCents",
+                    "buyNowCents",
+                    "fixedPriceCents",
+                    "quantity")) {
                 terms.addProperty(price, before.has(price) ? before.get(price).getAsLong() : 0);
             }
         } else if (is(LotPhase.OPEN)) {
@@ -84,7 +92,7 @@ final class LotModel {
 
     void open(long untilMs) {
         reset();
-        replaceLead(Lead.opening(cents("startPriceCents")));
+        replaceLead(Lead.opening(cents(isFixed() ? "fixedPriceCents" : "startPriceCents")));
         reopen(untilMs);
     }
 
@@ -101,6 +109,37 @@ final class LotModel {
     void closeEarly(long nowMs) {
         endsAtMs = nowMs;
         closedEarly = true;
+    }
+
+    /** Returns false if these terms would not cover what has been bought. */
+    boolean allows(JsonObject now) {
+        return stock.sold() == 0
+                || now.has("fixedPriceCents")
+                        && (!now.has("quantity") || now.get("quantity").getAsLong() >= stock.sold());
+    }
+
+    /** Sells at the fixed price, or returns false if the price is another or too few are left. */
+    boolean sell(Uid buyer, long count, long eachCents) {
+        if (eachCents != cents("fixedPriceCents")
+                || count < 1
+                || count > Purchases.PER_ORDER_MAX
+                || !holds(stock.sold() + count)) {
+            return false;
+        }
+        stock.sell(buyer, count, eachCents);
+        calls = 0;
+        return true;
+    }
+
+    private boolean holds(long units) {
+        return cents("quantity") == 0 || units <= cents("quantity");
+    }
+
+    /** Undoes the last purchase of a buyer, or of anybody for null. Returns false if there is none. */
+    boolean takeBack(Uid buyer) {
+        boolean found = stock.takeBack(buyer);
+        state = is(LotPhase.SOLD) && stock.sold() == 0 ? LotPhase.PASSED : state;
+        return found;
     }
 
     /** Applies a bid of any kind, or returns false if its amount is not acceptable. */
@@ -206,8 +245,21 @@ final class LotModel {
         };
     }
 
+    boolean isFixed() {
+        return cents("fixedPriceCents") > 0;
+    }
+
+    int unitsSold() {
+        return stock.sold();
+    }
+
+    long soldCents() {
+        return stock.cents() + (is(LotPhase.SOLD) ? priceCents() : 0);
+    }
+
+    /** Returns true if the lot would end as sold. */
     boolean reachesReserve() {
-        return prices().isReserveMet(lead());
+        return isFixed() ? stock.sold() > 0 : prices().isReserveMet(lead());
     }
 
     long endsAtMs() {
@@ -243,6 +295,7 @@ final class LotModel {
                         leaderName,
                         calls,
                         clocked ? endsAtMs : 0)
-                + stages.peek().runnerUp();
+                + stages.peek().runnerUp()
+                + stock.digest(number());
     }
 }

@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Worded;
@@ -50,6 +53,12 @@ final class ReferenceSale {
     private boolean over;
     private boolean deskClosed;
     private long pausedAtMs = -1;
+    private long closesAtMs;
+    private String title;
+    private String currency;
+
+    /** The accepted bids and purchases, less those that were undone. */
+    private long offers;
 
     /** @param open the command that opened the sale at auction time {@code timeMs} */
     ReferenceSale(JsonObject open, long timeMs) {
@@ -59,6 +68,8 @@ final class ReferenceSale {
         staggerMs = terms.get("staggerMs").getAsLong();
         softCloseMs = terms.get("softCloseMs").getAsLong();
         steps = terms.getAsJsonArray("steps");
+        title = text(open.getAsJsonObject("item"), "title");
+        currency = text(terms, "currency");
         organiser = Uid.parseHex(open.get("seller").getAsString());
         lastsUntilMs = timeMs + open.get("durationMs").getAsLong();
     }
@@ -81,10 +92,7 @@ final class ReferenceSale {
     }
 
     long soldCents() {
-        return lots.stream()
-                .filter(lot -> lot.is(LotPhase.SOLD))
-                .mapToLong(LotModel::priceCents)
-                .sum();
+        return lots.stream().mapToLong(LotModel::soldCents).sum();
     }
 
     /** Returns the digest of the state after an entry, or null if it is not known. */
@@ -93,13 +101,14 @@ final class ReferenceSale {
     }
 
     String digest() {
-        return SaleDigest.sale(
-                SalePhase.of(over, begun, pausedAtMs >= 0),
-                front == null ? "" : front.number(),
-                lots.stream()
-                        .map(lot -> lot.digest(isClocked(), participants.nameOf(lot.leader())))
-                        .toList(),
-                participants.digests());
+        return SaleDigest.heading(title, currency)
+                + SaleDigest.sale(
+                        SalePhase.of(over, begun, pausedAtMs >= 0),
+                        front == null ? "" : front.number(),
+                        lots.stream()
+                                .map(lot -> lot.digest(isClocked(), participants.nameOf(lot.leader())))
+                                .toList(),
+                        participants.digests());
     }
 
     /** Records the state after an entry. Every entry has an index, whatever its kind. */
@@ -192,18 +201,36 @@ final class ReferenceSale {
         boolean sells = !lot.seller().isEmpty() && participants.isCalled(lot.seller(), bidder, ownPaddle);
         boolean inTime = lot.is(LotPhase.OPEN) && pausedAtMs < 0 && nowMs < lot.endsAtMs();
         long bidsBefore = lot.bids();
-        boolean allowed = inTime && !sells && (isClocked() || kind == BidKind.BID);
-        if (!allowed || !lot.bid(kind, bidder, number(command, "amountCents"), paddle != 0)) {
+        long cents = number(command, "amountCents");
+        long count = command.has("count") ? number(command, "count") : 1;
+        boolean taken = inTime
+                && !sells
+                && (lot.isFixed()
+                        ? kind == BidKind.BUY_NOW && hasRoomFor(count) && lot.sell(bidder, count, cents)
+                        : count == 1
+                                && (isClocked() || kind == BidKind.BID)
+                                && lot.bid(kind, bidder, cents, paddle != 0));
+        if (!taken) {
             return new Ruling(false, lot);
         }
         if (guest) {
             participants.admit(bidder, text(command, "guestName"), ownPaddle);
         }
+        if (lot.isFixed()) {
+            offers++;
+            participants.bids(bidder, paddle);
+            return new Ruling(true, lot);
+        }
         if (lot.bids() > bidsBefore) {
+            offers += lot.bids() - bidsBefore;
             participants.bids(bidder, paddle);
             lot.endsAtMs(isClocked() ? Math.max(lot.endsAtMs(), nowMs + softCloseMs) : lot.endsAtMs());
         }
         return kind == BidKind.BUY_NOW ? end(lot, true) : new Ruling(true, lot);
+    }
+
+    private boolean hasRoomFor(long count) {
+        return lots.stream().mapToLong(LotModel::unitsSold).sum() + count <= Purchases.PER_SALE_MAX;
     }
 
     private long stepAbove(long priceCents) {
@@ -241,14 +268,17 @@ final class ReferenceSale {
             case CLERK -> volunteer(by);
             case CLOSE_DESK, OPEN_DESK -> by.equals(organiser) ? desk(action == SaleAction.CLOSE_DESK) : REFUSED;
             case LOTS -> list(command.getAsJsonArray("lots"), nowMs);
-            case BEGIN -> begin(nowMs);
+            case BEGIN -> begin(closesAtMs - number(command, "sentAtMs"), nowMs);
             case NEXT -> next(text(command, "lot").isEmpty() ? waiting() : target, nowMs);
             case CALL -> front != null && front.is(LotPhase.OPEN) ? act(front, LotModel::call) : REFUSED;
             case SOLD -> open && !isClocked() && target.reachesReserve() ? end(target, true) : REFUSED;
-            case PASSED -> open && !isClocked() ? end(target, false) : REFUSED;
-            case UNDO -> undo(target);
+            case PASSED -> open && !isClocked() && target.unitsSold() == 0 ? end(target, false) : REFUSED;
+            case UNDO -> undo(target, (int) number(command, "paddle"));
             case WITHDRAW ->
-                target == null || target.is(LotPhase.SOLD) || target.isClosing() && target.reachesReserve()
+                target == null
+                                || target.is(LotPhase.SOLD)
+                                || target.unitsSold() > 0
+                                || target.isClosing() && target.reachesReserve()
                         ? REFUSED
                         : act(target, lot -> {
                             lot.end(LotPhase.WITHDRAWN);
@@ -256,15 +286,15 @@ final class ReferenceSale {
                         });
             case CLOSE_LOTS -> closeLots(text(command, "lot"), nowMs);
             case ACCEPT ->
-                target != null
-                                && (open || target.is(LotPhase.PASSED))
-                                && target.bids() > 0
-                                && target.accept(number(command, "amountCents"))
-                        ? end(target, true)
+                target != null && (open || target.is(LotPhase.PASSED))
+                        ? accept(target, number(command, "amountCents"))
                         : REFUSED;
             case REOFFER -> reoffer(lot(text(command, "lot")), nowMs);
             case RESTORE -> restore(lot(text(command, "lot")), nowMs);
             case MOVE_END -> moveEnd(text(command, "lot"), number(command, "byMs"), nowMs);
+            case CLOSES -> closes(number(command, "atMs"), number(command, "sentAtMs"), nowMs);
+            case TITLE -> describe(text(command, "text"), currency);
+            case CURRENCY -> describe(title, text(command, "text"));
             case ADMIT -> admit(Uid.parseHex(text(command, "text")));
             case PAUSE -> pause(nowMs);
             case RESUME -> resume(nowMs);
@@ -283,12 +313,61 @@ final class ReferenceSale {
         };
     }
 
-    private static Ruling act(LotModel lot, java.util.function.Consumer<LotModel> change) {
+    private static Ruling act(LotModel lot, Consumer<LotModel> change) {
         change.accept(lot);
         return new Ruling(true, lot);
     }
 
+    /** Applies a change that may place or undo bids. */
+    private Ruling counted(LotModel lot, Consumer<LotModel> change) {
+        long before = lot.bids();
+        change.accept(lot);
+        offers += lot.bids() - before;
+        return new Ruling(true, lot);
+    }
+
+    private Ruling accept(LotModel lot, long expectedCents) {
+        long before = lot.bids();
+        if (before == 0 || !lot.accept(expectedCents)) {
+            return REFUSED;
+        }
+        offers += lot.bids() - before;
+        return end(lot, true);
+    }
+
+    private Ruling describe(String newTitle, String newCurrency) {
+        if (offers > 0 || newTitle.isBlank() || !SaleTerms.isCurrency(newCurrency)) {
+            return REFUSED;
+        }
+        title = newTitle;
+        currency = newCurrency;
+        return DONE;
+    }
+
+    private Ruling closes(long atMs, long sentAtMs, long nowMs) {
+        List<LotModel> moving = running(nowMs);
+        if (way != SaleWay.SILENT || !isCountdown(atMs - sentAtMs, nowMs) || begun && moving.isEmpty()) {
+            return REFUSED;
+        }
+        closesAtMs = atMs;
+        for (int i = 0; i < moving.size(); i++) {
+            long wantedMs = saleTimeMs(nowMs) + atMs - sentAtMs + i * staggerMs;
+            move(moving.get(i), wantedMs - moving.get(i).endsAtMs(), nowMs);
+        }
+        return DONE;
+    }
+
+    private boolean isCountdown(long leftMs, long nowMs) {
+        return leftMs > 0 && nowMs + leftMs <= lastsUntilMs;
+    }
+
     private Ruling list(JsonArray given, long nowMs) {
+        for (JsonElement one : given) {
+            LotModel known = lot(text(one.getAsJsonObject(), "lot"));
+            if (known != null && !known.allows(one.getAsJsonObject())) {
+                return REFUSED;
+            }
+        }
         int place = lots.size();
         for (JsonElement one : given) {
             LotModel known = lot(one.getAsJsonObject().get("lot").getAsString());
@@ -301,7 +380,7 @@ final class ReferenceSale {
             place++;
         }
         if (begun && way == SaleWay.SILENT) {
-            openAll(nowMs);
+            openAll(closesAtMs > 0 ? endOnReturnMs(nowMs) : saleTimeMs(nowMs) + eachMs);
         }
         return DONE;
     }
@@ -311,8 +390,8 @@ final class ReferenceSale {
         return pausedAtMs < 0 ? nowMs : pausedAtMs;
     }
 
-    private void openAll(long nowMs) {
-        long untilMs = saleTimeMs(nowMs) + eachMs;
+    private void openAll(long firstEndMs) {
+        long untilMs = firstEndMs;
         for (LotModel lot :
                 lots.stream().filter(one -> one.is(LotPhase.WAITING)).toList()) {
             lot.open(untilMs);
@@ -324,13 +403,13 @@ final class ReferenceSale {
         return lots.stream().filter(lot -> lot.is(LotPhase.WAITING)).findFirst().orElse(null);
     }
 
-    private Ruling begin(long nowMs) {
-        if (begun || waiting() == null) {
+    private Ruling begin(long untilClosingMs, long nowMs) {
+        if (begun || waiting() == null || closesAtMs > 0 && !isCountdown(untilClosingMs, nowMs)) {
             return REFUSED;
         }
         begun = true;
         if (way == SaleWay.SILENT) {
-            openAll(nowMs);
+            openAll(saleTimeMs(nowMs) + (closesAtMs > 0 ? untilClosingMs : eachMs));
             return DONE;
         }
         return open(waiting(), nowMs);
@@ -362,9 +441,14 @@ final class ReferenceSale {
         return new Ruling(true, lot);
     }
 
-    private Ruling undo(LotModel lot) {
+    private Ruling undo(LotModel lot, int paddle) {
+        if (lot != null && lot.isFixed() && (paddle != 0 || lot.is(LotPhase.OPEN))) {
+            boolean found = lot.takeBack(paddle == 0 ? null : participants.paddleHolder(paddle));
+            offers -= found ? 1 : 0;
+            return found ? new Ruling(true, lot) : REFUSED;
+        }
         if (lot != null && lot.canUndoBid()) {
-            return act(lot, LotModel::undoBid);
+            return counted(lot, LotModel::undoBid);
         }
         boolean hammer =
                 lot != null && lot == front && !isClocked() && (lot.is(LotPhase.SOLD) || lot.is(LotPhase.PASSED));
@@ -380,7 +464,7 @@ final class ReferenceSale {
             return REFUSED;
         }
         boolean keepsBids = lot.bids() > 0 && (lot == front || way == SaleWay.SILENT);
-        return keepsBids ? act(lot, one -> one.restore(endOnReturnMs(nowMs))) : startOver(lot, nowMs);
+        return keepsBids ? counted(lot, one -> one.restore(endOnReturnMs(nowMs))) : startOver(lot, nowMs);
     }
 
     private Ruling startOver(LotModel lot, long nowMs) {
@@ -400,18 +484,25 @@ final class ReferenceSale {
     }
 
     private Ruling moveEnd(String number, long byMs, long nowMs) {
-        List<LotModel> moving = lots.stream()
-                .filter(lot -> lot.is(LotPhase.OPEN) && lot.endsAtMs() > saleTimeMs(nowMs))
+        List<LotModel> moving = running(nowMs).stream()
                 .filter(lot -> number.isEmpty() || lot == lot(number))
                 .toList();
         if (!isClocked() || byMs == 0 || moving.isEmpty()) {
             return REFUSED;
         }
-        for (LotModel lot : moving) {
-            long spareMs = Math.max(0, lot.endsAtMs() - saleTimeMs(nowMs) - Math.min(LEFT_MS_MIN, eachMs));
-            lot.endsAtMs(lot.endsAtMs() + Math.max(byMs, -spareMs));
-        }
+        moving.forEach(lot -> move(lot, byMs, nowMs));
         return number.isEmpty() ? DONE : new Ruling(true, moving.get(0));
+    }
+
+    private List<LotModel> running(long nowMs) {
+        return lots.stream()
+                .filter(lot -> lot.is(LotPhase.OPEN) && lot.endsAtMs() > saleTimeMs(nowMs))
+                .toList();
+    }
+
+    private void move(LotModel lot, long byMs, long nowMs) {
+        long spareMs = Math.max(0, lot.endsAtMs() - saleTimeMs(nowMs) - Math.min(LEFT_MS_MIN, eachMs));
+        lot.endsAtMs(lot.endsAtMs() + Math.max(byMs, -spareMs));
     }
 
     private Ruling closeLots(String number, long nowMs) {

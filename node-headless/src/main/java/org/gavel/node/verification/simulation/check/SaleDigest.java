@@ -1,14 +1,18 @@
 package org.gavel.node.verification.simulation.check;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
@@ -45,20 +49,37 @@ final class SaleDigest {
         return cents == 0 ? "" : ", runner-up " + bidder + " at " + cents;
     }
 
+    static String purchase(String number, String buyer, long cents) {
+        return ", " + number + " to " + buyer + " at " + cents;
+    }
+
+    private static String purchases(FixedPriceInfo offer) {
+        return offer == null
+                ? ""
+                : offer.purchases().stream()
+                        .map(one -> purchase(one.lot(), one.bidder(), one.priceCents()))
+                        .collect(Collectors.joining());
+    }
+
+    static String heading(String title, String currency) {
+        return title + " in " + currency + ": ";
+    }
+
     static String bidder(int paddle, String name, long bids) {
         return paddle + " " + name + " " + bids;
     }
 
     /** Renders a client's view of a sale. */
     static String of(SaleInfo sale) {
-        return sale(
-                sale.phase(),
-                sale.front() == null ? "" : sale.front(),
-                sale.lots().stream().map(SaleDigest::lot).toList(),
-                sale.bidders().stream()
-                        .filter(one -> one.bids() > 0)
-                        .map(one -> bidder(one.paddle(), one.name(), one.bids()))
-                        .toList());
+        return heading(sale.title(), sale.currency())
+                + sale(
+                        sale.phase(),
+                        sale.front() == null ? "" : sale.front(),
+                        sale.lots().stream().map(SaleDigest::lot).toList(),
+                        sale.bidders().stream()
+                                .filter(one -> one.bids() > 0)
+                                .map(one -> bidder(one.paddle(), one.name(), one.bids()))
+                                .toList());
     }
 
     private static String lot(LotInfo lot) {
@@ -73,7 +94,8 @@ final class SaleDigest {
                         lot.leaderName(),
                         lot.calls(),
                         lot.endsAtMs())
-                + (second == null ? "" : runnerUp(second.bidder(), second.amountCents()));
+                + (second == null ? "" : runnerUp(second.bidder(), second.amountCents()))
+                + purchases(lot.fixedPrice());
     }
 
     /** Renders a node's state of a sale. */
@@ -84,14 +106,20 @@ final class SaleDigest {
                 .map(lot -> lot.lot().number())
                 .filter(number -> number.equalsIgnoreCase(sale.front()))
                 .collect(Collectors.joining());
-        return sale(
-                SalePhase.of(auction.phase().isOver(), sale.begun(), sale.pausedAtMs() >= 0),
-                front,
-                sale.lots().stream().map(lot -> lot(lot, clocked)).toList(),
-                auction.participants().stream()
-                        .filter(one -> one.bids() > 0)
-                        .map(one -> bidder(one.paddle(), one.name(), one.bids()))
-                        .toList());
+        Map<Uid, Participant> bidders =
+                auction.participants().stream().collect(Collectors.toMap(Participant::uid, one -> one));
+        Item item = auction.terms().item();
+        return heading(item.title(), item.sale().currency())
+                + sale(
+                        SalePhase.of(auction.phase().isOver(), sale.begun(), sale.pausedAtMs() >= 0),
+                        front,
+                        sale.lots().stream()
+                                .map(lot -> lot(lot, clocked) + purchases(FixedPriceInfo.of(lot, bidders::get)))
+                                .toList(),
+                        auction.participants().stream()
+                                .filter(one -> one.bids() > 0)
+                                .map(one -> bidder(one.paddle(), one.name(), one.bids()))
+                                .toList());
     }
 
     private static String lot(LotState lot, boolean clocked) {

@@ -1,0 +1,43 @@
+package org.gavel.node.text;
+
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Optional;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.client.SaleInfo;
+
+/** Says when a silent sale closes, by the reader's clock. */
+public final class ClosingSentences {
+    private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
+    private static final DateTimeFormatter OTHER_DAY = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
+    private static final long HALF_MINUTE_MS = 30_000;
+
+    private ClosingSentences() {}
+
+    /** Returns a phrase such as "closes at 21:30", or an empty result if the sale has no closing time. */
+    public static Optional<String> of(SaleInfo sale, ZonedDateTime now) {
+        long nowMs = now.toInstant().toEpochMilli();
+        return sale.closing(nowMs).map(closing -> {
+            if (sale.phase() == SalePhase.PAUSED) {
+                return "closes " + Durations.clock(closing.firstAtMs() - nowMs) + " after the break";
+            }
+            String first = time(closing.firstAtMs(), now);
+            if (sale.phase() == SalePhase.PREPARED && closing.firstAtMs() <= nowMs) {
+                return "was to close at " + first;
+            }
+            String last = time(closing.lastAtMs(), now);
+            return first.equals(last) ? "closes at " + first : "closes from " + first + " to " + last;
+        });
+    }
+
+    /** Returns the nearest minute, with its day unless that is today, in a form that can be typed in again. */
+    public static String time(long atMs, ZonedDateTime now) {
+        ZonedDateTime at = Instant.ofEpochMilli(atMs + HALF_MINUTE_MS)
+                .atZone(now.getZone())
+                .truncatedTo(ChronoUnit.MINUTES);
+        return (at.toLocalDate().equals(now.toLocalDate()) ? TODAY : OTHER_DAY).format(at);
+    }
+}
