@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.ClusterFeed;
@@ -41,6 +42,8 @@ import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.ClusterListing;
@@ -63,6 +66,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     public final List<FoundCluster> inReach = new CopyOnWriteArrayList<>();
     public final List<KnownEvent> remembered = new CopyOnWriteArrayList<>();
     public final FakeLedger books = new FakeLedger();
+    public final Map<Integer, GuestContact> contacts = new ConcurrentHashMap<>();
 
     private final Map<String, SaleInfo> sales = new LinkedHashMap<>();
     private final Map<String, AuctionListener> listeners = new HashMap<>();
@@ -195,6 +199,14 @@ public final class FakeEvent implements EventAccess, FeedSource {
     private synchronized Object answer(String method, Object[] arguments) {
         return switch (method) {
             case "webDirectory" -> CompletableFuture.completedFuture(directory);
+            case "contacts", "visibleContacts" -> CompletableFuture.completedFuture(new GuestContacts(contacts));
+            case "setContacts" -> {
+                ((Map<?, ?>) arguments[0])
+                        .forEach((paddle, contact) -> contacts.put((Integer) paddle, (GuestContact) contact));
+                yield CompletableFuture.completedFuture(null);
+            }
+            case "setCheckInClosed" ->
+                answer("changeEvent", new Object[] {EventChange.SetField.checkInClosed((Boolean) arguments[0])});
             case "ledger" -> CompletableFuture.completedFuture(books.ledger());
             case "record" ->
                 CompletableFuture.completedFuture(books.append((Change) arguments[0], (String) arguments[1]));

@@ -2,6 +2,7 @@ package org.gavel.node.client;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gavel.protocol.auction.Item;
@@ -31,6 +32,9 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
@@ -199,6 +203,50 @@ public interface AuctionHouse extends AutoCloseable {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
     }
 
+    /** Checks a guest in like {@link #checkIn(String, String)}, and keeps the contact details for the staff. */
+    default CompletableFuture<WebGuest> checkIn(String name, String token, GuestContact contact) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Closes or reopens check-in. Guests who have a paddle can still sign in. It needs a clerk. */
+    default CompletableFuture<Void> setCheckInClosed(boolean closed) {
+        return changeEvent(EventChange.SetField.checkInClosed(closed));
+    }
+
+    /**
+     * Returns the guests' phone numbers and e-mail addresses. It needs a clerk, and one running node is enough. They
+     * stay the same while {@link WebDirectory#position} does.
+     */
+    default CompletableFuture<GuestContacts> contacts() {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Returns {@link #contacts}, or none if this client may not see them. */
+    default CompletableFuture<GuestContacts> visibleContacts() {
+        return contacts().exceptionallyCompose(failure -> failure instanceof RefusedException || failure.getCause() instanceof RefusedException
+                ? CompletableFuture.completedFuture(GuestContacts.NONE) : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Replaces the contact details of these paddles; {@link GuestContact#NONE} removes them. It needs a clerk. */
+    default CompletableFuture<Void> setContacts(Map<Integer, GuestContact> byPaddle) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Returns the code that signs a paddle in when it is typed, and makes one if there is none. It needs a clerk. */
+    default CompletableFuture<ShortCode> shortCode(int paddle) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Replaces a paddle's short code. Phones that are signed in stay so. It needs a clerk. */
+    default CompletableFuture<ShortCode> renewShortCode(int paddle) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
+    /** Makes this token sign the paddle in, and returns its guest, or nothing if the short code is wrong. */
+    default CompletableFuture<Optional<WebGuest>> signIn(int paddle, ShortCode code, String token) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
+    }
+
     /** Publishes the address at which a node serves phones, until it announces another or leaves the ring. */
     default CompletableFuture<Void> announceWebAddress(Uid node, String url) {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
@@ -214,7 +262,7 @@ public interface AuctionHouse extends AutoCloseable {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
     }
 
-    /** Revokes all tokens of a paddle, on phones and on printed cards. It needs a clerk. */
+    /** Revokes the tokens and the short code of a paddle, on phones and on printed cards. It needs a clerk. */
     default CompletableFuture<Void> signOut(int paddle) {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support phones"));
     }

@@ -3,6 +3,7 @@ package org.gavel.node.client;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -37,6 +38,9 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
@@ -193,6 +197,36 @@ public class ConfinedClient implements AuctionHouse {
     @Override
     public CompletableFuture<WebGuest> checkIn(String name, String token) {
         return call(c -> c.web().checkIn(name, token));
+    }
+
+    @Override
+    public CompletableFuture<WebGuest> checkIn(String name, String token, GuestContact contact) {
+        return call(c -> c.web().checkIn(name, token, contact));
+    }
+
+    @Override
+    public CompletableFuture<GuestContacts> contacts() {
+        return call(c -> c.web().contacts());
+    }
+
+    @Override
+    public CompletableFuture<Void> setContacts(Map<Integer, GuestContact> byPaddle) {
+        return call(c -> c.web().setContacts(byPaddle));
+    }
+
+    @Override
+    public CompletableFuture<ShortCode> shortCode(int paddle) {
+        return call(c -> c.web().shortCode(paddle, false, new NewTokens()));
+    }
+
+    @Override
+    public CompletableFuture<ShortCode> renewShortCode(int paddle) {
+        return call(c -> c.web().shortCode(paddle, true, new NewTokens()));
+    }
+
+    @Override
+    public CompletableFuture<Optional<WebGuest>> signIn(int paddle, ShortCode code, String token) {
+        return call(c -> c.web().signIn(paddle, code, token));
     }
 
     @Override

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.gavel.node.client.web.NewTokens;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.auction.SaleLot;
@@ -22,11 +24,15 @@ import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 import org.junit.jupiter.api.Test;
 
 /** Erases names in a cluster with disks, and searches the stored logs for them. */
 class EraseNamesTest {
-    private static final String[] NAMES = {"clara", "mika", "berger", "okafor", "novak", "lindqvist"};
+    private static final String[] NAMES = {
+        "clara", "mika", "berger", "okafor", "novak", "lindqvist", "5550123", "shortcode"
+    };
 
     private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
     private final Bidder clara = cluster.bidder("clara");
@@ -107,6 +113,8 @@ class EraseNamesTest {
         finish(third);
         Ledger ledger = await(clara.client.ledger());
         await(clara.client.recordAll(ledger.changes().guestList(List.of(new Changes.Listed(14, "Eva Novak"))), ""));
+        await(clara.client.web().setContacts(Map.of(14, GuestContact.parse("0171 5550123", "novak@example.org"))));
+        await(clara.client.web().shortCode(14, false, new NewTokens()));
         Ledger before = await(clara.client.record(
                 ledger.changes().pay(ledger.guest("Ben Okafor"), PaymentMethod.CASH), "Mrs Lindqvist paid"));
         assertThat(stored(cluster.inm())).contains(NAMES);
@@ -114,6 +122,7 @@ class EraseNamesTest {
 
         Erasure erasure = await(clara.client.eraseNames());
         assertThat(erasure.confirmed()).hasSize(6);
+        assertThat(await(clara.client.web().contacts())).isEqualTo(GuestContacts.NONE);
         assertErasedEverywhere();
         for (Bidder reader : List.of(clara, mika, cluster.bidder("late"))) {
             Ledger after = await(reader.client.ledger());

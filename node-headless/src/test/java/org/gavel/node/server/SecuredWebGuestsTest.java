@@ -19,6 +19,7 @@ import org.gavel.protocol.seal.JoinCode;
 import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.seal.Operators.Operator;
 import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.web.GuestContact;
 import org.junit.jupiter.api.Test;
 
 /** Tests who may change the web directory in a secured cluster with an operator. */
@@ -72,12 +73,18 @@ class SecuredWebGuestsTest {
                         other.setPictures("globe", PICTURE),
                         other.block(501, true),
                         other.signOut(501),
+                        other.contacts(),
+                        other.setContacts(Map.of(501, GuestContact.NONE)),
+                        other.shortCode(501, false, new NewTokens()),
+                        web.contacts(),
                         other.addTokens(List.of(501), new NewTokens())))
                 .allSatisfy(call -> assertThatThrownBy(() -> answer(call)).hasMessageContaining("operator (olga)"));
         assertThatThrownBy(() -> answer(other.announce(world.nodes().get(0).uid(), "http://elsewhere:80")))
                 .hasMessageContaining("only a client with the key of");
 
         answer(operator.setPictures("globe", PICTURE));
+        answer(operator.setContacts(Map.of(501, GuestContact.parse("sela@example.org"))));
+        assertThat(answer(operator.contacts()).of(501).email()).isEqualTo("sela@example.org");
         answer(operator.block(501, true));
         assertThat(answer(operator.addTokens(List.of(501), new NewTokens()))).hasSize(1);
     }

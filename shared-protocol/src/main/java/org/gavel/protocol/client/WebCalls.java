@@ -2,30 +2,39 @@ package org.gavel.protocol.client;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.gavel.protocol.client.requests.LedgerReader;
 import org.gavel.protocol.client.requests.LedgerWriter;
 import org.gavel.protocol.client.requests.NameClaim;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.client.requests.WebDirectoryReader;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Changes;
-import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.web.WebLimits;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
 
 /**
  * The calls that read and change the web directory. Reading, checking in and announcing are a web node's calls, so they
@@ -63,12 +72,59 @@ public final class WebCalls {
 
     /** Gives a new guest the next paddle. If the token is known, it returns that token's guest and changes nothing. */
     public CompletableFuture<WebGuest> checkIn(String guestName, String token) {
+        return checkIn(guestName, token, GuestContact.NONE);
+    }
+
+    /** Checks a guest in, and keeps the contact details of a new one for the staff. */
+    public CompletableFuture<WebGuest> checkIn(String guestName, String token, GuestContact contact) {
+        return callWithToken(
+                "check-in", token, Json.object("name", guestName, "contact", contact.toJson()), WebGuest::fromJson);
+    }
+
+    /** Adds a token to a paddle, and returns its guest. It returns nothing if the short code is not that paddle's. */
+    public CompletableFuture<Optional<WebGuest>> signIn(int paddle, ShortCode code, String token) {
+        return callWithToken(
+                "sign-in",
+                token,
+                Json.object("paddle", paddle, "shortCode", code.digits()),
+                in -> in.has("uid") ? Optional.of(WebGuest.fromJson(in)) : Optional.empty());
+    }
+
+    /**
+     * Returns the short code of the paddle that a token signs in, or nothing if the token is unknown.
+     *
+     * @param proposed becomes the code if the paddle has none
+     */
+    public CompletableFuture<Optional<ShortCode>> ownShortCode(String token, ShortCode proposed) {
+        return callWithToken(
+                "own-code",
+                token,
+                Json.object("shortCode", proposed.digits()),
+                in -> in.has("shortCode") ? Optional.of(ShortCode.within(in)) : Optional.empty());
+    }
+
+    private <T> CompletableFuture<T> callWithToken(
+            String kind, String token, JsonObject argument, JsonFields.Reader<T> reader) {
         if (!Tokens.isWellFormed(token)) {
             return CompletableFuture.failedFuture(
                     new RefusedException("a token must be 22 to 128 characters of base64url"));
         }
-        return call("check-in", Json.object("name", guestName, "tokenHash", Tokens.hash(token)))
-                .thenApply(body -> WebDirectoryReader.parse(body, WebGuest::fromJson));
+        return call(kind, Json.add(argument, "tokenHash", Tokens.hash(token)))
+                .thenApply(body -> WebDirectoryReader.parse(body, reader));
+    }
+
+    /** Returns the contact details of all guests. It needs no quorum, and is refused unless the client may be clerk. */
+    public CompletableFuture<GuestContacts> contacts() {
+        return call("contacts", new JsonObject())
+                .thenApply(body -> WebDirectoryReader.parse(body, GuestContacts::within));
+    }
+
+    /** Replaces the contact details of these paddles. An empty contact removes them. */
+    public CompletableFuture<Void> setContacts(Map<Integer, GuestContact> byPaddle) {
+        return name.afterClaim(() -> inBatches(
+                byPaddle,
+                WebLimits.CONTACTS_PER_REQUEST_MAX,
+                batch -> call("set-contacts", Json.object("contacts", new GuestContacts(batch).toJson()))));
     }
 
     /** Publishes the address at which a node serves phones, until it announces another or leaves the ring. */
@@ -78,64 +134,110 @@ public final class WebCalls {
     }
 
     /**
-     * Adds a token for each paddle, and returns them in the same order. A paddle is left out if it stands for no single
-     * bill, because several guests hold it or because it is above the room's paddles and was not allotted by the ring.
+     * Adds a token for each paddle, and returns them in the same order with the short codes. A paddle is left out if it
+     * stands for no single bill, because several guests hold it or because it is above the room's paddles and was not
+     * allotted by the ring.
      *
      * @param newToken supplies unpredictable tokens
      */
     public CompletableFuture<List<SignIn>> addTokens(List<Integer> paddles, Supplier<String> newToken) {
-        return name.afterClaim(ledgerReader::read).thenCompose(ledger -> {
-            List<Integer> unshared = paddles.stream()
+        return issueCodes(paddles, false, newToken).thenCompose(codes -> {
+            Map<Integer, String> tokens = new LinkedHashMap<>();
+            paddles.stream()
                     .distinct()
-                    .filter(paddle -> ledger.guests(paddle).size() <= 1)
-                    .toList();
-            List<SignIn> wanted = unshared.stream()
-                    .map(paddle -> new SignIn(paddle, holderName(ledger, paddle), newToken.get()))
-                    .toList();
-            return inBatches(wanted, WebLimits.TOKENS_PER_REQUEST_MAX, this::sendTokens)
+                    .filter(codes::containsKey)
+                    .forEach(paddle -> tokens.put(paddle, newToken.get()));
+            return inBatches(tokens, WebLimits.TOKENS_PER_REQUEST_MAX, this::sendTokens)
                     .thenCompose(nothing -> directory.readCurrent())
-                    .thenCompose(current -> finishTokens(paddles, wanted, ledger, current));
+                    .thenApply(current -> tokens.keySet().stream()
+                            .map(paddle -> new SignIn(
+                                    paddle,
+                                    current.guest(paddle).map(WebGuest::name).orElse(""),
+                                    tokens.get(paddle),
+                                    codes.get(paddle).text()))
+                            .toList());
         });
     }
 
-    private static String holderName(Ledger ledger, int paddle) {
-        return ledger.guests(paddle).stream().map(Guest::name).findFirst().orElse("");
+    private CompletableFuture<String> sendTokens(Map<Integer, String> batch) {
+        JsonArray tokens = Json.array(
+                batch.entrySet(), one -> Json.object("paddle", one.getKey(), "tokenHash", Tokens.hash(one.getValue())));
+        return call("add-tokens", Json.object("tokens", tokens));
     }
 
-    private CompletableFuture<String> sendTokens(List<SignIn> batch) {
-        JsonArray tokens =
-                Json.array(batch, one -> Json.object("paddle", one.paddle(), "tokenHash", Tokens.hash(one.token())));
-        return call("add-tokens", Json.object("tokens", tokens));
+    /**
+     * Returns a paddle's short code, and gives it one if it has none.
+     *
+     * @param renew true to replace the code; phones that are signed in stay so
+     * @param newToken supplies unpredictable tokens
+     */
+    public CompletableFuture<ShortCode> shortCode(int paddle, boolean renew, Supplier<String> newToken) {
+        return issueCodes(List.of(paddle), renew, newToken).thenApply(codes -> codes.get(paddle));
+    }
+
+    /** Returns the short codes of the paddles that stand for a single bill, and fails if none of them does. */
+    private CompletableFuture<Map<Integer, ShortCode>> issueCodes(
+            List<Integer> paddles, boolean replace, Supplier<String> newToken) {
+        return name.afterClaim(ledgerReader::read).thenCompose(ledger -> {
+            Map<Integer, ShortCode> proposed = new LinkedHashMap<>();
+            paddles.stream()
+                    .filter(paddle -> ledger.guests(paddle).size() <= 1)
+                    .forEach(paddle -> proposed.put(paddle, ShortCode.from(newToken.get())));
+            JsonArray asked = Json.array(proposed.keySet(), paddle -> Json.object("paddle", paddle));
+            return inBatches(
+                            proposed,
+                            WebLimits.TOKENS_PER_REQUEST_MAX,
+                            batch -> call(
+                                    "issue-codes",
+                                    Json.object("shortCodes", ShortCode.toJson(batch), "replace", replace)))
+                    .thenCompose(nothing -> call("short-codes", Json.object("paddles", asked)))
+                    .thenCompose(body -> {
+                        Map<Integer, ShortCode> codes = WebDirectoryReader.parse(body, ShortCode::allWithin);
+                        if (codes.isEmpty() && !paddles.isEmpty()) {
+                            throw new RefusedException(whyNoToken(paddles.get(0), ledger));
+                        }
+                        return directory
+                                .readCurrent()
+                                .thenCompose(current -> listNames(codes.keySet(), ledger, current))
+                                .thenApply(nothing -> codes);
+                    });
+        });
     }
 
     /**
      * The ring does not know a name that was given only in a sale. Such a name is put on the guest list, so that the
      * phone shows it and bids under it in the other sales too.
      */
-    private CompletableFuture<List<SignIn>> finishTokens(
-            List<Integer> paddles, List<SignIn> wanted, Ledger ledger, WebDirectory current) {
-        List<SignIn> added = new ArrayList<>();
-        List<Changes.Listed> unnamed = new ArrayList<>();
-        for (SignIn signIn : wanted) {
-            current.guestOfToken(signIn.token()).ifPresent(guest -> {
-                added.add(signIn);
-                if (guest.name().isEmpty() && !signIn.name().isEmpty()) {
-                    unnamed.add(new Changes.Listed(signIn.paddle(), signIn.name()));
-                }
-            });
-        }
-        if (added.isEmpty() && !paddles.isEmpty()) {
-            throw new RefusedException(whyNoToken(paddles.get(0), ledger));
-        }
+    private CompletableFuture<Void> listNames(Set<Integer> paddles, Ledger ledger, WebDirectory current) {
+        List<Changes.Listed> unnamed = paddles.stream()
+                .filter(paddle -> current.guest(paddle)
+                        .filter(guest -> guest.name().isEmpty())
+                        .isPresent())
+                .map(paddle -> new Changes.Listed(paddle, holderName(ledger, paddle)))
+                .filter(listed -> !listed.name().isEmpty())
+                .toList();
         try {
             return unnamed.isEmpty()
-                    ? CompletableFuture.completedFuture(List.copyOf(added))
+                    ? CompletableFuture.completedFuture(null)
                     : ledgerWriter
                             .record(ledger.changes().guestList(unnamed), "named for a sign-in code")
-                            .thenApply(named -> List.copyOf(added));
+                            .thenApply(named -> null);
         } catch (LedgerException e) {
             throw new RefusedException(e.getMessage());
         }
+    }
+
+    /** A merged bill has the name of one of its guests, so each of its paddles keeps the name that it had in a sale. */
+    private static String holderName(Ledger ledger, int paddle) {
+        return ledger.guests(paddle).stream()
+                .flatMap(guest -> guest.paddles().size() == 1
+                        ? Stream.of(guest.name())
+                        : guest.bidders().stream()
+                                .filter(one -> one.paddle() == paddle)
+                                .map(Bidder::name))
+                .filter(own -> !own.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     private static String whyNoToken(int paddle, Ledger ledger) {
@@ -153,7 +255,7 @@ public final class WebCalls {
                 .thenApply(body -> null);
     }
 
-    /** Revokes all tokens of a paddle, which signs out its phones and invalidates its printed cards. */
+    /** Revokes a paddle's tokens and short code, which signs out its phones and invalidates its printed cards. */
     public CompletableFuture<Void> signOut(int paddle) {
         return name.afterClaim(() -> call("sign-out", Json.object("paddle", paddle)))
                 .thenApply(body -> null);
@@ -177,6 +279,15 @@ public final class WebCalls {
     /** Changes the profile of a hosted event. */
     public CompletableFuture<Void> changeEvent(EventChange change) {
         return call("event", change.toJson()).thenApply(body -> null);
+    }
+
+    private static <V> CompletableFuture<Void> inBatches(
+            Map<Integer, V> all, int size, Function<Map<Integer, V>, CompletableFuture<String>> send) {
+        return inBatches(List.copyOf(new TreeSet<>(all.keySet())), size, paddles -> {
+            Map<Integer, V> batch = new TreeMap<>();
+            paddles.forEach(paddle -> batch.put(paddle, all.get(paddle)));
+            return send.apply(batch);
+        });
     }
 
     /** Sends one batch after the other, and stops at the first that fails. */

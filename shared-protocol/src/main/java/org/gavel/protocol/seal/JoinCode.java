@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.util.Locale;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.gavel.protocol.text.Base32;
 
 /**
  * The code that guests of a secured cluster need on their phones. It is 50 bits of an HMAC under the cluster key, so
@@ -14,11 +14,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class JoinCode {
     private static final String ALGORITHM = "HmacSHA256";
-    /** Crockford's base 32, which has no letters that look like digits. */
-    private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-
     private static final int LENGTH = 10;
-    private static final int BITS_PER_DIGIT = 5;
 
     private JoinCode() {}
 
@@ -27,13 +23,7 @@ public final class JoinCode {
         if (key == null) {
             return "";
         }
-        long bits = ByteBuffer.wrap(mac(key)).getLong();
-        StringBuilder code = new StringBuilder();
-        while (code.length() < LENGTH) {
-            code.append(DIGITS.charAt((int) (bits & DIGITS.length() - 1)));
-            bits >>>= BITS_PER_DIGIT;
-        }
-        return code.toString();
+        return Base32.digits(ByteBuffer.wrap(mac(key)).getLong(), LENGTH);
     }
 
     private static byte[] mac(ClusterKey key) {
@@ -57,10 +47,7 @@ public final class JoinCode {
         if (code.isEmpty() || typed == null) {
             return code.isEmpty();
         }
-        String digits = typed.toUpperCase(Locale.ROOT)
-                .replaceAll("[\\h\\s-]", "")
-                .replace('O', '0')
-                .replaceAll("[IL]", "1");
+        String digits = Base32.normalize(typed);
         return MessageDigest.isEqual(code.getBytes(StandardCharsets.UTF_8), digits.getBytes(StandardCharsets.UTF_8));
     }
 }

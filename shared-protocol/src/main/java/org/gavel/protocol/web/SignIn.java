@@ -4,9 +4,15 @@ package org.gavel.protocol.web;
  * A new token for a paddle. The cluster keeps only its hash, so it cannot be looked up again.
  *
  * @param name the guest's name, or an empty string
+ * @param shortCode the code that signs this paddle in when it is typed, or an empty string
  */
-public record SignIn(int paddle, String name, String token) {
-    /** Leaves out the token, so that it reaches no log. */
+public record SignIn(int paddle, String name, String token, String shortCode) {
+    /** Creates a sign-in without a short code. */
+    public SignIn(int paddle, String name, String token) {
+        this(paddle, name, token, "");
+    }
+
+    /** Leaves out the token and the short code, so that they reach no log. */
     @Override
     public String toString() {
         return "SignIn[paddle=" + paddle + ", name=" + name + "]";

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.wire.Json;
@@ -48,6 +49,15 @@ public record WebGuest(Uid uid, int paddle, String name, boolean blocked, List<S
                 blocked ? true : null,
                 "tokens",
                 Json.array(tokenHashes, hash -> hash));
+    }
+
+    /** Reads the field {@code paddle} of an object. */
+    public static int paddleIn(JsonFields in) throws MalformedException {
+        long paddle = in.number("paddle");
+        if (paddle < 1 || paddle > SaleWord.PADDLE_MAX) {
+            throw new MalformedException("a paddle is a number from 1 to " + SaleWord.PADDLE_MAX);
+        }
+        return (int) paddle;
     }
 
     /** Reads what {@link #toJson} wrote. */

@@ -17,6 +17,7 @@ import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.node.catalogue.lots.GuestList;
 import org.gavel.node.catalogue.lots.LotsFile;
@@ -31,12 +32,21 @@ import org.gavel.protocol.ledger.LedgerException;
 /** Imports a guest list, after showing how it was read and letting the user choose its sheet and columns. */
 final class GuestImport {
     static final String ID = "checkout-import";
+    private static final String REASON = "guest list";
     private static final double WIDTH_EM = 44;
     private static final double GAP_PX = 10;
     private static final int GUESTS_SHOWN = 5;
 
-    /** How a file was read. Without entries, the text says why there is nothing to import. */
-    record Preview(Reading reading, List<Change> entries, String text) {}
+    /** How a file was read. Without entries or contacts, the text says why there is nothing to import. */
+    record Preview(Reading reading, List<Change> entries, List<GuestList.Guest> withContacts, String text) {
+        Preview(Reading reading, String text) {
+            this(reading, List.of(), List.of(), text);
+        }
+
+        boolean isEmpty() {
+            return entries.isEmpty() && withContacts.isEmpty();
+        }
+    }
 
     private final Desk desk;
     private final LedgerModel source;
@@ -76,17 +86,21 @@ final class GuestImport {
         try {
             list = LotsFile.readGuests(file, hints);
         } catch (LotsFileException e) {
-            return new Preview(e.reading(), List.of(), e.getMessage());
+            return new Preview(e.reading(), e.getMessage());
         }
         try {
             List<Change> entries = ledger.changes()
                     .guestList(list.guests().stream()
                             .map(guest -> new Changes.Listed(guest.paddle(), guest.name()))
                             .toList());
+            List<GuestList.Guest> contacts = list.withContacts();
             return new Preview(
-                    list.reading(), entries, entries.isEmpty() ? "All these guests are known already." : summary(list));
+                    list.reading(),
+                    entries,
+                    contacts,
+                    entries.isEmpty() && contacts.isEmpty() ? "All these guests are known already." : summary(list));
         } catch (LedgerException e) {
-            return new Preview(list.reading(), List.of(), LedgerModel.sentence(e));
+            return new Preview(list.reading(), LedgerModel.sentence(e));
         }
     }
 
@@ -103,8 +117,7 @@ final class GuestImport {
 
     private void show(Path file, Preview preview) {
         Reading reading = preview.reading();
-        Label result =
-                Labels.wrapping(preview.text(), "callout", preview.entries().isEmpty() ? "warning" : "good");
+        Label result = Labels.wrapping(preview.text(), "callout", preview.isEmpty() ? "warning" : "good");
         result.setMaxWidth(Double.MAX_VALUE);
         GridPane grid = new GridPane(GAP_PX, GAP_PX);
         Overlay overlay = new Overlay(ID, "Import " + file.getFileName(), new VBox(GAP_PX, result, grid), WIDTH_EM);
@@ -119,9 +132,9 @@ final class GuestImport {
             open(file, sheet.getValue(), sameSheet ? columns : Map.of());
         });
         again.setDisable(reading.columns().isEmpty() && reading.sheets().size() < 2);
-        Button accept = overlay.addButton("Import", () -> model.recordAll(preview.entries(), "guest list"));
+        Button accept = overlay.addButton("Import", () -> record(preview));
         accept.setId(Ids.yes(ID));
-        accept.setDisable(preview.entries().isEmpty());
+        accept.setDisable(preview.isEmpty());
         // What is imported must be what the preview shows, so a changed choice has to be read first.
         sheet.setOnAction(changed -> accept.setDisable(true));
         List<String> meanings = Meaning.OF_GUESTS.stream().map(Meaning::words).toList();
@@ -137,6 +150,24 @@ final class GuestImport {
         }
         overlay.setDefault(accept);
         desk.overlays().show(overlay);
+    }
+
+    /** Contact details have to wait for the names, because a paddle above the room's has no holder until then. */
+    private void record(Preview preview) {
+        if (preview.withContacts().isEmpty()) {
+            model.recordAll(preview.entries(), REASON);
+            return;
+        }
+        Notice done = Notice.of("Imported", "The guests and their contact details are on the list.");
+        desk.feeds()
+                .withClerkName(() -> desk.notifyFailure(
+                        desk.house()
+                                .recordAll(preview.entries(), REASON)
+                                .thenCompose(named -> desk.house().contacts())
+                                .thenCompose(known -> desk.house()
+                                        .setContacts(GuestList.contactChanges(preview.withContacts(), known)))
+                                .thenRunAsync(() -> desk.notify(done), desk.ui()),
+                        "The import may be incomplete, so import the list again"));
     }
 
     private static ChoiceBox<String> choice(String name, List<String> options, String value) {

@@ -7,21 +7,25 @@ import java.util.stream.IntStream;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.WebDirectory;
 
 /**
  * A row of the Guests screen.
  *
  * @param phone whether the guest can bid from a phone
+ * @param contact the phone numbers and e-mail addresses, on one line
  */
-record GuestListing(CheckoutModel.GuestRow guest, String phone) {
+record GuestListing(CheckoutModel.GuestRow guest, String phone, String contact) {
     /** Lists the guests who match the search, or all of them, by paddle. */
-    static List<GuestListing> of(Ledger ledger, WebDirectory directory, String search) {
+    static List<GuestListing> of(Ledger ledger, WebDirectory directory, GuestContacts contacts, String search) {
         return (search.isBlank() ? ledger.guests() : GuestSearch.find(ledger, search))
                 .stream()
                         .sorted(Comparator.comparingInt(Guest::paddle))
                         .map(guest -> new GuestListing(
-                                CheckoutModel.GuestRow.of(guest, ledger.bills(guest)), phone(ledger, directory, guest)))
+                                CheckoutModel.GuestRow.of(guest, ledger.bills(guest)),
+                                phone(ledger, directory, guest),
+                                contacts.text(guest)))
                         .toList();
     }
 

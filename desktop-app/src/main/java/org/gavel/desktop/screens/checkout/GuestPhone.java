@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -18,10 +19,12 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.client.StandingBids;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.ShortCode;
 
 /** The dialog in which a clerk signs a guest's phone in or out, or blocks it. */
 final class GuestPhone {
     static final String ID = "guest-phone";
+    static final String CODE_ID = "guest-short-code";
     static final String BLOCKED_ID = "guest-blocked";
     private static final double WIDTH_EM = 40;
     private static final double GAP_PX = 14;
@@ -29,14 +32,20 @@ final class GuestPhone {
     private final Desk desk;
     private final LedgerModel source;
     private final Guest guest;
+    private final int paddle;
     private final VBox rows = new VBox(GAP_PX);
     private final Overlay overlay;
 
     GuestPhone(Desk desk, LedgerModel source, Guest guest) {
+        this(desk, source, guest, guest.paddle());
+    }
+
+    private GuestPhone(Desk desk, LedgerModel source, Guest guest, int paddle) {
+        this.paddle = paddle;
         this.desk = desk;
         this.source = source;
         this.guest = guest;
-        overlay = new Overlay(ID, ReadingOrder.leftToRight("Phone of " + guest.label()), rows, WIDTH_EM);
+        overlay = new Overlay(ID, ReadingOrder.leftToRight("Phone of " + label()), rows, WIDTH_EM);
     }
 
     void show() {
@@ -45,29 +54,72 @@ final class GuestPhone {
                         "code",
                         "Show a sign-in code",
                         served
-                                ? "The guest scans it to bid as paddle " + guest.paddle() + ", on a new phone too."
+                                ? "The guest scans it to bid as paddle " + paddle + ", on a new phone too."
                                 : "There is no code to show, because the page for phones does not answer.",
                         this::signIn)
                 .setDisable(!served);
         row(
+                "short-code",
+                "Show the short code",
+                "The guest types it with the paddle, at any of the event's addresses.",
+                () -> showShortCode(desk.house().shortCode(paddle)));
+        row(
+                "new-code",
+                "Renew the short code",
+                "Use this if somebody else has seen it. Phones stay signed in.",
+                () -> showShortCode(desk.house().renewShortCode(paddle)));
+        row(
                 "sign-out",
                 "Sign out everywhere",
                 "Use this after a phone or a paddle card is lost. All earlier codes stop working.",
-                () -> change(desk.house().signOut(guest.paddle()), "is signed out on all phones"));
-        if (source.ledger().isBlocked(guest)) {
+                () -> change(desk.house().signOut(paddle), "is signed out on all phones"));
+        if (source.ledger().checkedIn().stream().anyMatch(one -> one.paddle() == paddle && one.blocked())) {
             row(
                     "block",
                     "Unblock",
                     "The guest is blocked and cannot bid from a phone.",
-                    () -> change(desk.house().block(guest.paddle(), false), "can bid again"));
+                    () -> change(desk.house().block(paddle, false), "can bid again"));
         } else {
             row("block", "Block", "Stops bids from a phone and ends all maxima. Placed bids stand.", this::block)
                     .getStyleClass()
                     .add("danger");
         }
+        for (int other : guest.paddles()) {
+            if (other != paddle) {
+                overlay.addButton("Paddle " + other + "…", () -> new GuestPhone(desk, source, guest, other).show())
+                        .setId(ID + "-paddle-" + other);
+            }
+        }
         Button close = overlay.addButton("Close", () -> {});
         overlay.setInitialFocus(close);
         desk.overlays().show(overlay);
+    }
+
+    /** Each paddle of a merged bill has its own phones and codes, so the dialog is about one at a time. */
+    private String label() {
+        return guest.paddles().size() > 1 ? "Paddle " + paddle : guest.label();
+    }
+
+    private void showShortCode(CompletableFuture<ShortCode> request) {
+        desk.notifyFailure(
+                request.thenAcceptAsync(
+                        code -> {
+                            Label digits = Labels.of(code.text(), "strong");
+                            digits.setId(CODE_ID + "-text");
+                            digits.setStyle("-fx-font-size: 2.5em;");
+                            Label advice =
+                                    Labels.wrapping("On the phone, choose “I already have a paddle”, and type paddle "
+                                            + paddle + " and this code. Show it only to this guest.");
+                            Overlay result = new Overlay(
+                                    CODE_ID,
+                                    ReadingOrder.leftToRight("Short code of " + label()),
+                                    new VBox(GAP_PX, digits, advice),
+                                    WIDTH_EM);
+                            result.setDefault(result.addButton("Close", () -> {}));
+                            desk.overlays().show(result);
+                        },
+                        desk.ui()),
+                "No short code for " + label());
     }
 
     private Button row(String name, String action, String explanation, Runnable run) {
@@ -90,13 +142,13 @@ final class GuestPhone {
     private void signIn() {
         desk.notifyFailure(
                 desk.house()
-                        .addTokens(List.of(guest.paddle()))
-                        .thenAcceptAsync(codes -> PhoneDialogs.signIn(desk, codes.get(0), guest.label()), desk.ui()),
-                "No sign-in code for " + guest.label());
+                        .addTokens(List.of(paddle))
+                        .thenAcceptAsync(codes -> PhoneDialogs.signIn(desk, codes.get(0), label()), desk.ui()),
+                "No sign-in code for " + label());
     }
 
     private void block() {
-        afterwards(desk.house().block(guest.paddle(), true), () -> StandingBids.of(desk.house(), guest.paddle())
+        afterwards(desk.house().block(paddle, true), () -> StandingBids.of(desk.house(), paddle)
                 .whenCompleteAsync((standing, failure) -> showBlocked(standing), desk.ui()));
     }
 
@@ -115,8 +167,7 @@ final class GuestPhone {
                             Labels.wrapping(LedgerModel.sentence(PlainText.line(bid.clause())), "strong"),
                             Labels.wrapping(repair(bid), "small")));
         }
-        Overlay result =
-                new Overlay(BLOCKED_ID, ReadingOrder.leftToRight(guest.label() + " is blocked"), text, WIDTH_EM);
+        Overlay result = new Overlay(BLOCKED_ID, ReadingOrder.leftToRight(label() + " is blocked"), text, WIDTH_EM);
         result.setDefault(result.addButton("Close", () -> {}));
         desk.overlays().show(result);
     }
@@ -136,7 +187,7 @@ final class GuestPhone {
     }
 
     private void change(CompletableFuture<Void> request, String result) {
-        afterwards(request, () -> desk.notify(Notice.of(guest.label(), "This guest " + result + ".")));
+        afterwards(request, () -> desk.notify(Notice.of(label(), "This guest " + result + ".")));
     }
 
     private void afterwards(CompletableFuture<Void> request, Runnable report) {
@@ -147,6 +198,6 @@ final class GuestPhone {
                             report.run();
                         },
                         desk.ui()),
-                "The change for " + guest.label() + " was not confirmed");
+                "The change for " + label() + " was not confirmed");
     }
 }

@@ -14,6 +14,7 @@ import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.ledger.PlainTables;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
@@ -51,7 +52,14 @@ public final class GuestsScreen implements Screen {
     @FXML
     private Button phone;
 
+    @FXML
+    private Button contact;
+
+    @FXML
+    private Button checkIn;
+
     private Desk desk;
+    private GuestContactsModel contacts;
     private LedgerModel source;
     private CheckoutModel model;
     private WebDirectory directory = WebDirectory.EMPTY;
@@ -68,11 +76,13 @@ public final class GuestsScreen implements Screen {
         desk = window;
         source = new LedgerModel(desk::house, desk.ui(), this::refresh);
         model = new CheckoutModel(source, desk::readOnly, then -> desk.feeds().withClerkName(then), this::showActions);
+        contacts = new GuestContactsModel(desk::house, desk.ui(), this::refresh);
         CheckoutDialogs dialogs = new CheckoutDialogs(desk, source, model);
         Parent root = Fxml.load(this, "guests.fxml");
         PlainTables.column(table, "Paddle", 70, row -> row.guest().paddle());
-        PlainTables.column(table, "Name", 420, row -> row.guest().name());
-        PlainTables.column(table, "Phone", 180, GuestListing::phone);
+        PlainTables.column(table, "Name", 280, row -> row.guest().name());
+        PlainTables.column(table, "Contact", 320, GuestListing::contact);
+        PlainTables.column(table, "Bidding", 160, GuestListing::phone);
         PlainTables.numberColumn(table, "Due", 130, row -> row.guest().due());
         table.getSelectionModel().selectedItemProperty().addListener((property, before, row) -> {
             if (row == null) {
@@ -89,6 +99,8 @@ public final class GuestsScreen implements Screen {
         add.setOnAction(pressed -> dialogs.addGuest());
         rename.setOnAction(pressed -> dialogs.name());
         phone.setOnAction(pressed -> new GuestPhone(desk, source, model.guest()).show());
+        contact.setOnAction(pressed -> GuestContactDialog.show(desk, model.guest(), contacts::reload));
+        checkIn.setOnAction(pressed -> setCheckInClosed(!directory.event().isCheckInClosed()));
         importList.setOnAction(pressed -> new GuestImport(desk, source, model).choose());
         cards.setOnAction(pressed -> new LedgerFiles(desk).paddleCards(source.ledger()));
         root.addEventFilter(KeyEvent.KEY_PRESSED, this::onCommandKey);
@@ -103,23 +115,41 @@ public final class GuestsScreen implements Screen {
         }
     }
 
+    private void setCheckInClosed(boolean closed) {
+        Notice done = closed
+                ? Notice.of(
+                        "Check-in is closed",
+                        "Guests who have a paddle can still sign in, and you can add guests here.")
+                : Notice.of("Check-in is open", "Guests who scan the QR code get a paddle.");
+        desk.feeds()
+                .withClerkName(() -> desk.notifyFailure(
+                        desk.house().setCheckInClosed(closed).thenRunAsync(() -> desk.notify(done), desk.ui()),
+                        "Check-in may not have been " + (closed ? "closed" : "opened")));
+    }
+
     private void refresh() {
+        boolean closed = directory.event().isCheckInClosed();
+        checkIn.setText(closed ? "Open check-in" : "Close check-in");
         int guests = source.ledger().guests().size();
-        count.setText(guests + (guests == 1 ? " guest" : " guests"));
+        count.setText(guests + (guests == 1 ? " guest" : " guests") + (closed ? "; check-in is closed" : ""));
         placeholder.setText(
                 !source.isLoaded()
                         ? "Waiting for the guest list…"
                         : guests > 0
                                 ? "No guest matches."
                                 : "No guests yet. Import a list, add them one by one, or let them scan the QR code.");
-        PlainTables.fill(table, GuestListing.of(source.ledger(), directory, search.getText()), row -> row.guest()
-                .key());
+        PlainTables.fill(
+                table,
+                GuestListing.of(source.ledger(), directory, contacts.contacts(), search.getText()),
+                row -> row.guest().key());
         showActions();
     }
 
     private void showActions() {
         boolean writable = model.canWrite() && !paused;
         add.setDisable(!writable);
+        checkIn.setDisable(!writable);
+        contact.setDisable(!writable || !model.allows(CheckoutKey.PHONE));
         importList.setDisable(!writable);
         cards.setDisable(source.ledger().guests().isEmpty());
         rename.setDisable(!writable || !model.allows(CheckoutKey.NAME));
@@ -134,9 +164,11 @@ public final class GuestsScreen implements Screen {
         if (tick.reset()) {
             source.reset();
             model.reset();
+            contacts.reset();
         }
         if (inFront) {
             source.poll(tick.view().nowMs());
+            contacts.poll(desk.phones().get().directory(), tick.view().nowMs());
             if (directory != desk.phones().get().directory() || paused != CheckoutScreen.isPaused(desk)) {
                 directory = desk.phones().get().directory();
                 paused = CheckoutScreen.isPaused(desk);
@@ -149,6 +181,7 @@ public final class GuestsScreen implements Screen {
     public void shown() {
         inFront = true;
         source.reload();
+        contacts.reload();
         table.requestFocus();
     }
 

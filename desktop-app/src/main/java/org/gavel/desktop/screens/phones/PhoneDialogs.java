@@ -40,7 +40,7 @@ public final class PhoneDialogs {
         PhoneAdvice privacy = new PhoneAdvice(
                 "Show this code only to this guest",
                 "Anyone who scans it can bid as paddle " + signIn.paddle()
-                        + " and see the bill. The address alone signs" + " nobody in.",
+                        + " and see the bill. The short code to type instead is " + signIn.shortCode() + ".",
                 "");
         show(desk, overlay, status -> {
             boolean reachable =

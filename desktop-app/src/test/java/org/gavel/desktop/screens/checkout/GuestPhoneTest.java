@@ -22,8 +22,11 @@ import org.gavel.node.client.StandingBids.Bid;
 import org.gavel.node.client.StandingBids.Role;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.ShortCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what the app tells a clerk before and after blocking a guest. */
 class GuestPhoneTest {
@@ -36,6 +39,8 @@ class GuestPhoneTest {
                     blockRequests.addAll(List.of(arguments));
                     yield completedFuture(null);
                 }
+                case "shortCode" -> completedFuture(new ShortCode("K7PQ2M9X"));
+                case "renewShortCode" -> completedFuture(new ShortCode("AAAA2222"));
                 default -> failedFuture(new RefusedException("there is no quorum"));
             });
     private FakeDesk app;
@@ -67,6 +72,18 @@ class GuestPhoneTest {
 
         assertThat(result()).contains("Any maxima have ended", "could not be looked up");
         assertThat(blockRequests).containsExactly(47, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-short-code,K7PQ-2M9X", "-new-code,AAAA-2222"})
+    void shouldShowAndRenewTheShortCode(String button, String code) {
+        TestWindow.run(dialog::show);
+        TestWindow.run(() -> app.find(GuestPhone.ID + button, Button.class).fire());
+
+        TestWindow.await(
+                code,
+                () -> app.find(GuestPhone.CODE_ID + "-text", Node.class) instanceof Label label
+                        && label.getText().equals(code));
     }
 
     @Test

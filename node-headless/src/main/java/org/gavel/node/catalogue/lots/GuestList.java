@@ -1,7 +1,11 @@
 package org.gavel.node.catalogue.lots;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 
 /**
  * A parsed guest list.
@@ -16,11 +20,29 @@ public record GuestList(List<Guest> guests, List<String> notes, Reading reading)
      *
      * @param row the spreadsheet row, counted from 1
      */
-    public record Guest(int paddle, String name, int row) {}
+    public record Guest(int paddle, String name, int row, GuestContact contact) {
+        /** Creates a guest without contact details. */
+        public Guest(int paddle, String name, int row) {
+            this(paddle, name, row, GuestContact.NONE);
+        }
+    }
 
     public GuestList {
         guests = List.copyOf(guests);
         notes = List.copyOf(notes);
+    }
+
+    /** Returns the guests for whom the list has contact details. */
+    public List<Guest> withContacts() {
+        return guests.stream().filter(guest -> !guest.contact().isEmpty()).toList();
+    }
+
+    /** Returns the contact details that these guests' rows change. An empty cell keeps what is known. */
+    public static Map<Integer, GuestContact> contactChanges(List<Guest> guests, GuestContacts known) {
+        Map<Integer, GuestContact> changes = new TreeMap<>();
+        guests.forEach(guest -> changes.put(guest.paddle(), guest.contact().orElse(known.of(guest.paddle()))));
+        changes.entrySet().removeIf(change -> change.getValue().equals(known.of(change.getKey())));
+        return changes;
     }
 
     /** Returns the lines that say how the list was read, followed by the notes. */

@@ -75,11 +75,10 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
 
     private static CardPage withCodes(
             String eventTitle, List<PaddleCards.Card> cards, List<SignIn> signIns, WebLinks web) {
-        Map<Integer, String> links =
-                signIns.stream().collect(Collectors.toMap(SignIn::paddle, signIn -> web.signIn(signIn.token())));
+        Map<Integer, SignIn> byPaddle = signIns.stream().collect(Collectors.toMap(SignIn::paddle, signIn -> signIn));
         List<Integer> without = cards.stream()
                 .map(PaddleCards.Card::paddle)
-                .filter(paddle -> !links.containsKey(paddle))
+                .filter(paddle -> !byPaddle.containsKey(paddle))
                 .toList();
         List<String> notes = new ArrayList<>(List.of(
                 addressNote(web), "each code lets its holder bid as that guest, so delete the file after printing"));
@@ -93,7 +92,7 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
                     + (without.stream().distinct().count() > NAMED_MAX ? " and more" : ""));
         }
         return new CardPage(
-                PaddleCards.html(eventTitle, cards, links), cards.size(), cards.size() - without.size(), notes);
+                PaddleCards.html(eventTitle, cards, byPaddle, web), cards.size(), cards.size() - without.size(), notes);
     }
 
     /** Says where printed codes lead, and what keeps them working. */

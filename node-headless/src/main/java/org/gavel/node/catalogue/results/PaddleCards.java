@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.SignIn;
 
 /**
  * Renders the numbered cards that guests hold up, two on a page. A sign-in code is on a stub that is torn off, because
@@ -26,6 +28,7 @@ public final class PaddleCards {
             .blank{width:100mm;margin:0 auto;border-bottom:.3mm solid #888}
             .stub{flex:none;width:56mm;padding:8mm 4mm;border-left:.4mm dashed #111;font-size:10pt}
             .private{font-size:13pt;font-weight:800;letter-spacing:.12em;border:.5mm solid #111;margin-bottom:2mm}
+            .short-code{font:700 17pt ui-monospace,Consolas,monospace;white-space:nowrap}
             .stub h2{font-size:13pt;line-height:1.2}
             .with-stub .number{font-size:165pt}
             .with-stub .number.wide{font-size:125pt}
@@ -57,17 +60,17 @@ public final class PaddleCards {
 
     /** Returns the document without sign-in codes. The event's title may be empty. */
     public static String html(String eventTitle, List<Card> cards) {
-        return html(eventTitle, cards, Map.of());
+        return html(eventTitle, cards, Map.of(), null);
     }
 
-    /** Returns the document, with a stub on each card whose paddle has a sign-in link. */
-    static String html(String eventTitle, List<Card> cards, Map<Integer, String> links) {
+    /** Returns the document, with a stub on each card whose paddle has a sign-in. */
+    static String html(String eventTitle, List<Card> cards, Map<Integer, SignIn> signIns, WebLinks web) {
         StringBuilder body = new StringBuilder();
         for (Card card : cards) {
-            String link = links.get(card.paddle());
-            body.append(link == null ? "<section class=\"card\">" : "<section class=\"card with-stub\">")
+            SignIn signIn = signIns.get(card.paddle());
+            body.append(signIn == null ? "<section class=\"card\">" : "<section class=\"card with-stub\">")
                     .append(face(eventTitle, card))
-                    .append(link == null ? "" : stub(card, link))
+                    .append(signIn == null ? "" : stub(signIn, web))
                     .append("</section>\n");
         }
         return PrintedPage.html("Paddle cards", STYLE, body.toString());
@@ -80,10 +83,13 @@ public final class PaddleCards {
                 + "</div>";
     }
 
-    private static String stub(Card card, String link) {
+    private static String stub(SignIn signIn, WebLinks web) {
         return "<div class=\"stub\"><div><p class=\"private\">PRIVATE</p>"
                 + "<p>Tear this part off, or fold it inwards, before you hold up the card.</p></div>"
-                + "<div><h2>Scan to bid<br>as paddle " + card.paddle() + "</h2>" + PrintedPage.code(link) + "</div>"
-                + "<p class=\"quiet\">Anybody who scans this code can bid in your name and see your bill.</p></div>";
+                + "<div><h2>Scan to bid<br>as paddle " + signIn.paddle() + "</h2>"
+                + PrintedPage.code(web.signIn(signIn.token()))
+                + "<p>Or type the paddle and this short code:</p>" + text("p", "short-code", signIn.shortCode())
+                + "</div>"
+                + "<p class=\"quiet\">Anybody who has these codes can bid in your name and see your bill.</p></div>";
     }
 }

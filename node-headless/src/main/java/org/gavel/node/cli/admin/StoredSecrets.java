@@ -9,11 +9,14 @@ import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.HighBid;
 import org.gavel.protocol.auction.RelayedBid;
 
-/** Removes from a stored command or snapshot what {@code log print} must not show: maxima and the hashes of tokens. */
+/**
+ * Removes from a stored command or snapshot what {@code log print} must not show: maxima, the hashes of tokens, short
+ * codes and contact details.
+ */
 final class StoredSecrets {
     /** An auction's memory of relayed bids holds hashes of requests, from which a maximum could be guessed. */
     private static final List<String> FIELDS =
-            List.of(HighBid.MAXIMUM_FIELD, AuctionSnapshot.GUESTS_FIELD, "tokenHash");
+            List.of(HighBid.MAXIMUM_FIELD, AuctionSnapshot.GUESTS_FIELD, "tokenHash", "contact", "shortCode");
 
     private static final JsonPrimitive MAXIMUM = new JsonPrimitive(BidKind.MAXIMUM.type());
     private static final JsonPrimitive RELAY = new JsonPrimitive(RelayedBid.TYPE);

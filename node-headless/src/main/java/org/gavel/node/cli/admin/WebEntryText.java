@@ -20,6 +20,10 @@ final class WebEntryText {
         return switch (text(change, "kind")) {
             case "check-in" -> "check-in of " + text(change, "name") + " (" + text(change, "uid") + ")";
             case "add-tokens" -> "sign-in codes for paddles " + listed(change, "tokens", "paddle");
+            case "set-contacts" -> "contact details of paddles " + listed(change, "contacts", "paddle");
+            case "issue-codes" -> "short codes for paddles " + listed(change, "shortCodes", "paddle");
+            case "own-code" -> "short code for a phone";
+            case "sign-in" -> "sign-in to " + paddle + " with its short code";
             case "block" -> (text(change, "blocked").equals("false") ? "unblock " : "block ") + paddle;
             case "sign-out" -> "sign out " + paddle;
             case "web-address" -> "node " + text(change, "node") + " serves phones at " + text(change, "url");

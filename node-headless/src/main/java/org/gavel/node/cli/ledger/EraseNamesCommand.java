@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "erase-names",
         description = {
-            "Removes the names of guests and bidders from every node's disk after the event, and says what remains.",
+            "Removes the names and contact details of guests from every node's disk, and says what remains.",
             "Paddles and amounts stay. This cannot be undone, so save the results first."
         },
         footer = {"", "Example:", "  gavel-node results --save results.csv", "  gavel-node erase-names"})
@@ -75,7 +75,7 @@ public final class EraseNamesCommand extends ClientCommand {
                     "");
             return;
         }
-        out("The guests are now called Guest A, Guest B and so on.");
+        out("The guests are now called Guest A, Guest B and so on, and their contact details are gone.");
         if (!erasure.confirmed().isEmpty()) {
             out("Erased on: " + names(erasure.confirmed()));
         }

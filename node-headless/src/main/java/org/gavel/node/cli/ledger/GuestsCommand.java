@@ -2,25 +2,24 @@ package org.gavel.node.cli.ledger;
 
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.GuestList;
-import org.gavel.node.catalogue.results.ResultWords;
-import org.gavel.node.cli.ledger.LedgerTables.Column;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ListOptions;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.StandingBids;
-import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.Json;
@@ -29,19 +28,22 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists the guests, names a paddle, imports a guest list, or restricts a guest's phone. */
+/** Lists the guests, or changes their names, contact details, bills or access by phone. */
 @Command(
         name = "guests",
-        description = "Lists the guests, names a paddle, imports a guest list, or blocks a phone, for all sales.",
+        description = "Lists the guests, imports a list, or changes a guest or the check-in, for all sales.",
         footer = {
             "",
             "Examples:",
             "  gavel-node guests",
-            "  gavel-node guests 47 Anna Berger",
+            "  gavel-node guests 47 Anna Berger --email anna@example.org",
             "  gavel-node guests --import guests.xlsx",
+            "  gavel-node guests --merge 5 --into 4",
             "  gavel-node guests --block 512"
         })
 public final class GuestsCommand extends EntryCommand {
+    private static final String PADDLE = "\\d{1,9}";
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -52,7 +54,10 @@ public final class GuestsCommand extends EntryCommand {
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "NAME", description = "the guest's name")
     List<String> words = List.of();
 
-    @Option(names = "--import", paramLabel = "FILE", description = "a spreadsheet with paddles and names")
+    @Option(
+            names = "--import",
+            paramLabel = "FILE",
+            description = "a spreadsheet with paddles, names and any contact details")
     Path file;
 
     @Option(
@@ -67,52 +72,150 @@ public final class GuestsCommand extends EntryCommand {
     @Option(
             names = "--sign-out",
             paramLabel = "PADDLE",
-            description = "sign this guest's phones out and revoke the printed codes, as after a card was lost")
+            description =
+                    "sign this guest's phones out and revoke the printed and short codes, as after a card was lost")
     Integer signOut;
+
+    @Option(
+            names = "--phone",
+            paramLabel = "NUMBER",
+            description = "the paddle's phone number; an empty one removes it")
+    String phone;
+
+    @Option(
+            names = "--email",
+            paramLabel = "ADDRESS",
+            description = "the paddle's e-mail address; an empty one removes it")
+    String email;
+
+    @Option(names = "--code", paramLabel = "PADDLE", description = "show the short code that signs this paddle in")
+    Integer code;
+
+    @Option(names = "--new-code", paramLabel = "PADDLE", description = "replace that code; phones stay signed in")
+    Integer newCode;
+
+    @Option(
+            names = "--merge",
+            paramLabel = "GUEST",
+            description = "put this guest's purchases and payments on another bill")
+    String merge;
+
+    @Option(names = "--into", paramLabel = "GUEST", description = "with --merge: the guest who gets the bill")
+    String into;
+
+    @Option(
+            names = "--close-check-in",
+            description = "give no more paddles to phones; guests with one can still sign in")
+    boolean closeCheckIn;
+
+    @Option(names = "--open-check-in", description = "let new guests check in again")
+    boolean openCheckIn;
 
     @Mixin
     ListOptions list;
 
     @Override
     public int run(AuctionHouse house) {
+        checkOptions();
         if (block != null || unblock != null || signOut != null) {
             changeAccess(house);
-            return ExitCode.DONE;
-        }
-        if (who != null && (words.isEmpty() || file != null)) {
-            throw CliException.usage("give a paddle and a name, as in 'guests 47 Anna Berger', or else --import FILE");
-        }
-        GuestList guests = file == null ? null : list.readGuests(file);
-        Ledger ledger = await(house.ledger());
-        if (guests != null) {
-            importList(house, ledger, guests);
+        } else if (code != null || newCode != null) {
+            showCode(house, paddle(code, newCode));
+        } else if (closeCheckIn || openCheckIn) {
+            await(house.setCheckInClosed(closeCheckIn));
+            out(
+                    Json.object("checkInClosed", closeCheckIn),
+                    closeCheckIn
+                            ? "check-in is closed; guests who have a paddle can still sign in"
+                            : "check-in is open");
+        } else if (merge != null) {
+            Ledger ledger = await(house.ledger());
+            warnOfChanges(
+                    ledger, recordAndShow(house, ledger.changes().merge(ledger.guest(merge), ledger.guest(into))));
+        } else if (file != null) {
+            GuestList guests = list.readGuests(file);
+            importList(house, await(house.ledger()), guests);
         } else if (who != null) {
-            String name = String.join(" ", words);
-            Change naming = who.matches("\\d{1,9}")
-                    ? ledger.changes().name(Integer.parseInt(who), name)
-                    : ledger.changes().rename(ledger.guest(who), name);
-            warnOfChanges(ledger, recordAndShow(house, naming));
+            edit(house);
         } else {
-            show(ledger, await(house.webDirectory()));
+            show(house);
         }
         return ExitCode.DONE;
     }
 
-    private void changeAccess(AuctionHouse house) {
-        if (Stream.of(block, unblock, signOut, who, file)
-                        .filter(Objects::nonNull)
-                        .count()
-                > 1) {
-            throw CliException.usage("--block, --unblock and --sign-out take one paddle and nothing else; "
-                    + "run a command for each change");
+    private void checkOptions() {
+        if (who != null && (words.isEmpty() && !changesContact() || file != null)) {
+            throw CliException.usage("give a paddle and a name, as in 'guests 47 Anna Berger', or else --import FILE");
         }
-        int paddle = Stream.of(block, unblock, signOut)
+        long changes = Stream.of(block, unblock, signOut, code, newCode, merge, who, file)
                 .filter(Objects::nonNull)
-                .findFirst()
-                .orElseThrow();
+                .count();
+        if (changes + (closeCheckIn ? 1 : 0) + (openCheckIn ? 1 : 0) > 1) {
+            throw CliException.usage("'guests' makes one change at a time; run a command for each");
+        }
+        if ((merge == null) != (into == null)) {
+            throw CliException.usage("--merge and --into go together, as in 'guests --merge 5 --into 4'");
+        }
+        if (changesContact() && (who == null || !who.matches(PADDLE))) {
+            throw CliException.usage("--phone and --email need a paddle, as in 'guests 47 --email anna@example.org'");
+        }
+    }
+
+    private boolean changesContact() {
+        return phone != null || email != null;
+    }
+
+    /** Returns the one paddle that is given among these options. */
+    private static int paddle(Integer... options) {
+        int paddle = Stream.of(options).filter(Objects::nonNull).findFirst().orElseThrow();
         if (paddle < 1 || paddle > SaleWord.PADDLE_MAX) {
             throw CliException.usage("a paddle number must be 1 to " + SaleWord.PADDLE_MAX + ", not " + paddle);
         }
+        return paddle;
+    }
+
+    private void edit(AuctionHouse house) {
+        GuestContact typed = typedContact();
+        Ledger ledger = await(house.ledger());
+        if (words.isEmpty()) {
+            ledger.guest(who); // A mistyped paddle is refused, and does not become a guest without a name.
+        } else {
+            String name = String.join(" ", words);
+            Change naming = who.matches(PADDLE)
+                    ? ledger.changes().name(Integer.parseInt(who), name)
+                    : ledger.changes().rename(ledger.guest(who), name);
+            warnOfChanges(ledger, recordAndShow(house, naming));
+        }
+        if (changesContact()) {
+            int paddle = Integer.parseInt(who);
+            GuestContact known = await(house.contacts()).of(paddle);
+            GuestContact contact = new GuestContact(
+                    phone == null ? known.phone() : typed.phone(), email == null ? known.email() : typed.email());
+            await(house.setContacts(Map.of(paddle, contact)));
+            out(
+                    Json.object("paddle", paddle, "contact", contact.toJson()),
+                    PlainText.line("paddle " + paddle + ": "
+                            + (contact.isEmpty() ? "no contact details" : String.join(", ", contact.parts()))));
+        }
+    }
+
+    private GuestContact typedContact() {
+        try {
+            return GuestContact.parse(Objects.requireNonNullElse(phone, ""), Objects.requireNonNullElse(email, ""));
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage(e.getMessage());
+        }
+    }
+
+    private void showCode(AuctionHouse house, int paddle) {
+        ShortCode shown = await(newCode == null ? house.shortCode(paddle) : house.renewShortCode(paddle));
+        out(
+                Json.object("paddle", paddle, "shortCode", shown.text()),
+                "paddle " + paddle + " signs in with the short code " + shown.text() + "; show it to nobody else");
+    }
+
+    private void changeAccess(AuctionHouse house) {
+        int paddle = paddle(block, unblock, signOut);
         await(signOut != null ? house.signOut(paddle) : house.block(paddle, block != null));
         String name = await(house.currentWebDirectory())
                 .guest(paddle)
@@ -170,53 +273,28 @@ public final class GuestsCommand extends EntryCommand {
                         + holders.get(0).name() + " to " + listed.name());
             }
         }
+        List<GuestList.Guest> withContacts = guests.withContacts();
+        if (!withContacts.isEmpty()) {
+            await(house.setContacts(GuestList.contactChanges(withContacts, await(house.contacts()))));
+            notice("kept the contact details of " + LedgerTables.count(withContacts.size(), "guest"));
+        }
         warnOfChanges(before, after);
     }
 
-    private void show(Ledger ledger, WebDirectory web) {
-        List<Guest> guests = ledger.guests().stream()
-                .sorted(Comparator.comparingInt(Guest::paddle))
-                .toList();
+    private void show(AuctionHouse house) {
+        Ledger ledger = await(house.ledger());
+        WebDirectory web = await(house.webDirectory());
+        GuestTable table = new GuestTable(ledger, web, await(house.visibleContacts()));
         if (json()) {
-            guests.forEach(guest -> out(GSON.toJson(Json.add(
-                    LedgerJson.guest(guest),
-                    "signIn",
-                    signIns(guest, web).findAny().isPresent() ? true : null,
-                    "blocked",
-                    ledger.isBlocked(guest) ? true : null))));
-        } else if (guests.isEmpty()) {
+            table.objects().forEach(guest -> out(GSON.toJson(guest)));
+        } else if (ledger.guests().isEmpty()) {
             out("there are no guests yet; 'guests 47 Anna Berger' adds one");
         } else {
-            LedgerTables.table(
-                            guests,
-                            List.of(
-                                    new Column<>("PADDLE", guest -> guest.paddles().stream()
-                                            .map(String::valueOf)
-                                            .collect(Collectors.joining(", "))),
-                                    new Column<>(
-                                            "NAME", guest -> guest.paddles().isEmpty() ? guest.label() : guest.name()),
-                                    new Column<>("BILL", guest -> ledger.bills(guest).stream()
-                                            .map(bill ->
-                                                    bill.format(bill.totalCents()) + ", " + ResultWords.status(bill))
-                                            .collect(Collectors.joining("; "))),
-                                    new Column<>(
-                                            "PHONE", guest -> ledger.isBlocked(guest) ? "blocked" : phone(guest, web))))
-                    .forEach(this::out);
+            table.lines().forEach(this::out);
+        }
+        if (web.event().isCheckInClosed()) {
+            notice("check-in is closed; 'guests --open-check-in' opens it");
         }
         ledger.warnings().forEach(this::notice);
-    }
-
-    /** The cluster cannot tell whether the code of a paddle in the room has been scanned. */
-    private static String phone(Guest guest, WebDirectory web) {
-        return signIns(guest, web)
-                .findFirst()
-                .map(holder -> Participant.isInTheRoom(holder.uid()) ? "code issued" : "yes")
-                .orElse("");
-    }
-
-    private static Stream<WebGuest> signIns(Guest guest, WebDirectory web) {
-        return guest.paddles().stream()
-                .flatMap(paddle -> web.guest(paddle).stream())
-                .filter(holder -> !holder.tokenHashes().isEmpty());
     }
 }

@@ -78,8 +78,8 @@ public final class WebAddressCommand extends PersonalCommand {
         SignIn signIn = paddle == null ? null : signIn(house);
         String link = links.link(target.saleId(), target.lot(), signIn == null ? null : signIn.token());
         if (poster != null) {
-            String title = auction == null ? await(house.ledger()).title() : target.title();
-            String page = ScanPoster.html(title, link, links.url(), links.joinCode());
+            String page = new ScanPoster(await(house.ledger()).title(), target.title(), directory)
+                    .html(link, links.url(), living);
             files.save(context, poster, () -> ExportFile.writePage(poster, page));
             await(PrintedAddress.record(house, links));
         }
@@ -161,6 +161,8 @@ public final class WebAddressCommand extends PersonalCommand {
                 paddle,
                 "name",
                 signIn == null || signIn.name().isEmpty() ? null : signIn.name(),
+                "shortCode",
+                signIn == null ? null : signIn.shortCode(),
                 "file",
                 poster == null ? null : SystemText.name(poster));
     }
@@ -173,6 +175,7 @@ public final class WebAddressCommand extends PersonalCommand {
         if (signIn != null) {
             out(Tables.plain("this code signs in paddle " + paddle
                     + (signIn.name().isEmpty() ? "" : " (" + signIn.name() + ")") + "; show it to nobody else"));
+            out("the short code to type instead is " + signIn.shortCode());
         } else if (!links.joinCode().isEmpty()) {
             out("guests who type " + links.url() + " need the join code " + links.joinCode());
         }

@@ -5,6 +5,7 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.ReplyCode;
+import org.gavel.node.server.manager.StaffQueries;
 import org.gavel.node.server.manager.StartArguments;
 import org.gavel.protocol.client.requests.ReplicaState;
 import org.gavel.protocol.identity.NodeRef;
@@ -120,7 +121,12 @@ public final class RequestHandler {
             case PADDLE -> current.desk().ledger().onPaddle(client, request);
             case ERASE_NAMES -> current.desk().ledger().onErase(client, request);
             case CHECK_IN -> current.desk().web().onCheckIn(client, request);
-            case ADD_TOKENS, BLOCK, SIGN_OUT, PICTURES, EVENT ->
+            case SIGN_IN -> current.desk().web().onSignIn(client, request);
+            case OWN_CODE -> current.desk().web().onOwnCode(client, request);
+            case CONTACTS -> reply(client, request, ReplyCode.OK, staffQueries().contacts(client, request));
+            case SHORT_CODES ->
+                reply(client, request, ReplyCode.OK, staffQueries().shortCodes(client, request));
+            case ADD_TOKENS, ISSUE_CODES, SET_CONTACTS, BLOCK, SIGN_OUT, PICTURES, EVENT ->
                 current.desk().web().onChange(client, request);
             case WEB_ADDRESS -> current.desk().web().onAnnounce(client, request);
             case NO_WEB_ADDRESS -> current.desk().web().onWithdraw(client, request);
@@ -131,6 +137,10 @@ public final class RequestHandler {
             case REPLICA -> reply(client, request, ReplyCode.OK, replicaState(request));
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
+    }
+
+    private StaffQueries staffQueries() {
+        return new StaffQueries(context, current.ring());
     }
 
     private String replicaState(Message.Request request) {

@@ -26,6 +26,12 @@ enum RequestKind {
     ADD_TOKENS("add-tokens"),
     BLOCK("block"),
     SIGN_OUT("sign-out"),
+    SIGN_IN("sign-in"),
+    OWN_CODE("own-code"),
+    ISSUE_CODES("issue-codes"),
+    SHORT_CODES("short-codes"),
+    SET_CONTACTS("set-contacts"),
+    CONTACTS("contacts"),
     PICTURES("pictures"),
     EVENT("event"),
     WEB_ADDRESS("web-address"),
@@ -64,6 +70,12 @@ enum RequestKind {
 
     /** Returns true if the request changes nothing, so that a node can answer it without a quorum. */
     boolean isQuery() {
-        return this == LIST || this == STATUS || this == AUCTIONS || this == LEDGER || isForEveryNode();
+        return this == LIST
+                || this == STATUS
+                || this == AUCTIONS
+                || this == LEDGER
+                || this == CONTACTS
+                || this == SHORT_CODES
+                || isForEveryNode();
     }
 }

@@ -1,5 +1,6 @@
 package org.gavel.node.server.manager;
 
+import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -10,21 +11,26 @@ import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingOutcome;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.WebChange;
+import org.gavel.node.server.state.WebState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.web.WebGuest;
+import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Handles the requests that change the web directory. Any client may check a guest in, only a node's own key may
- * announce its address, a seller may set pictures, and everything else needs a clerk. A handler refuses a malformed
- * request by throwing an {@link IllegalArgumentException}.
+ * Handles the requests that change the web directory. Any client may check a guest in or sign one in, only a node's own
+ * key may announce its address, a seller may set pictures, and everything else needs a clerk. A handler refuses a
+ * malformed request by throwing an {@link IllegalArgumentException}.
  */
 public final class WebService {
     private final NodeContext context;
@@ -60,8 +66,46 @@ public final class WebService {
             throw new IllegalArgumentException("this name would be mistaken for a paddle; give your own name");
         }
         if (isFounded(client, request, "guests can check in")) {
-            propose(client, request, new WebChange.CheckIn(new Uid(context.randomId()), name, tokenHash));
+            GuestContact contact = read(request, GuestContact::within);
+            propose(client, request, new WebChange.CheckIn(new Uid(context.randomId()), name, tokenHash, contact));
         }
+    }
+
+    /** Signs a phone in with a short code. A wrong code gets an empty answer, and leaves nothing in the log. */
+    public void onSignIn(NodeRef client, Message.Request request) {
+        WebChange.CodeSignIn signIn = (WebChange.CodeSignIn) read(request, in -> WebChange.read(request.kind(), in));
+        WebState web = ring.state().web();
+        Optional<WebGuest> known = web.guestOfToken(signIn.tokenHash()).filter(it -> it.paddle() == signIn.paddle());
+        if (known.isEmpty() && web.secrets().accepts(signIn.paddle(), signIn.code())) {
+            propose(client, request, signIn);
+        } else {
+            answers.give(client, request.requestId(), ReplyCode.OK, guestAnswer(known));
+        }
+    }
+
+    /** Answers with the short code of a token's paddle, which gets the proposed one if it has none. */
+    public void onOwnCode(NodeRef client, Message.Request request) {
+        WebChange.OwnCode own = (WebChange.OwnCode) read(request, in -> WebChange.read(request.kind(), in));
+        if (ring.state().web().guestOfToken(own.tokenHash()).isPresent()
+                && codeOf(own).isEmpty()) {
+            propose(client, request, own);
+        } else {
+            answers.give(client, request.requestId(), ReplyCode.OK, codeAnswer(own));
+        }
+    }
+
+    private Optional<ShortCode> codeOf(WebChange.OwnCode own) {
+        WebState web = ring.state().web();
+        return web.guestOfToken(own.tokenHash()).flatMap(guest -> web.secrets().code(guest.paddle()));
+    }
+
+    private String codeAnswer(WebChange.OwnCode own) {
+        return Json.object("shortCode", codeOf(own).map(ShortCode::digits).orElse(null))
+                .toString();
+    }
+
+    private static String guestAnswer(Optional<WebGuest> guest) {
+        return guest.map(WebGuest::toJson).orElseGet(JsonObject::new).toString();
     }
 
     /** Publishes a member's address for the incarnation that is in the view. */
@@ -87,7 +131,7 @@ public final class WebService {
         propose(node, request, new WebChange.Withdraw(node.uid()));
     }
 
-    /** Adds or revokes tokens, blocks or unblocks a guest, sets pictures, or changes the event's profile. */
+    /** Changes tokens, short codes, contact details, a block, pictures or the event's profile. */
     public void onChange(NodeRef client, Message.Request request) {
         if (answers.giveDecided(client, request.requestId())
                 || !isFounded(client, request, "guests and pictures can be changed")) {
@@ -101,7 +145,7 @@ public final class WebService {
                         request.client(),
                         change instanceof WebChange.OfEvent
                                 ? "change the event"
-                                : "block guests and give out sign-in codes");
+                                : "change guests and give out sign-in codes");
         if (refusal.isPresent()) {
             answers.decide(
                     client,
@@ -158,6 +202,13 @@ public final class WebService {
                     .guestOfToken(checkIn.tokenHash())
                     .ifPresent(guest -> answers.onDecided(
                             web.requestId(), ReplyCode.OK, guest.toJson().toString()));
+        } else if (web.change() instanceof WebChange.CodeSignIn signIn) {
+            answers.onDecided(
+                    web.requestId(),
+                    ReplyCode.OK,
+                    guestAnswer(ring.state().web().guestOfToken(signIn.tokenHash())));
+        } else if (web.change() instanceof WebChange.OwnCode own) {
+            answers.onDecided(web.requestId(), ReplyCode.OK, codeAnswer(own));
         } else {
             answers.onDecided(web.requestId(), ReplyCode.OK, "{}");
         }
@@ -175,7 +226,7 @@ public final class WebService {
         answers.decide(client, request.requestId(), new RingCommand.Web(Answers.name(request.requestId()), change));
     }
 
-    private static <T> T read(Message.Request request, JsonFields.Reader<T> reader) {
+    static <T> T read(Message.Request request, JsonFields.Reader<T> reader) {
         try {
             return reader.read(JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request"));
         } catch (MalformedException e) {

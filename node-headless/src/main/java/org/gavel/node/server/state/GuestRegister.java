@@ -103,6 +103,13 @@ final class GuestRegister {
         return refusal;
     }
 
+    /** Registers the holder of a paddle without a token. It returns false if the paddle has no holder. */
+    boolean register(int paddle, EventPaddles paddles) {
+        Optional<WebGuest> holder = holder(paddle, paddles);
+        holder.filter(guest -> !guests.containsKey(guest.uid())).ifPresent(this::put);
+        return holder.isPresent();
+    }
+
     Optional<String> block(int paddle, boolean blocked, EventPaddles paddles) {
         Optional<WebGuest> holder = holder(paddle, paddles);
         holder.filter(guest -> guest.blocked() != blocked).ifPresent(guest -> put(guest.withBlocked(blocked)));
@@ -115,7 +122,7 @@ final class GuestRegister {
         return holder.isPresent() ? Optional.empty() : unknown(paddle);
     }
 
-    private static Optional<String> unknown(int paddle) {
+    static Optional<String> unknown(int paddle) {
         return Optional.of("no guest has checked in with paddle " + paddle + "; look it up in the list of guests");
     }
 

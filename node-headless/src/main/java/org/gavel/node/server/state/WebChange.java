@@ -2,13 +2,17 @@ package org.gavel.node.server.state;
 
 import com.google.gson.JsonObject;
 import java.util.List;
-import org.gavel.protocol.auction.SaleWord;
+import java.util.Map;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.web.WebLimits;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -25,10 +29,25 @@ public sealed interface WebChange {
     }
 
     /** Admits a new guest, unless a guest already has this token. */
-    record CheckIn(Uid uid, String name, String tokenHash) implements WebChange {
+    record CheckIn(Uid uid, String name, String tokenHash, GuestContact contact) implements WebChange {
+        /** Admits a guest without contact details. */
+        public CheckIn(Uid uid, String name, String tokenHash) {
+            this(uid, name, tokenHash, GuestContact.NONE);
+        }
+
         @Override
         public JsonObject toJson() {
-            return Json.object("kind", "check-in", "uid", uid.toString(), "name", name, "tokenHash", tokenHash);
+            return Json.object(
+                    "kind",
+                    "check-in",
+                    "uid",
+                    uid.toString(),
+                    "name",
+                    name,
+                    "tokenHash",
+                    tokenHash,
+                    "contact",
+                    contact.toJson());
         }
 
         @Override
@@ -60,7 +79,53 @@ public sealed interface WebChange {
         }
     }
 
-    /** Revokes all tokens of a paddle. */
+    /** Replaces the contact details of some paddles. */
+    record SetContacts(GuestContacts contacts) implements WebChange {
+        @Override
+        public JsonObject toJson() {
+            return Json.object("kind", "set-contacts", "contacts", contacts.toJson());
+        }
+    }
+
+    /**
+     * Gives short codes to paddles. Paddles that neither belong to the room nor were allotted are skipped.
+     *
+     * @param replace false to keep the code of a paddle that has one
+     */
+    record IssueCodes(Map<Integer, ShortCode> codes, boolean replace) implements WebChange {
+        @Override
+        public JsonObject toJson() {
+            return Json.object("kind", "issue-codes", "shortCodes", ShortCode.toJson(codes), "replace", replace);
+        }
+    }
+
+    /** Gives a short code to the paddle that a token signs in, unless it has one. */
+    record OwnCode(String tokenHash, ShortCode code) implements WebChange {
+        @Override
+        public JsonObject toJson() {
+            return Json.object("kind", "own-code", "tokenHash", tokenHash, "shortCode", code.digits());
+        }
+
+        @Override
+        public boolean isIdempotent() {
+            return true;
+        }
+    }
+
+    /** Adds a token to a paddle if the short code is still that paddle's. */
+    record CodeSignIn(int paddle, ShortCode code, String tokenHash) implements WebChange {
+        @Override
+        public JsonObject toJson() {
+            return Json.object("kind", "sign-in", "paddle", paddle, "shortCode", code.digits(), "tokenHash", tokenHash);
+        }
+
+        @Override
+        public boolean isIdempotent() {
+            return true;
+        }
+    }
+
+    /** Revokes all tokens of a paddle, and its short code. */
     record SignOut(int paddle) implements WebChange {
         @Override
         public JsonObject toJson() {
@@ -118,14 +183,19 @@ public sealed interface WebChange {
     /** Reads the fields of a change of this kind. */
     static WebChange read(String kind, JsonFields in) throws MalformedException {
         return switch (kind) {
-            case "check-in" -> new CheckIn(in.uid("uid"), in.text("name", Names.CHARS_MAX), tokenHash(in));
+            case "check-in" ->
+                new CheckIn(in.uid("uid"), in.text("name", Names.CHARS_MAX), tokenHash(in), GuestContact.within(in));
+            case "set-contacts" -> new SetContacts(GuestContacts.within(in));
+            case "issue-codes" -> new IssueCodes(ShortCode.allWithin(in), in.flagOr("replace", false));
+            case "own-code" -> new OwnCode(tokenHash(in), ShortCode.within(in));
+            case "sign-in" -> new CodeSignIn(WebGuest.paddleIn(in), ShortCode.within(in), tokenHash(in));
             case "add-tokens" ->
                 new AddTokens(in.list(
                         "tokens",
                         WebLimits.TOKENS_PER_REQUEST_MAX,
-                        one -> new PaddleToken(paddle(one), tokenHash(one))));
-            case "block" -> new Block(paddle(in), in.flagOr("blocked", true));
-            case "sign-out" -> new SignOut(paddle(in));
+                        one -> new PaddleToken(WebGuest.paddleIn(one), tokenHash(one))));
+            case "block" -> new Block(WebGuest.paddleIn(in), in.flagOr("blocked", true));
+            case "sign-out" -> new SignOut(WebGuest.paddleIn(in));
             case "web-address" -> new Announce(WebAddress.fromJson(in));
             case "no-web-address" -> new Withdraw(in.uid("node"));
             case "pictures" ->
@@ -138,13 +208,5 @@ public sealed interface WebChange {
     /** Reads the field {@code tokenHash}. */
     static String tokenHash(JsonFields in) throws MalformedException {
         return Tokens.checkHash(in.text("tokenHash", RingCommand.TEXT_CHARS_MAX));
-    }
-
-    private static int paddle(JsonFields in) throws MalformedException {
-        long paddle = in.number("paddle");
-        if (paddle < 1 || paddle > SaleWord.PADDLE_MAX) {
-            throw new MalformedException("a paddle is a number from 1 to " + SaleWord.PADDLE_MAX);
-        }
-        return (int) paddle;
     }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.PeerId;
@@ -14,6 +15,7 @@ import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebGuest;
@@ -28,6 +30,7 @@ import org.gavel.protocol.wire.MalformedException;
  */
 public final class WebState {
     private final GuestRegister guests;
+    private final GuestSecrets secrets = new GuestSecrets(this::nextVersion);
     private final PictureRegister pictures = new PictureRegister(this::nextVersion);
     private final Map<PeerId, WebAddress> addresses = new LinkedHashMap<>();
 
@@ -50,11 +53,15 @@ public final class WebState {
 
     /** Returns true if something would be lost with this ring. Web nodes announce their addresses to any ring. */
     boolean hasLastingData() {
-        return hasGuests() || !pictures.isEmpty() || !event.equals(EventProfile.NONE);
+        return hasGuests() || !secrets.isEmpty() || !pictures.isEmpty() || !event.equals(EventProfile.NONE);
     }
 
     public EventProfile event() {
         return event;
+    }
+
+    public GuestSecrets secrets() {
+        return secrets;
     }
 
     public boolean hasAddress(PeerId node) {
@@ -72,12 +79,22 @@ public final class WebState {
     /** Applies a change, or returns the reason why it has no effect. */
     Optional<String> apply(WebChange change, EventPaddles paddles, RingView view) {
         if (change instanceof WebChange.CheckIn checkIn) {
-            return guests.checkIn(checkIn, paddles);
+            return checkIn(checkIn, paddles);
+        } else if (change instanceof WebChange.SetContacts set) {
+            return secrets.setContacts(set.contacts(), paddles);
+        } else if (change instanceof WebChange.IssueCodes issue) {
+            return issueCodes(issue, paddles);
+        } else if (change instanceof WebChange.OwnCode own) {
+            guestOfToken(own.tokenHash()).ifPresent(guest -> secrets.issue(guest.paddle(), own.code(), false));
+            return Optional.empty();
+        } else if (change instanceof WebChange.CodeSignIn signIn) {
+            return signIn(signIn, paddles);
         } else if (change instanceof WebChange.AddTokens add) {
             return guests.addTokens(add.tokens(), paddles);
         } else if (change instanceof WebChange.Block block) {
             return guests.block(block.paddle(), block.blocked(), paddles);
         } else if (change instanceof WebChange.SignOut signOut) {
+            secrets.revoke(signOut.paddle());
             return guests.signOut(signOut.paddle(), paddles);
         } else if (change instanceof WebChange.Pictures set) {
             return pictures.set(set.pictures());
@@ -88,6 +105,38 @@ public final class WebState {
             return Optional.empty();
         }
         return announce(((WebChange.Announce) change).address(), view);
+    }
+
+    /** A repeat changes nothing, even if check-in has closed since. */
+    private Optional<String> checkIn(WebChange.CheckIn request, EventPaddles paddles) {
+        if (guestOfToken(request.tokenHash()).isPresent()) {
+            return Optional.empty();
+        }
+        if (event.isCheckInClosed()) {
+            return Optional.of("check-in is closed; ask at the desk for a paddle");
+        }
+        if (!secrets.hasRoomFor(request.contact())) {
+            return Optional.of("the event cannot keep more contact details; ask at the desk for a paddle");
+        }
+        return guests.checkIn(request, paddles).or(() -> guest(request.uid())
+                .filter(guest -> !request.contact().isEmpty())
+                .flatMap(guest ->
+                        secrets.setContacts(new GuestContacts(Map.of(guest.paddle(), request.contact())), paddles)));
+    }
+
+    private Optional<String> issueCodes(WebChange.IssueCodes issue, EventPaddles paddles) {
+        new TreeMap<>(issue.codes()).forEach((paddle, code) -> {
+            if (guests.register(paddle, paddles)) {
+                secrets.issue(paddle, code, issue.replace());
+            }
+        });
+        return Optional.empty();
+    }
+
+    private Optional<String> signIn(WebChange.CodeSignIn signIn, EventPaddles paddles) {
+        return secrets.accepts(signIn.paddle(), signIn.code())
+                ? guests.addTokens(List.of(new WebChange.PaddleToken(signIn.paddle(), signIn.tokenHash())), paddles)
+                : Optional.of("this short code has just been revoked; ask at the desk for the new one");
     }
 
     private Optional<String> changeEvent(EventChange change) {
@@ -127,7 +176,7 @@ public final class WebState {
         }
     }
 
-    /** Remembers the URLs that have stopped serving, because phones keep their tokens under them. */
+    /** Remembers the URLs that have stopped serving, which the web API lists. */
     private void onAddressesChanged(List<WebAddress> before) {
         List<String> serving = addresses.values().stream().map(WebAddress::url).toList();
         earlierUrls = Stream.concat(before.stream().map(WebAddress::url), earlierUrls.stream())
@@ -148,6 +197,7 @@ public final class WebState {
 
     void onNamesErased() {
         guests.onNamesErased();
+        secrets.erase();
     }
 
     /** Returns the oldest changes that a client at this position lacks, given this node's view. */
@@ -188,7 +238,7 @@ public final class WebState {
     JsonObject toJson() {
         return version == 0
                 ? null
-                : Json.object(
+                : secrets.addTo(Json.object(
                         "version",
                         version,
                         "guests",
@@ -200,13 +250,14 @@ public final class WebState {
                         "earlierUrls",
                         earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url),
                         "event",
-                        event.toJson());
+                        event.toJson()));
     }
 
     static WebState fromJson(JsonFields in, Map<Uid, String> givenNames) throws MalformedException {
         WebState restored = new WebState(givenNames);
         restored.version = in.numberOr("version", 0L);
         restored.guests.restore(in.objects("guests", EventPaddles.LAST));
+        restored.secrets.restore(in);
         restored.pictures.restore(in.objects("pictures", WebLimits.PICTURES_MAX));
         for (WebAddress address : in.list("addresses", RingView.MEMBERS_MAX, WebAddress::fromJson)) {
             restored.addresses.put(peer(address), address);

@@ -42,7 +42,7 @@ public final class ServerCalls {
     /** An error message names this many other clusters. */
     private static final int NAMED_MAX = 5;
     /** Requests that may safely go to a second ring. */
-    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions");
+    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions", "contacts", "short-codes");
     /** The reads that every web node repeats all evening. */
     private static final Set<String> POLLS = Set.of("ledger", "web", "auctions");
 

@@ -1,0 +1,49 @@
+package org.gavel.node.server.manager;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.GuestSecrets;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.web.ShortCode;
+import org.gavel.protocol.web.WebGuest;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.Message;
+
+/**
+ * Answers the queries that only those who may be clerk can ask. They need no quorum, so that one computer can show who
+ * still owes what. A refusal is an {@link IllegalArgumentException}.
+ */
+public final class StaffQueries {
+    private final RingGroup ring;
+    private final ClerkAccess access;
+
+    public StaffQueries(NodeContext context, RingGroup ring) {
+        this.ring = ring;
+        access = new ClerkAccess(context, ring);
+    }
+
+    /** Returns the contact details of all paddles. */
+    public String contacts(NodeRef client, Message.Request request) {
+        GuestSecrets secrets = admitted(client, request, "see contact details");
+        return Json.object("contacts", secrets.contacts().toJson()).toString();
+    }
+
+    /** Returns the short codes of those of the requested paddles that have one. */
+    public String shortCodes(NodeRef client, Message.Request request) {
+        GuestSecrets secrets = admitted(client, request, "see short codes");
+        Map<Integer, ShortCode> codes = new HashMap<>();
+        WebService.read(request, in -> in.list("paddles", SaleWord.PADDLE_MAX, WebGuest::paddleIn))
+                .forEach(paddle -> secrets.code(paddle).ifPresent(code -> codes.put(paddle, code)));
+        return Json.object("shortCodes", ShortCode.toJson(codes)).toString();
+    }
+
+    private GuestSecrets admitted(NodeRef client, Message.Request request, String work) {
+        access.refusal(client, request.client(), work).ifPresent(refusal -> {
+            throw new IllegalArgumentException(refusal);
+        });
+        return ring.state().web().secrets();
+    }
+}

@@ -1,0 +1,157 @@
+package org.gavel.node.cli.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.gavel.node.cli.Terminal;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.web.NewTokens;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.ShortCode;
+import org.gavel.protocol.web.WebGuest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code guests} against simulated nodes, for contact details, short codes, check-in and merged bills. */
+class GuestsCommandTest {
+    @TempDir
+    Path folder;
+
+    private Terminal terminal;
+    private AuctionHouse house;
+
+    @BeforeEach
+    void startASale() throws IOException {
+        terminal = new Terminal(5, folder);
+        Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,buy now\n1,Lamp,40,90\n2,Sofa,100,200\n");
+        terminal.run("sell @lots.csv --way silent --each 1h --name eve --as clara");
+        terminal.run("guests 4 Anna Berger --as clara");
+        terminal.run("guests 5 Ben Berger --as clara");
+        house = terminal.program.opener.open(terminal.program.opened);
+    }
+
+    private ShortCode code(String options) {
+        String json = terminal.run("guests --json --as clara " + options);
+        return ShortCode.parse(JsonParser.parseString(json)
+                        .getAsJsonObject()
+                        .get("shortCode")
+                        .getAsString())
+                .orElseThrow();
+    }
+
+    private Optional<String> signIn(int paddle, ShortCode code, String token) {
+        return house.signIn(paddle, code, token).join().map(WebGuest::name);
+    }
+
+    private Optional<String> signIn(int paddle, ShortCode code) {
+        return signIn(paddle, code, new NewTokens().get());
+    }
+
+    @Test
+    void shouldSetChangeAndRemoveContactDetails() {
+        assertThat(terminal.run("guests")).doesNotContain("CONTACT");
+        terminal.run("guests 4 --phone +49-171-5550123 --email anna@example.org");
+        terminal.run("guests 6 Cy Roth --email cy@example.org");
+        house.checkIn("Zoë", new NewTokens().get(), GuestContact.parse("0151 5550 188"))
+                .join();
+
+        assertThat(terminal.run("guests 4 --email berger@example.org --json"))
+                .isEqualTo(
+                        "{\"paddle\":4,\"contact\":{\"phone\":\"+49-171-5550123\",\"email\":\"berger@example.org\"}}");
+        assertThat(terminal.run("guests"))
+                .containsPattern("Anna Berger +\\+49-171-5550123, berger@example.org")
+                .containsPattern("Cy Roth +cy@example.org")
+                .containsPattern("Zoë +yes +0151 5550 188");
+        assertThat(terminal.run("guests 6 --email=")).isEqualTo("paddle 6: no contact details");
+        assertThat(terminal.run("guests --json")).contains("berger@example.org").doesNotContain("cy@");
+    }
+
+    @Test
+    void shouldRefuseMistypedContactDetailsAndChangeNothing() {
+        assertThat(terminal.run(2, "guests 7 Di Voss --email voss")).contains("not an e-mail address");
+        assertThat(terminal.run(2, "guests 4 --phone 12")).contains("not a phone number");
+        assertThat(terminal.run(2, "guests --phone 5550123")).contains("need a paddle");
+        terminal.run(4, "guests 44 --phone 5550123");
+
+        assertThat(terminal.run("guests")).doesNotContain("Voss", "CONTACT");
+    }
+
+    @Test
+    void shouldShowContactDetailsAndCodesOnlyToClerks() {
+        terminal.run("guests 4 --email anna@example.org --as clara");
+        terminal.run("clerk eve-1 desk close --as clara");
+
+        assertThat(terminal.run("guests --as bo")).contains("Anna Berger").doesNotContain("example.org");
+        assertThat(terminal.run("guests --as clara")).contains("anna@example.org");
+        for (String change : List.of("--code 4", "--new-code 4", "4 --email bo@example.org", "--close-check-in")) {
+            assertThat(terminal.run(4, "guests --as bo " + change)).contains("the desk is closed");
+        }
+    }
+
+    @Test
+    void shouldKeepRenewAndRevokeAShortCode() {
+        ShortCode first = code("--code 4");
+        String phone = new NewTokens().get();
+        assertThat(code("--code 4")).isEqualTo(first);
+        assertThat(house.addTokens(List.of(4)).join().get(0).shortCode()).isEqualTo(first.text());
+        assertThat(signIn(4, first, phone)).contains("Anna Berger");
+        assertThat(signIn(5, first)).isEmpty();
+
+        ShortCode second = code("--new-code 4");
+        assertThat(signIn(4, first)).isEmpty();
+        assertThat(signIn(4, second)).isPresent();
+        assertThat(house.currentWebDirectory().join().guestOfToken(phone)).isPresent();
+
+        terminal.run("guests --sign-out 4");
+        assertThat(signIn(4, second, phone)).isEmpty();
+        assertThat(code("--code 4")).isNotIn(first, second);
+        assertThat(terminal.run(4, "guests --code 777")).contains("paddle 777 cannot sign in");
+    }
+
+    @Test
+    void shouldAdmitOnlyKnownGuestsWhileCheckInIsClosed() {
+        String zoe = new NewTokens().get();
+        house.checkIn("Zoë", zoe).join();
+        assertThat(terminal.run("guests --close-check-in --json")).isEqualTo("{\"checkInClosed\":true}");
+
+        assertThat(house.checkIn("Joker", new NewTokens().get())
+                        .handle((guest, failure) -> failure)
+                        .join())
+                .hasMessageContaining("check-in is closed");
+        assertThat(house.checkIn("Zoë", zoe).join().paddle()).isEqualTo(501);
+        assertThat(signIn(4, code("--code 4"))).isPresent();
+        assertThat(terminal.run("guests")).contains("check-in is closed").doesNotContain("Joker");
+
+        terminal.run("guests --open-check-in");
+        assertThat(house.checkIn("Late", new NewTokens().get()).join().paddle()).isEqualTo(502);
+    }
+
+    @Test
+    void shouldMergeTwoBillsAndKeepEachPaddlesNameAndCode() {
+        terminal.run("clerk eve-1 buy 1 4 --as clara");
+        terminal.run("clerk eve-1 buy 2 5 --as clara");
+        terminal.run("guests 5 --email ben@example.org");
+        terminal.run(2, "guests --merge 5");
+
+        assertThat(terminal.run("guests --merge 5 --into 4")).startsWith("entry 3:");
+        assertThat(terminal.run("guests")).containsPattern("4, 5 +Anna Berger +290.00.* ben@example.org");
+        assertThat(signIn(4, code("--code 4"))).contains("Anna Berger");
+        assertThat(signIn(5, code("--code 5"))).contains("Ben Berger");
+        terminal.run("guests --block 5");
+        assertThat(house.currentWebDirectory().join().guests())
+                .filteredOn(WebGuest::blocked)
+                .map(WebGuest::paddle)
+                .containsExactly(5);
+
+        terminal.run("ledger --reverse 3");
+        assertThat(terminal.run("guests"))
+                .containsPattern("4 +Anna Berger +90.00")
+                .containsPattern("5 +Ben Berger +200.00");
+    }
+}
