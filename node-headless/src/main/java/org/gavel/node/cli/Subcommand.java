@@ -27,6 +27,7 @@ import org.gavel.node.cli.bidding.StartCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.event.EventCommands;
 import org.gavel.node.cli.item.ItemCommands;
+import org.gavel.node.cli.ledger.CancelCommand;
 import org.gavel.node.cli.ledger.CardsCommand;
 import org.gavel.node.cli.ledger.ChargeCommand;
 import org.gavel.node.cli.ledger.CheckoutCommand;
@@ -73,6 +74,7 @@ enum Subcommand {
     SELL(Place.ALSO_IN_SHELL),
     SALE(Place.ALSO_IN_SHELL),
     CLERK(Place.ALSO_IN_SHELL),
+    CANCEL(Place.ALSO_IN_SHELL),
     RESULTS(Place.ALSO_IN_SHELL),
     CORRECT(Place.ALSO_IN_SHELL),
     CHECKOUT(Place.ALSO_IN_SHELL),
@@ -158,6 +160,7 @@ enum Subcommand {
             case SELL -> new SellCommand();
             case SALE -> new SaleCommand();
             case CLERK -> new ClerkCommand();
+            case CANCEL -> new CancelCommand();
             case RESULTS -> new ResultsCommand();
             case CORRECT -> new CorrectCommand();
             case CHECKOUT -> new CheckoutCommand();

@@ -48,19 +48,15 @@ final class SaleCancellation {
     /** The pause keeps a timed sale from opening its next lot. A sale may end by itself at any step. */
     private CompletableFuture<Void> end() {
         return house.sale(saleId)
-                .thenCompose(sale -> sale.clerks().contains(sale.you()) ? done() : require(SaleWord.clerk()))
-                .thenCompose(any -> house.sale(saleId))
-                .thenCompose(sale -> sale.phase() == SalePhase.RUNNING ? attempt(SaleWord.pause()) : done())
+                .thenCompose(sale -> ClerkCommands.becomeClerk(house, sale))
+                .thenCompose(any -> attempt(SaleWord.pause()))
                 .thenCompose(any -> house.sale(saleId))
                 .thenCompose(sale -> CompletableFuture.allOf(sale.lots().stream()
                         .filter(LotInfo::isOpen)
                         .map(lot -> attempt(SaleWord.withdraw(lot.lot(), WITHDRAWN)))
                         .toArray(CompletableFuture<?>[]::new)))
-                .thenCompose(any -> require(SaleWord.end()));
-    }
-
-    private static CompletableFuture<Void> done() {
-        return CompletableFuture.completedFuture(null);
+                .thenCompose(any -> ClerkCommands.require(house, saleId, SaleWord.end()))
+                .exceptionallyCompose(this::failUnlessEnded);
     }
 
     /** Sends a command whose failure the last step would show. */
@@ -68,20 +64,12 @@ final class SaleCancellation {
         return house.say(saleId, command).handle((result, failure) -> null);
     }
 
-    private CompletableFuture<Void> require(SaleWord command) {
-        return house.say(saleId, command)
-                .handle((result, failure) -> failure != null
-                        ? Objects.requireNonNullElse(failure.getCause(), failure)
-                                .getMessage()
-                        : result.accepted() ? null : result.reason())
-                .thenCompose(refusal -> refusal == null ? done() : failUnlessEnded(refusal));
-    }
-
-    private CompletableFuture<Void> failUnlessEnded(String refusal) {
+    private CompletableFuture<Void> failUnlessEnded(Throwable failure) {
         return house.sale(saleId).thenAccept(sale -> {
             if (sale.phase() != SalePhase.FINISHED) {
-                throw new RefusedException(saleId + " is off the phones and the bills, but has not ended (" + refusal
-                        + "); cancel it again");
+                throw new RefusedException(saleId + " is off the phones and the bills, but has not ended ("
+                        + Objects.requireNonNullElse(failure.getCause(), failure)
+                                .getMessage() + "); cancel it again");
             }
         });
     }

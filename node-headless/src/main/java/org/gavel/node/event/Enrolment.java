@@ -13,6 +13,7 @@ import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.wire.ClusterListing;
 
 /**
  * Keeps this computer's entry in the event's profile true, and hands its replicas over when staff remove it. On the
@@ -24,6 +25,9 @@ final class Enrolment {
 
     private static final int CHECKS_MAX = 30;
 
+    /** Reading the title means reading the ledger, so only one update in this many does it. */
+    private static final int UPDATES_PER_COPY = 15;
+
     /** Waits between two checks. */
     interface Pause {
         void pass() throws InterruptedException;
@@ -32,6 +36,7 @@ final class Enrolment {
     private final EventFolder folder;
     private final AuctionHouse house;
     private final Computer.Platform platform;
+    private long updates;
 
     Enrolment(EventFolder folder, AuctionHouse house, Computer.Platform platform) {
         this.folder = folder;
@@ -56,7 +61,25 @@ final class Enrolment {
             return enrol(event, nodes);
         }
         Optional<Computer> leaving = confirm(event.computer(), nodes).filter(Computer::leaving);
-        return leaving.isPresent() ? leave(leaving.get(), power, pause) : event.role();
+        if (leaving.isPresent()) {
+            return leave(leaving.get(), power, pause);
+        }
+        if (updates++ % UPDATES_PER_COPY == 0) {
+            copyDescription();
+        }
+        return event.role();
+    }
+
+    /** Updates the title and the currency that this computer shows while the event is stopped. */
+    private void copyDescription() throws InterruptedException {
+        EventProfile profile = Waiting.on(house.webDirectory()).event();
+        Optional<String> title =
+                ClusterListing.asTitle(Waiting.on(house.ledger()).title());
+        SavedEvent saved = folder.read();
+        SavedEvent copy = saved.describedAs(title.orElse(saved.title()), profile.get(EventField.CURRENCY));
+        if (profile.isEvent() && !copy.equals(saved)) {
+            folder.write(copy);
+        }
     }
 
     private SavedEvent.Role enrol(SavedEvent event, List<Uid> nodes) throws InterruptedException {

@@ -52,6 +52,10 @@ public record SavedEvent(
         return new SavedEvent(name, title, currency, other, computer, network, lastUsedMs, webPort);
     }
 
+    SavedEvent describedAs(String otherTitle, String otherCurrency) {
+        return new SavedEvent(name, otherTitle, otherCurrency, role, computer, network, lastUsedMs, webPort);
+    }
+
     SavedEvent usedAt(long atMs, EventNetwork where) {
         return new SavedEvent(name, title, currency, role, computer, where, atMs, webPort);
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.EventSettings;
 import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.SimulatedEvent.Laptop;
@@ -19,6 +20,7 @@ import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +86,22 @@ class HostedEventTest {
         assertThat(second.house.ledger().join().title()).isEqualTo("Fair");
         assertThat(second.profile().get(EventField.CURRENCY)).isEqualTo("€");
         assertThat(second.profile().computers()).extracting(Computer::name).containsExactly("Desk 1", "Desk 2");
+    }
+
+    @Test
+    void shouldRememberAChangedTitleAndCurrency() throws InterruptedException {
+        host(1);
+        Laptop second = event.add();
+        EventSettings before = event.await(EventSettings.read(second.house)).join();
+
+        new EventSettings("Gala", "CHF", "", 0, "", "", ContactRequest.NONE)
+                .save(second.house, before)
+                .join();
+        event.world.run(2_000);
+        second.update();
+
+        assertThat(List.of(second.folder.read().title(), second.folder.read().currency()))
+                .containsExactly("Gala", "CHF");
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
@@ -77,6 +78,20 @@ class SurveyTest {
         host.execute(host::survey);
         cluster.run(100);
         assertThat(host.surveyed()).extracting(ClusterListing::nodes).containsExactly(5);
+    }
+
+    @Test
+    void shouldListAnEventUnderItsCurrentTitle() {
+        cluster.ofEvent("Fair", true).start(3).settle();
+        SimulatedCluster.Bidder staff = cluster.bidder("robin");
+        staff.host.execute(() -> staff.client.record(new Change.Title("Gala"), ""));
+        cluster.run(5_000);
+
+        SimulatedHost host = stranger(new ArrayList<>());
+        host.execute(host::survey);
+        cluster.run(100);
+
+        assertThat(host.surveyed()).extracting(ClusterListing::title).containsExactly("Gala");
     }
 
     @Test

@@ -148,6 +148,7 @@ final class Grouping {
                 .sorted(Comparator.comparing(
                                 (Bidder one) -> names.get(one.key()).isEmpty())
                         .thenComparing(one -> absorbed.contains(one.key()))
+                        .thenComparing(one -> absorbed.contains(one.key()) ? Names.key(names.get(one.key())) : "")
                         .thenComparing(one -> !one.isClient()))
                 .toList();
         String name = names.get(sorted.get(0).key());

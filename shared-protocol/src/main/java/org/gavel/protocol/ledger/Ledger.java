@@ -166,6 +166,11 @@ public final class Ledger {
         return new Changes(this);
     }
 
+    /** Returns the title that these entries give to an event, or an empty string. */
+    public static String titleIn(List<LedgerEntry> entries) {
+        return new Effects(entries).title();
+    }
+
     /** Returns the event's title, or an empty string if none was set. */
     public String title() {
         return billing.title;
@@ -397,6 +402,11 @@ public final class Ledger {
         return Amount.totals(bills().stream().flatMap(bill -> bill.payments().stream()
                 .filter(one -> one.method() == method)
                 .map(one -> new Amount(one.cents(), bill.currency()))));
+    }
+
+    /** Returns what the event has raised, for each currency. */
+    public List<GrandTotal> grandTotals() {
+        return GrandTotal.of(this);
     }
 
     public List<Proceeds> proceeds() {

@@ -18,10 +18,12 @@ public record PaymentNote(List<Part> parts, String reference) {
     /** The organiser writes this where the guest's paddle belongs, for example in a link. */
     public static final String PLACEHOLDER = "{paddle}";
 
-    /** An address ends before the punctuation that follows it. A host with a user name is not a link. */
-    private static final Pattern LINK =
-            Pattern.compile("(?i)(?<![\\p{Alnum}:/])https://[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?(?::[0-9]+)?"
-                    + "(?:[/?#](?:[!#-;=?-~]*[\\p{Alnum}/=#_~%+-])?)?(?![\\p{L}\\p{N}@]|[.:-]\\S*[\\p{L}\\p{N}@])");
+    /** An address ends at a space, a quotation mark or an angle bracket, and before any punctuation at its end. */
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?i)(?<![\\p{Alnum}:/])https://[^\\s\"<>]*[\\p{L}\\p{N}/=#_~%+-]");
+
+    /** A user name, or a letter that is not ASCII, could make a host look like another. */
+    private static final Pattern LINK = Pattern.compile("(?i)https://[a-z0-9.-]+(:[0-9]+)?([/?#][!-~]*)?");
 
     /** A piece of the note. The text of a link is its address. */
     public record Part(String text, boolean isLink) {}
@@ -34,12 +36,14 @@ public record PaymentNote(List<Part> parts, String reference) {
     public static PaymentNote of(String note, int paddle) {
         String text = PlainText.lines(note).replace(PLACEHOLDER, paddle == 0 ? "" : String.valueOf(paddle));
         List<Part> parts = new ArrayList<>();
-        Matcher link = LINK.matcher(text);
+        Matcher link = ADDRESS.matcher(text);
         int end = 0;
         while (link.find()) {
-            parts.add(new Part(text.substring(end, link.start()), false));
-            parts.add(new Part(link.group(), true));
-            end = link.end();
+            if (LINK.matcher(link.group()).matches()) {
+                parts.add(new Part(text.substring(end, link.start()), false));
+                parts.add(new Part(link.group(), true));
+                end = link.end();
+            }
         }
         parts.add(new Part(text.substring(end), false));
         parts.removeIf(part -> part.text().isEmpty());

@@ -1,5 +1,8 @@
 package org.gavel.protocol.wire;
 
+import java.util.Optional;
+import org.gavel.protocol.text.Names;
+
 /**
  * What a cluster tells anybody who asks, even without its name or passphrase.
  *
@@ -16,6 +19,15 @@ public record ClusterListing(String name, int nodes, int machines, boolean secur
 
     public boolean isEvent() {
         return title != null;
+    }
+
+    /** Returns a text as a listing's title, or nothing if it is empty or cannot be one. */
+    public static Optional<String> asTitle(String text) {
+        try {
+            return Optional.of(Names.parse(text, SurveyCodec.TITLE_CHARS_MAX));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     /** Describes the size, as in "6 nodes on 3 machines". */

@@ -121,6 +121,8 @@ class UpdatedLedgerTest {
                 ledger.refundsDue(),
                 ledger.currencies(),
                 ledger.warnings(),
+                ledger.grandTotals(),
+                SALES.stream().filter(ledger::isCancelled).toList(),
                 IntStream.rangeClosed(1, ledger.entries().size())
                         .filter(ledger::isReversed)
                         .boxed()
@@ -191,7 +193,7 @@ class UpdatedLedgerTest {
 
         private Change change() {
             int count = entries().size();
-            return switch (random.nextInt(16)) {
+            return switch (random.nextInt(18)) {
                 case 0, 1 -> new Change.Charge(bidder(), "Tea", amount());
                 case 2, 3 -> new Change.Payment(bidder(), PaymentMethod.CASH, List.of(amount()), count);
                 case 4 -> new Change.Payment(bidder(), PaymentMethod.CARD, List.of(amount(), amount()), count);
@@ -207,6 +209,8 @@ class UpdatedLedgerTest {
                     random.nextBoolean()
                             ? new Change.Exclusion(any(SALES), random.nextBoolean())
                             : new Change.Title("Evening " + count);
+                case 13 -> new Change.Merge(bidder(), bidder());
+                case 14 -> random.nextInt(4) == 0 ? new Change.Cancellation(any(SALES)) : naming();
                 default -> new Change.Reversal(1 + random.nextInt(count + 1));
             };
         }

@@ -4,14 +4,21 @@ import static org.gavel.node.catalogue.results.PrintedPage.isolated;
 import static org.gavel.node.catalogue.results.PrintedPage.text;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.text.Markup;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.BillItem;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.web.EventField;
+import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.web.PaymentNote;
 
 /** Renders bills as printable HTML. Each bill starts on a new page. */
 public final class BillsPage {
@@ -38,24 +45,30 @@ public final class BillsPage {
             .totals .sum td{font-weight:700}
             .totals .due td{border-top:.6mm solid #111;padding-top:2mm;font-size:15pt;font-weight:700}
             .note{margin-top:6mm}
+            .organisation{font-size:12pt;font-weight:600}
+            .payment{margin-top:8mm;padding:4mm 5mm;border:.3mm solid #111;border-radius:2mm;break-inside:avoid}
+            .payment .text{margin:1mm 0 2mm;white-space:pre-line}
+            a{color:inherit}
             @media screen{section+section{margin-top:16mm;padding-top:16mm;border-top:.2mm dashed #888}}
             """;
 
     private BillsPage() {}
 
-    /**
-     * Returns the document.
-     *
-     * @param fallbackTitle the heading to use if the event has no title
-     */
-    public static String html(Ledger ledger, List<Bill> bills, String fallbackTitle, LocalDate day) {
-        String title = ledger.title().isEmpty() ? fallbackTitle : ledger.title();
+    /** Returns the document, with the organisation and the payment note of the event's profile. */
+    public static String html(Ledger ledger, EventProfile event, List<Bill> bills, LocalDate day) {
+        String title = ledger.title().isEmpty() ? fallbackTitle(ledger) : ledger.title();
+        String header = "<header><div>" + text("p", "organisation", event.get(EventField.ORGANISATION))
+                + text("h2", "", title) + "</div><p class=\"n quiet\">" + day + "</p></header>\n";
         String body = bills.stream()
-                .map(bill -> "<section><header>" + text("h2", "", title) + "<p class=\"n quiet\">" + day
-                        + "</p></header>\n" + guest(bill.guest()) + lines(ledger, bill) + totals(bill)
-                        + notes(ledger, bill) + "</section>\n")
+                .map(bill -> "<section>" + header + guest(bill.guest()) + lines(ledger, bill) + totals(bill)
+                        + payment(event, bill) + notes(ledger, bill) + "</section>\n")
                 .collect(Collectors.joining());
         return PrintedPage.html("Bills, " + title, STYLE, bills.isEmpty() ? "<p>There are no bills.</p>\n" : body);
+    }
+
+    /** Returns a document that opens the browser's print dialog by itself. */
+    public static String printing(String html) {
+        return html.replace("</head><body>", "</head><body onload=\"print()\">");
     }
 
     /** Returns a heading for an event without a title: the title of its only sale, if it has just one. */
@@ -76,43 +89,73 @@ public final class BillsPage {
                 + "</div>\n";
     }
 
-    private static String lines(Ledger ledger, Bill bill) {
-        boolean premium = bill.premiumCents() > 0;
-        StringBuilder table = new StringBuilder(
-                        "<table><thead><tr class=\"label\"><th class=\"lot\">Lot</th><th>Item</th>")
-                .append(premium ? "<th class=\"n\">Price</th><th class=\"n\">Premium</th>" : "")
-                .append("<th class=\"n\">Amount</th></tr></thead><tbody>\n");
-        String group = null;
-        for (ResultRow row : bill.purchases()) {
-            boolean single = ledger.sale(row.saleId()).single();
-            String sale = single ? "Single auctions" : row.saleTitle() + " (" + row.saleId() + ")";
-            table.append(sale.equals(group) ? "" : group(sale, premium))
-                    .append(line(row.lot(), row.title()))
-                    .append(premium ? number(bill, row.priceCents()) + number(bill, row.premiumCents()) : "")
-                    .append(number(bill, row.totalCents()))
-                    .append("</tr>\n");
-            group = sale;
+    /** A column of amounts, with its cell for a lot and for an extra charge. */
+    private record Column(String heading, Function<BillItem, Long> ofLot, Function<Bill.Extra, Long> ofExtra) {}
+
+    private static List<Column> columns(List<BillItem> items) {
+        List<Column> columns = new ArrayList<>();
+        if (items.stream().anyMatch(item -> item.valueCents() > 0)) {
+            columns.add(new Column(
+                    "Stated value", item -> item.valueCents() > 0 ? item.valueCents() : null, extra -> null));
         }
-        table.append(bill.extras().isEmpty() ? "" : group("Extras", premium));
+        if (items.stream().anyMatch(item -> item.premiumCents() > 0)) {
+            columns.add(new Column("Price", BillItem::priceCents, extra -> null));
+            columns.add(new Column("Premium", BillItem::premiumCents, extra -> null));
+        }
+        columns.add(new Column("Amount", BillItem::totalCents, Bill.Extra::cents));
+        return columns;
+    }
+
+    private static String lines(Ledger ledger, Bill bill) {
+        List<BillItem> items = BillItem.of(ledger, bill);
+        List<Column> columns = columns(items);
+        StringBuilder table =
+                new StringBuilder("<table><thead><tr class=\"label\"><th class=\"lot\">Lot</th><th>Item</th>");
+        columns.forEach(column -> table.append("<th class=\"n\">" + column.heading() + "</th>"));
+        table.append("</tr></thead><tbody>\n");
+        String lastSale = null;
+        for (BillItem item : items) {
+            ResultRow row = item.first();
+            boolean single = ledger.sale(row.saleId()).single();
+            String sale = single ? "" : row.saleId();
+            table.append(sale.equals(lastSale) ? "" : group(single ? "Single auctions" : row.saleTitle(), columns))
+                    .append(line(
+                            bill, item.lot(), item.title(), columns.stream().map(one -> one.ofLot.apply(item))));
+            lastSale = sale;
+        }
+        table.append(bill.extras().isEmpty() ? "" : group("Extras", columns));
         for (Bill.Extra extra : bill.extras()) {
-            table.append(line("", extra.title()))
-                    .append(premium ? "<td></td><td></td>" : "")
-                    .append(number(bill, extra.cents()))
-                    .append("</tr>\n");
+            table.append(line(bill, "", extra.title(), columns.stream().map(one -> one.ofExtra.apply(extra))));
         }
         return table.append("</tbody></table>\n").toString();
     }
 
-    private static String group(String title, boolean premium) {
-        return "<tr class=\"group\"><th colspan=\"" + (premium ? 5 : 3) + "\">" + isolated(title) + "</th></tr>\n";
+    private static String group(String title, List<Column> columns) {
+        return "<tr class=\"group\"><th colspan=\"" + (2 + columns.size()) + "\">" + isolated(title) + "</th></tr>\n";
     }
 
-    private static String line(String lot, String title) {
-        return "<tr><td class=\"lot\">" + isolated(lot) + "</td><td>" + isolated(title) + "</td>";
+    /** An amount that is null leaves its cell empty. */
+    private static String line(Bill bill, String lot, String title, Stream<Long> amounts) {
+        return "<tr><td class=\"lot\">" + isolated(lot) + "</td><td>" + isolated(title) + "</td>"
+                + amounts.map(cents -> "<td class=\"n\">" + (cents == null ? "" : Amount.number(cents, bill.currency()))
+                                + "</td>")
+                        .collect(Collectors.joining())
+                + "</tr>\n";
     }
 
-    private static String number(Bill bill, long cents) {
-        return "<td class=\"n\">" + Amount.number(cents, bill.currency()) + "</td>";
+    /** Says how to pay, while something is due. */
+    private static String payment(EventProfile event, Bill bill) {
+        return event.paymentNote(bill.guest().paddle())
+                .filter(note -> !bill.isPaid())
+                .map(note -> "<div class=\"payment\"><p class=\"label\">How to pay</p><p class=\"text\"><bdi>"
+                        + note.parts().stream().map(BillsPage::part).collect(Collectors.joining())
+                        + "</bdi></p><p>Reference: <b>" + note.reference() + "</b></p></div>\n")
+                .orElse("");
+    }
+
+    private static String part(PaymentNote.Part part) {
+        String text = Markup.escaped(part.text());
+        return part.isLink() ? "<a href=\"" + text + "\" rel=\"noreferrer\">" + text + "</a>" : text;
     }
 
     private static String totals(Bill bill) {

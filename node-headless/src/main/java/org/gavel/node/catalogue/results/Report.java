@@ -4,8 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.web.GuestContacts;
 
 /**
  * The part of the ledger that a table or a spreadsheet of results shows.
@@ -14,10 +16,19 @@ import org.gavel.protocol.ledger.ResultRow;
  * @param pending the number of lots that are still waiting or open
  * @param withPayments false for one sale, because payments and extra charges belong to the whole event
  * @param gaps sentences on why the report may be incomplete
+ * @param totals what the event has raised; empty for one sale
+ * @param contacts how the guests can be reached, as far as the reader may know
  */
-public record Report(List<ResultRow> rows, int pending, List<Bill> bills, boolean withPayments, List<String> gaps) {
+public record Report(
+        List<ResultRow> rows,
+        int pending,
+        List<Bill> bills,
+        boolean withPayments,
+        List<String> gaps,
+        List<GrandTotal> totals,
+        GuestContacts contacts) {
     public static Report ofEvent(Ledger ledger) {
-        return of(ledger.rows(), ledger.bills(), true, ledger.gaps());
+        return of(ledger.rows(), ledger.bills(), true, ledger.gaps(), ledger.grandTotals());
     }
 
     /** Returns the lots of one sale, and each buyer's share of them. */
@@ -33,13 +44,18 @@ public record Report(List<ResultRow> rows, int pending, List<Bill> bills, boolea
                 .toList();
         // The gaps of a sale that has all its results concern other sales.
         boolean complete = !rows.isEmpty() && ledger.sale(saleId).finished();
-        return of(rows, shares, false, complete ? List.of() : ledger.gaps());
+        return of(rows, shares, false, complete ? List.of() : ledger.gaps(), List.of());
     }
 
-    private static Report of(List<ResultRow> all, List<Bill> bills, boolean withPayments, List<String> gaps) {
+    private static Report of(
+            List<ResultRow> all, List<Bill> bills, boolean withPayments, List<String> gaps, List<GrandTotal> totals) {
         List<ResultRow> ended = all.stream()
                 .filter(row -> row.status() != ResultRow.Status.PENDING || row.isInterrupted())
                 .toList();
-        return new Report(ended, all.size() - ended.size(), bills, withPayments, gaps);
+        return new Report(ended, all.size() - ended.size(), bills, withPayments, gaps, totals, GuestContacts.NONE);
+    }
+
+    public Report withContacts(GuestContacts known) {
+        return new Report(rows, pending, bills, withPayments, gaps, totals, known);
     }
 }

@@ -15,9 +15,12 @@ import org.dhatim.fastexcel.Worksheet;
 import org.gavel.node.text.RegionalCsv;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.Proceeds;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 
 /**
  * Exports results as a workbook, or as CSV in the regional format that the local spreadsheet program expects. A cell is
@@ -42,8 +45,11 @@ public final class ResultsFile {
     /** Files of earlier versions have only this many of the columns. */
     private static final int FIRST_COLUMNS = 7;
 
-    private static final List<String> BIDDERS = List.of("bidder", "items", "to pay", "currency", "paid", "still due");
+    private static final List<String> BIDDERS =
+            List.of("bidder", "items", "to pay", "currency", "paid", "still due", "phone", "e-mail");
     private static final List<String> SELLERS = List.of("seller", "sold", "not sold", "prices together", "currency");
+
+    private static final List<String> TOTALS = List.of("total", "amount", "currency");
 
     private ResultsFile() {}
 
@@ -129,7 +135,14 @@ public final class ResultsFile {
                 hammer ? row.hammerBuyer().label() : null);
     }
 
-    private static List<Object> bidder(Bill bill) {
+    private static int bidderColumns(Report report) {
+        if (!report.withPayments()) {
+            return BIDDERS.indexOf("paid");
+        }
+        return report.contacts().equals(GuestContacts.NONE) ? BIDDERS.indexOf("phone") : BIDDERS.size();
+    }
+
+    private static List<Object> bidder(Bill bill, GuestContact contact) {
         String currency = bill.currency();
         return cells(
                 bill.guest().label(),
@@ -137,12 +150,23 @@ public final class ResultsFile {
                 new Amount(bill.totalCents(), currency),
                 currency,
                 new Amount(bill.paidCents(), currency),
-                new Amount(bill.balanceCents(), currency));
+                new Amount(bill.balanceCents(), currency),
+                contact.phone(),
+                contact.email());
     }
 
     private static List<Object> seller(Proceeds one) {
         return cells(
                 one.seller(), one.sold(), one.unsold(), new Amount(one.priceCents(), one.currency()), one.currency());
+    }
+
+    private static Stream<List<Object>> totals(GrandTotal total) {
+        return Stream.of(
+                        total.sources(),
+                        List.of(new GrandTotal.Figure("Raised", total.raisedCents())),
+                        total.settlement())
+                .flatMap(List::stream)
+                .map(one -> cells(one.name(), new Amount(one.cents(), total.currency()), total.currency()));
     }
 
     private static List<Object> cells(Object... cells) {
@@ -155,14 +179,22 @@ public final class ResultsFile {
             sheet(workbook.newWorksheet("Items"), HEADERS, items(report));
             sheet(
                     workbook.newWorksheet("Bidders"),
-                    report.withPayments() ? BIDDERS : BIDDERS.subList(0, BIDDERS.indexOf("paid")),
-                    report.bills().stream().map(ResultsFile::bidder).toList());
+                    BIDDERS.subList(0, bidderColumns(report)),
+                    report.bills().stream()
+                            .map(bill -> bidder(bill, report.contacts().of(bill.guest())))
+                            .toList());
             List<Proceeds> sellers = Proceeds.of(report.rows());
             if (!sellers.isEmpty()) {
                 sheet(
                         workbook.newWorksheet("Sellers"),
                         SELLERS,
                         sellers.stream().map(ResultsFile::seller).toList());
+            }
+            if (!report.totals().isEmpty()) {
+                sheet(
+                        workbook.newWorksheet("Totals"),
+                        TOTALS,
+                        report.totals().stream().flatMap(ResultsFile::totals).toList());
             }
         }
         return out.toByteArray();

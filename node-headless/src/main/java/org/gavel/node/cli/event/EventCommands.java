@@ -31,6 +31,7 @@ public final class EventCommands {
                 .addSubcommand(new SavedEventCommand.Stop())
                 .addSubcommand(new ListEventsCommand())
                 .addSubcommand(new EventStatusCommand())
+                .addSubcommand(new EventSettingsCommand())
                 .addSubcommand(new RemoveComputerCommand())
                 .addSubcommand(new SavedEventCommand.Serve());
     }

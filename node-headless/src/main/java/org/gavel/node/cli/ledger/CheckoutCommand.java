@@ -20,6 +20,7 @@ import org.gavel.protocol.ledger.DeskAdmission;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -88,9 +89,10 @@ public final class CheckoutCommand extends EntryCommand {
             admit(house, ledger);
             return ExitCode.DONE;
         }
+        GuestContacts contacts = await(house.visibleContacts());
         if (who.isEmpty()) {
-            showUnpaid(ledger);
-            save(ledger, ledger.unpaid());
+            showUnpaid(ledger, contacts);
+            save(house, ledger, ledger.unpaid());
             return ExitCode.DONE;
         }
         ledger.gaps().forEach(this::notice);
@@ -103,9 +105,17 @@ public final class CheckoutCommand extends EntryCommand {
         for (Change change : changes) {
             ledger = record(house, change);
         }
-        show(ledger, guest);
-        save(ledger, ledger.bills(guest));
+        show(ledger, guest, contacts);
+        for (Guest namesake : ledger.namesakes(guest)) {
+            notice(namesake.label() + " has the same name. If that is this guest, run 'guests --merge "
+                    + typed(namesake) + " --into " + typed(guest) + "'.");
+        }
+        save(house, ledger, ledger.bills(guest));
         return ExitCode.DONE;
+    }
+
+    private static String typed(Guest guest) {
+        return guest.paddles().isEmpty() ? guest.id() : Integer.toString(guest.paddle());
     }
 
     private void admit(AuctionHouse house, Ledger ledger) {
@@ -176,14 +186,16 @@ public final class CheckoutCommand extends EntryCommand {
                 .orElseThrow(() -> new CliException(ExitCode.REFUSED, guest.label() + " has no payment to undo"));
     }
 
-    private void show(Ledger ledger, Guest guest) {
+    private void show(Ledger ledger, Guest guest, GuestContacts contacts) {
         List<Bill> bills = ledger.bills(guest);
         if (bills.isEmpty()) {
-            out(LedgerJson.bill(new Bill(guest, "", List.of(), List.of(), List.of())), guest.label() + " owes nothing");
+            out(
+                    LedgerJson.bill(new Bill(guest, "", List.of(), List.of(), List.of()), contacts),
+                    guest.label() + " owes nothing");
         }
         for (Bill bill : bills) {
             if (json()) {
-                out(GSON.toJson(LedgerJson.bill(bill)));
+                out(GSON.toJson(LedgerJson.bill(bill, contacts)));
             } else {
                 if (!bill.equals(bills.get(0))) {
                     out("");
@@ -191,25 +203,28 @@ public final class CheckoutCommand extends EntryCommand {
                 LedgerTables.bill(ledger, bill).forEach(this::out);
             }
         }
+        if (!json() && !contacts.text(guest).isEmpty()) {
+            out("Contact: " + contacts.text(guest));
+        }
     }
 
-    private void showUnpaid(Ledger ledger) {
+    private void showUnpaid(Ledger ledger, GuestContacts contacts) {
         List<Bill> unpaid = ledger.unpaid();
         if (json()) {
-            unpaid.forEach(bill -> out(GSON.toJson(LedgerJson.bill(bill))));
+            unpaid.forEach(bill -> out(GSON.toJson(LedgerJson.bill(bill, contacts))));
         } else if (unpaid.isEmpty()) {
             out(ledger.bills().isEmpty() ? "there are no bills yet" : "all bills are paid");
         } else {
-            LedgerTables.bills(unpaid, true).forEach(this::out);
+            LedgerTables.bills(unpaid, true, contacts).forEach(this::out);
             out(LedgerTables.count(unpaid.size(), "unpaid bill") + ", "
                     + LedgerTables.amounts(Ledger.totals(unpaid, Bill::balanceCents)) + " due");
         }
         ledger.warnings().forEach(this::notice);
     }
 
-    private void save(Ledger ledger, List<Bill> bills) {
+    private void save(AuctionHouse house, Ledger ledger, List<Bill> bills) {
         if (page != null) {
-            String html = BillsPage.html(ledger, bills, BillsPage.fallbackTitle(ledger), LocalDate.now());
+            String html = BillsPage.html(ledger, await(house.webDirectory()).event(), bills, LocalDate.now());
             files.save(context, page, ledger, () -> ExportFile.writePage(page, html));
         }
     }

@@ -1,5 +1,7 @@
 package org.gavel.node.cli.ledger;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.cli.command.Question;
@@ -8,6 +10,10 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.CorrectionDoubts;
+import org.gavel.node.client.prompts.PaperBids;
+import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.SavedText;
+import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
@@ -32,7 +38,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  gavel-node correct evening-1/12 --paddle 74 --reason misheard",
             "  gavel-node correct evening-1/12 --price 150",
-            "  gavel-node correct evening-1/12 --void"
+            "  gavel-node correct evening-1/12 --void",
+            "  gavel-node correct evening-1 --paper sheets.txt"
         })
 public final class CorrectCommand extends EntryCommand {
     @Parameters(paramLabel = "SALE/LOT", description = "the lot, such as evening-1/12, or a single auction")
@@ -64,6 +71,12 @@ public final class CorrectCommand extends EntryCommand {
     @Option(names = "--again", description = "void the lot and put it up again in its running sale")
     boolean again;
 
+    @Option(
+            names = "--paper",
+            paramLabel = "FILE",
+            description = "after the close, enter paper bids from lines such as '12 17 130' (lot, paddle, amount)")
+    Path paper;
+
     @Option(names = "--yes", description = "do not ask about an unknown paddle, a very high price or a reserve")
     boolean yes;
 
@@ -71,6 +84,10 @@ public final class CorrectCommand extends EntryCommand {
     public int run(AuctionHouse house) {
         requireOneAction();
         Ledger ledger = await(house.ledger());
+        if (paper != null) {
+            warnOfChanges(ledger, enterPaperBids(house, ledger));
+            return ExitCode.DONE;
+        }
         ResultRow row = row(ledger);
         warnOfChanges(
                 ledger, again ? offerAgain(house, ledger, row) : recordAndShow(house, change(house, ledger, row)));
@@ -79,12 +96,41 @@ public final class CorrectCommand extends EntryCommand {
 
     private void requireOneAction() {
         boolean edited = paddle != null || guest != null || priceCents != null;
-        if (Stream.of(edited, runnerUp, voided || again)
+        if (Stream.of(edited, runnerUp, voided || again, paper != null)
                         .filter(chosen -> chosen)
                         .count()
                 != 1) {
             throw CliException.usage(
-                    "choose one correction: --paddle N and/or --price AMOUNT, --void, --runner-up or --again");
+                    "choose one correction: --paddle N and/or --price AMOUNT, --void, --runner-up, --again or --paper FILE");
+        }
+    }
+
+    /** Records nothing unless every line can be read. Repeating the command changes nothing more. */
+    private Ledger enterPaperBids(AuctionHouse house, Ledger ledger) {
+        PaperBids bids = PaperBids.read(
+                readPaper(), ledger, await(house.sale(ledger.sale(address).saleId())));
+        if (!bids.with(PaperBids.Effect.MISTAKE).isEmpty()) {
+            bids.with(PaperBids.Effect.MISTAKE).forEach(line -> notice(line.sentence()));
+            throw CliException.usage("nothing was recorded; correct " + SystemText.name(paper) + " and try again");
+        }
+        bids.lines().forEach(line -> notice(line.sentence()));
+        confirm(bids.lines().stream().flatMap(line -> line.doubts().stream()).toList());
+        reason = reason.isBlank() ? PaperBids.REASON : reason;
+        Ledger after = ledger;
+        for (Change change : bids.changes()) {
+            after = recordAndShow(house, change);
+        }
+        return after;
+    }
+
+    private String readPaper() {
+        try {
+            return SavedText.read(paper);
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    SystemText.name(paper) + " cannot be read (" + FileTrouble.reason(e) + "); give a text or CSV file",
+                    e);
         }
     }
 

@@ -20,9 +20,14 @@ abstract class EntryCommand extends BidderCommand {
     /** Records a change, and prints its entry. */
     Ledger recordAndShow(AuctionHouse house, Change change) {
         Ledger after = record(house, change);
+        show(after, change);
+        return after;
+    }
+
+    /** Prints the entry of a change that was just recorded. */
+    void show(Ledger after, Change change) {
         LedgerEntry entry = entryOf(after, change);
         out(LedgerJson.entry(after, entry), "entry " + entry.number() + ": " + after.describe(change));
-        return after;
     }
 
     /** Finds the entry of a change that was just recorded. Another desk may have added entries since. */

@@ -6,10 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.ledger.Proceeds;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.wire.Json;
 
 /** Builds the objects that the ledger's commands print with {@code --json} (docs/reference/json.md). */
@@ -33,7 +37,7 @@ final class LedgerJson {
                 "hammerWinnerName", row.isCorrected() ? row.hammerBuyer().label() : null);
     }
 
-    static JsonObject bill(Bill bill) {
+    static JsonObject bill(Bill bill, GuestContacts contacts) {
         JsonObject json = Json.object(
                 "paddle", paddle(bill.guest()),
                 "name", orNull(bill.guest().name()),
@@ -43,7 +47,9 @@ final class LedgerJson {
                 "paid", bill.isPaid(),
                 "paidCents", bill.paidCents(),
                 "dueCents", bill.balanceCents(),
-                "collected", bill.isCollected());
+                "collected", bill.isCollected(),
+                "phone", orNull(contacts.of(bill.guest()).phone()),
+                "email", orNull(contacts.of(bill.guest()).email()));
         json.add(
                 "lots",
                 array(
@@ -83,6 +89,29 @@ final class LedgerJson {
         guest.paddles().forEach(paddles::add);
         json.add("paddles", paddles);
         return json;
+    }
+
+    static JsonObject total(GrandTotal total) {
+        JsonObject paid = new JsonObject();
+        for (PaymentMethod method : PaymentMethod.values()) {
+            paid.addProperty(method.word(), total.paidByMethod().get(method));
+        }
+        return Json.object(
+                "currency", orNull(total.currency()),
+                "raisedCents", total.raisedCents(),
+                "auctionCents", total.auctionCents(),
+                "fixedPriceCents", total.fixedPriceCents(),
+                "premiumCents", total.premiumCents(),
+                "chargesCents", total.extraCents(),
+                "paidCentsByMethod", paid,
+                "dueCents", total.dueCents(),
+                "refundDueCents", total.refundDueCents(),
+                "donors", array(total.donors(), LedgerJson::donor));
+    }
+
+    private static JsonObject donor(Proceeds one) {
+        return Json.object(
+                "seller", one.seller(), "sold", one.sold(), "unsold", one.unsold(), "priceCents", one.priceCents());
     }
 
     static JsonObject entry(Ledger ledger, LedgerEntry entry) {

@@ -2,6 +2,7 @@ package org.gavel.node.cli.ledger;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,9 +11,12 @@ import org.gavel.node.catalogue.results.ResultWords;
 import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.Proceeds;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.GuestContacts;
 
 /** Lays out results and bills for a terminal. */
 final class LedgerTables {
@@ -59,7 +63,7 @@ final class LedgerTables {
         return ledger.sale(row.saleId()).single() ? row.saleId() : row.address();
     }
 
-    static List<String> bills(List<Bill> bills, boolean withStatus) {
+    static List<String> bills(List<Bill> bills, boolean withStatus, GuestContacts contacts) {
         return table(
                 bills,
                 List.of(
@@ -68,7 +72,8 @@ final class LedgerTables {
                                 "ITEMS",
                                 bill -> Integer.toString(bill.purchases().size())),
                         new Column<>("TO PAY", bill -> bill.format(bill.totalCents())),
-                        new Column<>("STATUS", bill -> withStatus ? ResultWords.status(bill) : "")));
+                        new Column<>("STATUS", bill -> withStatus ? ResultWords.status(bill) : ""),
+                        new Column<>("CONTACT", bill -> contacts.text(bill.guest()))));
     }
 
     /** Returns one guest's bill, whose last line says what the cashier must take or give back. */
@@ -102,6 +107,39 @@ final class LedgerTables {
         }
         lines.add("Total " + bill.format(bill.totalCents()) + ": " + ResultWords.status(bill));
         return lines.stream().map(PlainText::line).toList();
+    }
+
+    /** Says in one line what was raised in a currency, and where that money is. */
+    static String raised(GrandTotal total) {
+        String where = total.settlement().stream()
+                .map(one -> one.name().toLowerCase(Locale.ROOT) + " "
+                        + Amount.format(Math.abs(one.cents()), total.currency()))
+                .collect(Collectors.joining(", "));
+        return PlainText.line("Raised " + Amount.format(total.raisedCents(), total.currency())
+                + (where.isEmpty() ? "" : ": " + where));
+    }
+
+    /** Breaks a total down by source, by payment method and by donor. */
+    static List<String> breakdown(GrandTotal total) {
+        List<String> lines = new ArrayList<>(List.of(raised(total)));
+        if (!total.sources().isEmpty()) {
+            lines.add("");
+            lines.addAll(table(
+                    total.sources(),
+                    List.of(
+                            new Column<>("FROM", GrandTotal.Figure::name),
+                            new Column<>("AMOUNT", one -> Amount.format(one.cents(), total.currency())))));
+        }
+        if (!total.donors().isEmpty()) {
+            lines.add("");
+            lines.addAll(table(
+                    total.donors(),
+                    List.of(
+                            new Column<>("DONOR", Proceeds::seller),
+                            new Column<>("SOLD", one -> Integer.toString(one.sold())),
+                            new Column<>("AMOUNT", one -> Amount.format(one.priceCents(), total.currency())))));
+        }
+        return lines;
     }
 
     /** Lists one amount per currency. */

@@ -10,13 +10,16 @@ import org.gavel.node.catalogue.results.Report;
 import org.gavel.node.catalogue.results.ResultsFile;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.options.PremiumConverter;
+import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.GuestContacts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,6 +36,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  gavel-node results",
+            "  gavel-node results --totals",
             "  gavel-node results --premium 10 --save results.xlsx --bills bills.html"
         })
 public final class ResultsCommand extends ClientCommand {
@@ -60,11 +64,17 @@ public final class ResultsCommand extends ClientCommand {
             description = "also save the bills as an .html file to print from a browser, one page per bidder")
     Path bills;
 
+    @Option(names = "--totals", description = "show only what the event has raised, by payment method and by donor")
+    boolean totals;
+
     @Mixin
     FileSaver files;
 
     @Override
     public int run(AuctionHouse house) {
+        if (totals && sale != null) {
+            throw CliException.usage("payments belong to the whole event; use --totals without a sale");
+        }
         Ledger ledger = await(house.ledger()).withSinglePremium(premiumPermille);
         if (sale != null
                 && ledger.sales().stream().noneMatch(one -> one.saleId().equals(sale))) {
@@ -73,22 +83,25 @@ public final class ResultsCommand extends ClientCommand {
         Report report = sale == null ? Report.ofEvent(ledger) : Report.ofSale(ledger, sale);
         files.check(context, save, ExportFile.Kind.SPREADSHEET);
         files.check(context, bills, ExportFile.Kind.PAGE);
-        if (json()) {
+        if (totals) {
+            printTotals(report.totals());
+        } else if (json()) {
             report.rows().stream().filter(ResultRow::isSold).forEach(row -> out(GSON.toJson(LedgerJson.purchase(row))));
         } else {
             print(ledger, report);
         }
         warn(ledger);
         if (save != null) {
+            Report saved = report.withContacts(await(house.visibleContacts()));
             files.save(
                     context,
                     save,
                     ledger,
-                    () -> ResultsFile.write(save, report, Locale.getDefault(Locale.Category.FORMAT)));
+                    () -> ResultsFile.write(save, saved, Locale.getDefault(Locale.Category.FORMAT)));
         }
         if (bills != null) {
             String page =
-                    BillsPage.html(ledger, billsToPrint(ledger), BillsPage.fallbackTitle(ledger), LocalDate.now());
+                    BillsPage.html(ledger, await(house.webDirectory()).event(), billsToPrint(ledger), LocalDate.now());
             files.save(context, bills, ledger, () -> ExportFile.writePage(bills, page));
         }
         return ExitCode.DONE;
@@ -114,16 +127,34 @@ public final class ResultsCommand extends ClientCommand {
         }
         if (!report.bills().isEmpty()) {
             out("");
-            LedgerTables.bills(report.bills(), report.withPayments()).forEach(this::out);
+            LedgerTables.bills(report.bills(), report.withPayments(), GuestContacts.NONE)
+                    .forEach(this::out);
+        }
+        report.totals().forEach(total -> out(LedgerTables.raised(total)));
+    }
+
+    private void printTotals(List<GrandTotal> all) {
+        if (json()) {
+            all.forEach(total -> out(GSON.toJson(LedgerJson.total(total))));
+        } else if (all.isEmpty()) {
+            out("nothing has been sold or charged yet");
+        } else {
+            for (GrandTotal total : all) {
+                if (total != all.get(0)) {
+                    out("");
+                }
+                LedgerTables.breakdown(total).forEach(this::out);
+            }
         }
     }
 
     private void warn(Ledger ledger) {
         ledger.sales().stream()
                 .map(SaleResult::saleId)
-                .filter(id -> ledger.isExcluded(id) && (sale == null || sale.equals(id)))
+                .filter(id -> ledger.isExcluded(id) && (sale == null ? !ledger.isCancelled(id) : sale.equals(id)))
                 .forEach(id -> context.lines()
-                        .err(id + " is left out of the bills; 'ledger --include " + id + "' takes it back in"));
+                        .err(id + (ledger.isCancelled(id) ? " is cancelled" : " is left out of the bills")
+                                + "; 'ledger --include " + id + "' takes it back in"));
         ledger.warnings().forEach(warning -> context.lines().err(PlainText.line(warning)));
     }
 }

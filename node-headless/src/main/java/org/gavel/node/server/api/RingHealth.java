@@ -106,7 +106,16 @@ public final class RingHealth {
                 machines,
                 context.host().isSealed(),
                 true,
-                context.settings().eventTitle());
+                eventTitle());
+    }
+
+    /** The ledger has the event's current title, which may have changed since this node was started. */
+    private String eventTitle() {
+        String atStart = context.settings().eventTitle();
+        return atStart == null || current.ring() == null
+                ? atStart
+                : ClusterListing.asTitle(current.ring().state().ledger().title())
+                        .orElse(atStart);
     }
 
     /** Returns the members of the view that are not reachable. */

@@ -12,6 +12,7 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ledger.GivenNames;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -28,6 +29,8 @@ public final class LedgerEntries {
     private final List<String> requestIds = new ArrayList<>();
     private final Map<String, Integer> numbers = new HashMap<>();
     private long totalBytes;
+    /** The event's title, or null if it must be looked up again. */
+    private String title;
 
     public int size() {
         return entries.size();
@@ -53,6 +56,14 @@ public final class LedgerEntries {
             bytes += JsonFields.bytes(entry).length;
         }
         return page;
+    }
+
+    /** Returns the event's title, or an empty string. */
+    public String title() {
+        if (title == null) {
+            title = Ledger.titleIn(entries);
+        }
+        return title;
     }
 
     /** Returns the names that the entries give to clients and to the paddles on the guest list. */
@@ -88,6 +99,9 @@ public final class LedgerEntries {
 
     private void add(String requestId, LedgerEntry entry) {
         entries.add(entry);
+        if (entry.change() instanceof Change.Title || entry.change() instanceof Change.Reversal) {
+            title = null;
+        }
         requestIds.add(requestId);
         numbers.put(requestId, entry.number());
         totalBytes += JsonFields.bytes(EntryJson.toJson(entry)).length;

@@ -20,6 +20,7 @@ import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.web.EventProfile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,7 +103,7 @@ class ResultsTest {
             assertThat(row.getCell(3).asNumber()).isEqualByComparingTo("1");
         }
         for (String page : List.of(
-                BillsPage.html(evening(), evening().bills(), FORMULA, LocalDate.EPOCH),
+                BillsPage.html(evening(), EventProfile.NONE, evening().bills(), LocalDate.EPOCH),
                 PaddleCards.html(FORMULA, List.of(new PaddleCards.Card(1, FORMULA))))) {
             assertThat(page).contains("=HYPERLINK(&quot;x&quot;)&lt;b&gt;").doesNotContain("<b>");
         }

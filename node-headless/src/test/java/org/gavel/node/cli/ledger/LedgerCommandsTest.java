@@ -130,6 +130,7 @@ class LedgerCommandsTest {
 
                 BIDDER            ITEMS  TO PAY     STATUS
                 Anna Berger (48)  1      97.00 EUR  paid, collected
+                Raised 97.00 EUR: paid (cash) 97.00 EUR
                 """);
         assertThat(succeed("ledger").get(0)).contains("corrected evening-1/1").endsWith("reason: misheard");
     }

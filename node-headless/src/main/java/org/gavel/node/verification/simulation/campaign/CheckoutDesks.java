@@ -17,10 +17,11 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.ledger.SaleResult;
 
 /**
- * Lets the clients of a run with sales correct lots, name paddles, add charges and take payments. Sometimes two clients
- * take the same payment at the same moment.
+ * Lets the clients of a run with sales correct lots, name paddles, merge bills, cancel sales, add charges and take
+ * payments. Sometimes two clients take the same payment at the same moment.
  */
 final class CheckoutDesks {
     private static final long THINKS_MS = 1_500;
@@ -103,7 +104,7 @@ final class CheckoutDesks {
         long cents = 50 * (1 + random.nextLong(100));
         String name = "Hall " + random.nextInt(3);
         String currency = any(CURRENCIES).orElseThrow();
-        return switch (random.nextInt(14)) {
+        return switch (random.nextInt(18)) {
             case 0 -> lot.map(one -> changes.correct(one.saleId(), one.lot(), paddle, null, null));
             case 1 -> lot.map(one -> changes.correct(one.saleId(), one.lot(), null, null, cents));
             case 2 -> lot.map(one -> changes.voidSale(one.saleId(), one.lot()));
@@ -114,6 +115,11 @@ final class CheckoutDesks {
             case 8 -> any(ledger.entries()).map(one -> changes.reverse(one.number()));
             case 9 -> any(ledger.sales()).map(one -> changes.exclude(one.saleId(), random.nextInt(3) == 0));
             case 10 -> bill.map(one -> changes.collect(one.guest()));
+            case 11, 12 -> guest.flatMap(one -> any(ledger.guests()).map(other -> changes.merge(one, other)));
+            case 13 ->
+                any(ledger.sales().stream().filter(SaleResult::finished).toList())
+                        .map(one -> changes.cancel(one.saleId()));
+            case 14 -> bill.map(one -> changes.pay(one.guest(), PaymentMethod.CARD, cents, one.currency()));
             default -> bill.map(one -> changes.pay(one.guest(), PaymentMethod.CASH));
         };
     }

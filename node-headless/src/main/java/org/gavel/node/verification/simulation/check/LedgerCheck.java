@@ -17,6 +17,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.ResultRow;
@@ -106,6 +107,20 @@ public final class LedgerCheck implements OperationObserver {
             throw new Violation(
                     InvariantNames.BILLS_RIGHT,
                     "the bills are " + actual + ", but should be " + expected + " after " + ledger.entries());
+        }
+        ledger.grandTotals().forEach(total -> checkTotal(total, expected));
+    }
+
+    /** What was raised, less what was paid, must be what the model's bills still show. */
+    private static void checkTotal(GrandTotal total, List<ReferenceLedger.Account> bills) {
+        long balanceCents = bills.stream()
+                .filter(one -> one.currency().equals(total.currency()))
+                .mapToLong(ReferenceLedger.Account::balanceCents)
+                .sum();
+        long paidCents = total.paidByMethod().values().stream().reduce(0L, Long::sum);
+        if (total.raisedCents() - paidCents != balanceCents
+                || total.dueCents() - total.refundDueCents() != balanceCents) {
+            throw new Violation(InvariantNames.BILLS_RIGHT, total + " does not match the bills " + bills);
         }
     }
 

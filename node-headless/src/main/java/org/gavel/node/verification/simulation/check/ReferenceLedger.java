@@ -40,6 +40,8 @@ final class ReferenceLedger {
         private String ownName = "";
         private String name = "";
         private int guest;
+        /** Whether this person's bill was merged into that of another guest. */
+        private boolean absorbed;
     }
 
     private final List<LedgerEntry> valid;
@@ -66,8 +68,12 @@ final class ReferenceLedger {
                 .forEach(one -> model.meet(one.bidder(), false));
         billed.forEach(sale ->
                 sale.lots().stream().filter(lot -> lot.winner() != null).forEach(lot -> model.postLot(sale, lot)));
+        model.all(Change.Merge.class)
+                .flatMap(one -> Stream.of(one.from(), one.into()))
+                .forEach(one -> model.meet(one, false));
         model.newNames().forEach(model::rename);
         model.group();
+        model.all(Change.Merge.class).forEach(model::merge);
         return model.accounts();
     }
 
@@ -84,7 +90,12 @@ final class ReferenceLedger {
     }
 
     private boolean counts(String saleId) {
-        return all(Change.Exclusion.class)
+        return valid.stream()
+                .map(one -> one.change() instanceof Change.Cancellation it
+                        ? new Change.Exclusion(it.saleId(), true)
+                        : one.change())
+                .filter(Change.Exclusion.class::isInstance)
+                .map(Change.Exclusion.class::cast)
                 .filter(one -> one.saleId().equals(saleId))
                 .map(one -> !one.excluded())
                 .reduce(true, (earlier, later) -> later);
@@ -160,7 +171,7 @@ final class ReferenceLedger {
         Person person = meet(buyer, false);
         if (sold) {
             long premium = BigDecimal.valueOf(price)
-                    .multiply(BigDecimal.valueOf(sale.premiumPermille(), 3))
+                    .multiply(BigDecimal.valueOf(lot.fixedPrice() ? 0 : sale.premiumPermille(), 3))
                     .setScale(sale.currency().equals("JPY") ? -2 : 0, RoundingMode.HALF_UP)
                     .longValueExact();
             postings.add(new Posting(person, sale.currency(), sale.saleId() + "/" + lot.lot(), price + premium));
@@ -177,6 +188,17 @@ final class ReferenceLedger {
                     int dropped = other.guest;
                     all.stream().filter(any -> any.guest == dropped).forEach(any -> any.guest = one.guest);
                 }
+            }
+        }
+    }
+
+    private void merge(Change.Merge merge) {
+        int from = people.get(key(merge.from())).guest;
+        int into = people.get(key(merge.into())).guest;
+        for (Person one : people.values()) {
+            if (from != into && one.guest == from) {
+                one.guest = into;
+                one.absorbed = true;
             }
         }
     }
@@ -211,9 +233,11 @@ final class ReferenceLedger {
                 .toList();
         return new Account(
                 guest.stream()
+                        .filter(one -> !one.name.isEmpty())
+                        .min(Comparator.comparing((Person one) -> one.absorbed)
+                                .thenComparing(one -> one.absorbed ? one.name.toLowerCase(Locale.ROOT) : ""))
                         .map(one -> one.name.toLowerCase(Locale.ROOT))
-                        .max(Comparator.naturalOrder())
-                        .orElseThrow(),
+                        .orElse(""),
                 guest.stream().flatMap(one -> one.paddles.stream()).collect(Collectors.toSet()),
                 lines.get(0).currency,
                 lines.stream().map(Posting::line).sorted().toList(),

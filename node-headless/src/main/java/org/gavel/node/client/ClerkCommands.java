@@ -1,0 +1,30 @@
+package org.gavel.node.client;
+
+import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.SaleInfo;
+
+/** Sends a command that needs a clerk, on behalf of staff who may not have taken that role in the sale yet. */
+public final class ClerkCommands {
+    private ClerkCommands() {}
+
+    /** Makes the client a clerk if it is none, and sends the command. A refusal of either fails the future. */
+    public static CompletableFuture<Void> send(AuctionHouse house, SaleInfo sale, SaleWord command) {
+        return becomeClerk(house, sale).thenCompose(done -> require(house, sale.saleId(), command));
+    }
+
+    static CompletableFuture<Void> becomeClerk(AuctionHouse house, SaleInfo sale) {
+        return sale.clerks().contains(sale.you())
+                ? CompletableFuture.completedFuture(null)
+                : require(house, sale.saleId(), SaleWord.clerk());
+    }
+
+    static CompletableFuture<Void> require(AuctionHouse house, String saleId, SaleWord command) {
+        return house.say(saleId, command).thenAccept(result -> {
+            if (!result.accepted()) {
+                throw new RefusedException(result.reason());
+            }
+        });
+    }
+}

@@ -1,0 +1,48 @@
+package org.gavel.node.client;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.Amount;
+
+/** Gives an event's sales another currency, which is possible only while no amount has been agreed in the old one. */
+final class CurrencyChange {
+    private CurrencyChange() {}
+
+    /** Changes the sales that have the old currency. It can be repeated after a failure. */
+    static CompletableFuture<Void> ofSales(AuctionHouse house, String old, String currency) {
+        return house.ledger().thenCompose(ledger -> {
+            if (ledger.bills().stream().anyMatch(bill -> isSame(bill.currency(), old))) {
+                throw new RefusedException("guests already have bills in the old currency, so it cannot be changed;"
+                        + " if those were a trial, cancel that sale and reverse its entries first");
+            }
+            List<CompletableFuture<SaleInfo>> sales = ledger.sales().stream()
+                    .filter(sale -> !sale.single() && !sale.finished() && !ledger.isCancelled(sale.saleId()))
+                    .filter(sale -> isSame(sale.currency(), old))
+                    .map(sale -> house.sale(sale.saleId()))
+                    .toList();
+            return CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
+                    .thenCompose(read -> change(
+                            house, sales.stream().map(CompletableFuture::join).toList(), currency));
+        });
+    }
+
+    /** Every sale is checked first, so that a refusal usually leaves all of them as they were. */
+    private static CompletableFuture<Void> change(AuctionHouse house, List<SaleInfo> sales, String currency) {
+        for (SaleInfo sale : sales) {
+            if (sale.lots().stream().anyMatch(lot -> lot.bids() > 0 || lot.soldCents() > 0)) {
+                throw new RefusedException("'" + sale.title() + "' already has bids, so its currency cannot be changed;"
+                        + " cancel that sale first if it was a false start");
+            }
+        }
+        return CompletableFuture.allOf(sales.stream()
+                .map(sale -> ClerkCommands.send(house, sale, SaleWord.currency(currency)))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static boolean isSame(String one, String other) {
+        return Amount.currencyKey(one).equals(Amount.currencyKey(other));
+    }
+}

@@ -1,0 +1,156 @@
+package org.gavel.node.client.prompts;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.text.Money;
+
+/**
+ * Compares the bids on paper sheets that were collected after the close with a sale's results. Each line has a lot, a
+ * paddle and an amount. A paper bid wins its lot if it is the highest, and the earlier bid wins a tie.
+ *
+ * @param lines what becomes of each line that is not empty
+ */
+public record PaperBids(List<Line> lines) {
+    /** The reason that is recorded with each correction. */
+    public static final String REASON = "paper bid";
+
+    public static final int LINES_MAX = 5_000;
+
+    private static final Pattern LINE = Pattern.compile("#?([^\\s,;]+)[\\s,;]+(\\d{1,9})[\\s,;]+\"?([^\"]+)\"?");
+
+    /** What a line comes to. */
+    public enum Effect {
+        WINS,
+        LOSES,
+        MISTAKE
+    }
+
+    /**
+     * One line.
+     *
+     * @param sentence says what the line does, or what is wrong with it
+     * @param doubts the reasons to look at a winning line again
+     * @param change the correction of a winning line, and otherwise null
+     */
+    public record Line(int number, Effect effect, String sentence, List<String> doubts, Change change) {}
+
+    private record Offer(int number, ResultRow row, LotInfo lot, int paddle, long cents, Change change) {
+        String words() {
+            return "lot " + row.lot() + " " + row.title() + ": " + Amount.format(cents, row.currency()) + " by paddle "
+                    + paddle;
+        }
+    }
+
+    public PaperBids {
+        lines = List.copyOf(lines);
+    }
+
+    /** Reads the sheets. A first line without a digit is taken for a heading. */
+    public static PaperBids read(String text, Ledger ledger, SaleInfo sale) {
+        List<String> typed = text.lines().map(String::strip).toList();
+        if (typed.size() > LINES_MAX) {
+            return new PaperBids(List.of(mistake(LINES_MAX + 1, "enter at most " + LINES_MAX + " lines at a time")));
+        }
+        List<Line> lines = new ArrayList<>();
+        List<Offer> offers = new ArrayList<>();
+        for (int number = 1; number <= typed.size(); number++) {
+            String line = typed.get(number - 1);
+            try {
+                if (!line.matches("[\\s,;]*") && (number > 1 || line.matches(".*\\d.*"))) {
+                    offers.add(offer(number, line, ledger, sale));
+                }
+            } catch (IllegalArgumentException e) {
+                lines.add(mistake(number, e.getMessage()));
+            }
+        }
+        Map<String, Offer> best = new HashMap<>();
+        offers.forEach(offer -> best.merge(offer.row.lot(), offer, (old, next) -> next.cents > old.cents ? next : old));
+        offers.forEach(offer -> lines.add(judge(offer, best.get(offer.row.lot()), ledger)));
+        lines.sort(Comparator.comparingInt(Line::number));
+        return new PaperBids(lines);
+    }
+
+    private static Line mistake(int number, String message) {
+        return new Line(number, Effect.MISTAKE, "line " + number + ": " + message, List.of(), null);
+    }
+
+    private static Offer offer(int number, String line, Ledger ledger, SaleInfo sale) {
+        Matcher parts = LINE.matcher(line);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("give the lot, the paddle and the amount, such as '12 17 130'");
+        }
+        LotInfo lot = sale.lot(parts.group(1));
+        if (lot == null) {
+            throw new IllegalArgumentException("the sale has no lot " + parts.group(1) + "; check the sheet");
+        }
+        if (lot.hasFixedPrice()) {
+            throw new IllegalArgumentException(
+                    "lot " + lot.lot() + " has a fixed price; add it to the guest's bill at the checkout");
+        }
+        if (lot.isOpen() || lot.phase() == LotPhase.WITHDRAWN) {
+            throw new IllegalArgumentException("lot " + lot.lot()
+                    + (lot.isOpen()
+                            ? " is still open; let the clerk enter this bid"
+                            : " was withdrawn; remove the line"));
+        }
+        ResultRow row = ledger.row(sale.saleId(), lot.lot());
+        int paddle = Integer.parseInt(parts.group(2));
+        long cents = Money.parse(parts.group(3), row.currency());
+        return new Offer(
+                number,
+                row,
+                lot,
+                paddle,
+                cents,
+                ledger.changes().correct(row.saleId(), row.lot(), paddle, null, cents));
+    }
+
+    private static Line judge(Offer offer, Offer best, Ledger ledger) {
+        ResultRow row = offer.row;
+        String loss = "";
+        if (row.isSold() && row.priceCents() >= offer.cents) {
+            loss = "does not beat " + Amount.format(row.priceCents(), row.currency()) + " by "
+                    + row.buyer().label();
+        } else if (best != offer) {
+            loss = "does not beat line " + best.number;
+        } else if (row.hammer() == null && !row.isSold() && offer.lot.priceCents() > offer.cents) {
+            loss = "is below " + (offer.lot.bids() == 0 ? "the start price" : "the highest bid") + " of "
+                    + Amount.format(offer.lot.priceCents(), row.currency());
+        }
+        if (!loss.isEmpty()) {
+            return new Line(offer.number, Effect.LOSES, offer.words() + " " + loss, List.of(), null);
+        }
+        List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.paddle, offer.cents));
+        if (Boolean.FALSE.equals(offer.lot.reserveMet())) {
+            doubts.add("Lot " + row.lot() + " has a reserve, which is in your list of lots.");
+        }
+        if (row.isSold()
+                && (row.collected() || ledger.bills(row.buyer()).stream().anyMatch(bill -> bill.paidCents() > 0))) {
+            doubts.add(row.buyer().label() + " has already been to the checkout.");
+        }
+        String instead = row.isSold() ? " instead of " + row.buyer().label() : "";
+        return new Line(offer.number, Effect.WINS, offer.words() + " wins" + instead, doubts, offer.change);
+    }
+
+    /** Returns the lines with this effect. */
+    public List<Line> with(Effect effect) {
+        return lines.stream().filter(line -> line.effect == effect).toList();
+    }
+
+    /** Returns the corrections to record. */
+    public List<Change> changes() {
+        return with(Effect.WINS).stream().map(Line::change).toList();
+    }
+}

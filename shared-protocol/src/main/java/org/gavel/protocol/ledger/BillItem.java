@@ -1,0 +1,46 @@
+package org.gavel.protocol.ledger;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A line of a bill as people read it: one lot, or several of a lot with a fixed price.
+ *
+ * @param first the first of the line's purchases
+ * @param lot the lot's number in the list of lots
+ * @param valueCents the stated value of all of them, or 0
+ */
+public record BillItem(ResultRow first, String lot, int count, long valueCents, long priceCents, long premiumCents) {
+    /** Returns the lines of a bill's purchases, in their order. */
+    public static List<BillItem> of(Ledger ledger, Bill bill) {
+        Map<List<Object>, BillItem> items = new LinkedHashMap<>();
+        for (ResultRow row : bill.purchases()) {
+            String lot = ledger.hasFixedPrice(row) ? row.lot().split("/", 2)[0] : row.lot();
+            items.merge(
+                    List.of(row.saleId(), lot, row.priceCents(), row.isCorrected()),
+                    new BillItem(row, lot, 1, ledger.valueCents(row), row.priceCents(), row.premiumCents()),
+                    BillItem::plus);
+        }
+        return List.copyOf(items.values());
+    }
+
+    private BillItem plus(BillItem more) {
+        return new BillItem(
+                first,
+                lot,
+                count + more.count,
+                Amount.add(valueCents, more.valueCents),
+                Amount.add(priceCents, more.priceCents),
+                Amount.add(premiumCents, more.premiumCents));
+    }
+
+    /** Returns the lot's title, after the count if there are several. */
+    public String title() {
+        return (count == 1 ? "" : count + " × ") + first.title();
+    }
+
+    public long totalCents() {
+        return Amount.add(priceCents, premiumCents);
+    }
+}
