@@ -133,6 +133,11 @@ public interface Desk {
         return Optional.ofNullable(chooser.showSaveDialog(window())).map(File::toPath);
     }
 
+    /** Opens a saved page in the user's browser. */
+    default void openInBrowser(Path page) {
+        Browser.open(this, page);
+    }
+
     /** Owner of file choosers. */
     Window window();
 }

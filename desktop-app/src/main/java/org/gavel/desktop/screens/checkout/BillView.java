@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.BillItem;
 import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 
 /**
@@ -20,12 +22,13 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
     /** What is left to do about one currency. The style is that of a callout. */
     record Balance(String heading, String detail, String amount, String style) {}
 
-    static BillView of(Guest guest, List<Bill> bills) {
+    static BillView of(Ledger ledger, Guest guest) {
+        List<Bill> bills = ledger.bills(guest);
         List<Line> lines = new ArrayList<>();
         for (Bill bill : bills) {
-            for (ResultRow row : bill.purchases()) {
-                String item = row.title() + (row.isCorrected() ? " (corrected)" : "");
-                lines.add(new Line(row.lot(), item, row.saleTitle(), money(bill, row.priceCents())));
+            for (BillItem item : BillItem.of(ledger, bill)) {
+                String title = item.title() + (item.first().isCorrected() ? " (corrected)" : "");
+                lines.add(new Line(item.lot(), title, item.first().saleTitle(), money(bill, item.priceCents())));
             }
             if (bill.premiumCents() != 0) {
                 lines.add(new Line("", "Buyer's premium", "", money(bill, bill.premiumCents())));

@@ -113,13 +113,6 @@ final class CheckoutDialogs {
         });
     }
 
-    void title() {
-        FormDialog form = new FormDialog(
-                "checkout-set-title", "Set the event's title", "The title is printed on bills and cards.");
-        TextField title = form.field("title", "Title", source.ledger().title());
-        form.show(desk, "Save the title", () -> recording(changes().title(title.getText())));
-    }
-
     /** Admits a further desk through a finished sale. While a sale runs, its clerk admits those who have joined it. */
     void admit() {
         Optional<String> finished = DeskAdmission.saleIn(source.ledger());

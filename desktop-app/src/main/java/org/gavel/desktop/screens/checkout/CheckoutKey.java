@@ -16,7 +16,9 @@ enum CheckoutKey {
     NAME("Name…", KeyCode.F2),
     EXTRA("Extra line…", KeyCode.F3),
     PHONE("Phone…", KeyCode.F4),
-    PRINT("Print…", KeyCode.P, KeyCombination.SHORTCUT_DOWN),
+    PART("Part payment…", KeyCode.F12),
+    MERGE("Merge…", KeyCode.M, KeyCombination.SHORTCUT_DOWN),
+    PRINT("Print", KeyCode.P, KeyCombination.SHORTCUT_DOWN),
     UNDO("Undo", KeyCode.Z, KeyCombination.SHORTCUT_DOWN);
 
     private final String title;

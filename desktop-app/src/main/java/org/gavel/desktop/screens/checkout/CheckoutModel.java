@@ -11,8 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
@@ -172,7 +174,7 @@ final class CheckoutModel {
     /** Returns the bill of the guest at the counter, or null. */
     BillView bill() {
         Guest guest = guest();
-        return guest == null ? null : BillView.of(guest, ledger().bills(guest));
+        return guest == null ? null : BillView.of(ledger(), guest);
     }
 
     /** Returns whether the guest at the counter is barred from bidding by phone. */
@@ -184,6 +186,26 @@ final class CheckoutModel {
     List<Bill> bills() {
         Guest guest = guest();
         return guest == null ? List.of() : ledger().bills(guest);
+    }
+
+    /** Returns what the guest at the counter owes, or nothing if a payment that settles it is being recorded. */
+    List<Amount> stillDue() {
+        Guest guest = guest();
+        Stream<Amount> paying = pending.stream()
+                .flatMap(change -> change instanceof Change.Payment payment
+                                && guest.bidders().contains(payment.guest())
+                        ? payment.amounts().stream()
+                        : Stream.empty())
+                .map(one -> new Amount(-one.cents(), one.currency()));
+        Stream<Amount> balances = bills().stream().map(bill -> new Amount(bill.balanceCents(), bill.currency()));
+        return Amount.totals(Stream.concat(balances, paying)).stream()
+                .filter(one -> one.cents() > 0)
+                .toList();
+    }
+
+    /** Returns the other guests who have the name of the guest at the counter. */
+    List<Guest> namesakes() {
+        return guest() == null ? List.of() : ledger().namesakes(guest());
     }
 
     /** Returns the guests who owe something or are owed a refund, by paddle. */
@@ -215,12 +237,12 @@ final class CheckoutModel {
     boolean allows(CheckoutKey key) {
         List<Bill> bills = bills();
         return switch (key) {
-            case CASH, CARD, OTHER ->
+            case CASH, CARD, OTHER, PART ->
                 canWrite() && !isPaying() && bills.stream().anyMatch(bill -> bill.balanceCents() != 0);
             case COLLECTED ->
                 canWrite() && bills.stream().anyMatch(bill -> !bill.purchases().isEmpty() && !bill.isCollected());
             case NAME -> canWrite() && (guest() != null || unknownPaddle().isPresent());
-            case EXTRA -> canWrite() && guest() != null;
+            case EXTRA, MERGE -> canWrite() && guest() != null;
             case PHONE -> canWrite() && guest() != null && !guest().paddles().isEmpty();
             case PRINT -> !bills.isEmpty();
             case UNDO -> canWrite() && pending.isEmpty() && lastOwnEntry().isPresent();
@@ -240,7 +262,7 @@ final class CheckoutModel {
         List<Bill> bills = bills();
         boolean refund =
                 bills.stream().allMatch(Bill::isPaid) && bills.stream().anyMatch(bill -> bill.balanceCents() < 0);
-        return refund ? key.title().replace("Paid", "Refund") : key.title();
+        return refund ? key.title().replace("Paid", "Refund").replace("payment", "refund") : key.title();
     }
 
     /** Settles all bills of the guest at the counter. */

@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.checkout;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -22,9 +24,12 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
+import org.gavel.desktop.screens.ledger.BillPrinter;
+import org.gavel.desktop.screens.ledger.EventSettingsDialog;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.ledger.PlainTables;
+import org.gavel.desktop.screens.ledger.TotalsDialog;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
@@ -32,10 +37,12 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.PaymentMethod;
 
 /** Shows one guest's bill beside the list of unpaid guests, and takes the cashier's keys. */
 public final class CheckoutScreen implements Screen {
+    private static final int NAMESAKES_MAX = 3;
     private static final StyledText PAUSED = StyledText.warning(
             "You can read and print bills. To record payments, resume the event on its other computers.");
     private static final StyledText NOTHING_RECORDED = new StyledText("Each payment is confirmed here.", "subtle");
@@ -45,6 +52,9 @@ public final class CheckoutScreen implements Screen {
 
     @FXML
     private Button warnings;
+
+    @FXML
+    private Button totals;
 
     @FXML
     private Button history;
@@ -107,6 +117,12 @@ public final class CheckoutScreen implements Screen {
     private Label guest;
 
     @FXML
+    private Label contact;
+
+    @FXML
+    private Label namesake;
+
+    @FXML
     private Label blocked;
 
     @FXML
@@ -139,9 +155,12 @@ public final class CheckoutScreen implements Screen {
     private final Map<CheckoutKey, Button> buttons = new EnumMap<>(CheckoutKey.class);
     private Desk desk;
     private LedgerModel source;
+    private GuestContactsModel contacts;
     private CheckoutModel model;
     private CheckoutDialogs dialogs;
+    private PaymentDialogs payments;
     private LedgerFiles files;
+    private BillPrinter printer;
     private MenuItem admit;
     private boolean inFront;
     private boolean paused;
@@ -157,10 +176,13 @@ public final class CheckoutScreen implements Screen {
     public Parent build(Desk window) {
         desk = window;
         source = new LedgerModel(desk::house, desk.ui(), this::refresh);
+        contacts = new GuestContactsModel(desk::house, desk.ui(), this::refresh);
         model = new CheckoutModel(
                 source, () -> desk.readOnly() || paused, then -> desk.feeds().withClerkName(then), this::refresh);
         dialogs = new CheckoutDialogs(desk, source, model);
+        payments = new PaymentDialogs(desk, source, model);
         files = new LedgerFiles(desk);
+        printer = new BillPrinter(desk);
         Parent root = Fxml.load(this, "checkout.fxml");
         buildHead();
         buildTables();
@@ -191,15 +213,24 @@ public final class CheckoutScreen implements Screen {
     private void buildHead() {
         GuestImport guests = new GuestImport(desk, source, model);
         warnings.setOnAction(pressed -> dialogs.warnings());
+        totals.setOnAction(pressed -> TotalsDialog.show(desk, source.ledger()));
         history.setOnAction(pressed -> dialogs.history());
         toAuctions.setOnAction(pressed -> desk.open(ScreenId.AUCTIONS));
         importGuests.setOnAction(pressed -> guests.choose());
-        addItem(print, "All bills…", () -> files.allBills(source.ledger()));
+        addItem(
+                print,
+                "All bills",
+                () -> printer.print(source.ledger(), source.ledger().bills()));
+        addItem(
+                print,
+                "Unpaid bills",
+                () -> printer.print(source.ledger(), source.ledger().unpaid()));
+        addItem(print, "All bills as a file…", () -> files.allBills(source.ledger()));
         addItem(print, "Paddle cards…", () -> files.paddleCards(source.ledger()));
         addItem(print, "Lot cards…", () -> files.lotCards(source.ledger()));
         addItem(print, "Poster for phones…", files::poster);
         addItem(print, "Results as a spreadsheet…", () -> files.results(source.ledger()));
-        addItem(event, "Set the title…", dialogs::title);
+        addItem(event, "Settings…", () -> EventSettingsDialog.show(desk, EventSettingsDialog.Focus.TITLE));
         addItem(event, "Import a guest list…", guests::choose);
         addItem(event, "Leave out a rehearsal…", dialogs::sales);
         admit = addItem(event, "Admit a desk…", dialogs::admit);
@@ -290,11 +321,13 @@ public final class CheckoutScreen implements Screen {
             case CASH -> model.pay(PaymentMethod.CASH);
             case CARD -> model.pay(PaymentMethod.CARD);
             case OTHER -> model.pay(PaymentMethod.OTHER);
-            case COLLECTED -> model.collect();
+            case COLLECTED -> payments.collect();
+            case PART -> payments.part();
+            case MERGE -> payments.merge();
             case NAME -> dialogs.name();
             case EXTRA -> dialogs.extra();
             case PHONE -> new GuestPhone(desk, source, model.guest()).show();
-            case PRINT -> files.bills(source.ledger(), model.bills(), "bill");
+            case PRINT -> printer.print(source.ledger(), model.bills());
             default -> model.undo();
         }
     }
@@ -322,6 +355,7 @@ public final class CheckoutScreen implements Screen {
         int warningCount = model.warnings().size();
         warnings.setText(warningCount + (warningCount == 1 ? " warning" : " warnings"));
         Visibility.show(warningCount > 0, warnings);
+        totals.setDisable(!source.isLoaded());
         history.setDisable(!source.isLoaded());
         print.setDisable(!source.isLoaded());
         event.setDisable(!model.canWrite());
@@ -377,6 +411,14 @@ public final class CheckoutScreen implements Screen {
     private void showBill(BillView shown) {
         guest.setText(ReadingOrder.leftToRight(shown.guest()));
         Visibility.show(model.isBlocked(), blocked);
+        String reachedAt = contacts.contacts().text(model.guest());
+        contact.setText(ReadingOrder.leftToRight(reachedAt));
+        Visibility.show(!reachedAt.isEmpty(), contact);
+        List<Guest> namesakes = model.namesakes();
+        Visibility.show(!namesakes.isEmpty(), namesake);
+        namesake.setText(ReadingOrder.leftToRight("Same name: "
+                + namesakes.stream().limit(NAMESAKES_MAX).map(Guest::label).collect(Collectors.joining(", "))
+                + ". If this is one person, press " + CheckoutKey.MERGE.keyName() + " to merge the bills."));
         collected.setText(shown.collection().text());
         collected.getStyleClass().setAll("label", "chip", shown.collection().style());
         Visibility.show(!shown.collection().text().isEmpty(), collected);
@@ -400,6 +442,7 @@ public final class CheckoutScreen implements Screen {
     public void onTick(Tick tick) {
         if (tick.reset()) {
             source.reset();
+            contacts.reset();
             model.reset();
             search.clear();
         }
@@ -409,6 +452,7 @@ public final class CheckoutScreen implements Screen {
         }
         if (inFront) {
             source.poll(tick.view().nowMs());
+            contacts.poll(desk.phones().get().directory(), tick.view().nowMs());
         }
     }
 
@@ -423,6 +467,7 @@ public final class CheckoutScreen implements Screen {
         inFront = true;
         refresh();
         source.reload();
+        contacts.reload();
         readyForNextGuest();
     }
 

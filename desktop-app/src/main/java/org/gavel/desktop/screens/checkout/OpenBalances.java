@@ -77,7 +77,9 @@ final class OpenBalances {
         takings.forEach((method, total) -> addLine(lines, "Taken (" + method.word() + ")", total));
         String heading = unpaidGuests + (unpaidGuests == 1 ? " guest has" : " guests have") + " not paid";
         return new Summary(
-                unpaidGuests == 0 ? "Unpaid" : heading, String.join("\n", lines), List.copyOf(rows.values()));
+                unpaidGuests == 0 ? "No bill is unpaid" : heading,
+                String.join("\n", lines),
+                List.copyOf(rows.values()));
     }
 
     private void addLine(List<String> lines, String name, Total total) {

@@ -1,18 +1,30 @@
 package org.gavel.desktop.screens.ledger;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import javafx.beans.value.ObservableValue;
+import javafx.collections.FXCollections;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Control;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import javafx.util.StringConverter;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 
-/** A dialog of labelled text fields, which Enter accepts once their content is valid. */
+/** A dialog of labelled fields, which Enter accepts once their content is valid. */
 public final class FormDialog {
     private static final double WIDTH_EM = 33;
     private static final double GAP_PX = 12;
@@ -24,20 +36,80 @@ public final class FormDialog {
     private Runnable validate = () -> {};
 
     public FormDialog(String id, String heading, String explanation) {
+        this(id, heading, explanation, WIDTH_EM);
+    }
+
+    public FormDialog(String id, String heading, String explanation, double widthEm) {
         this.id = id;
         content.getChildren().add(Labels.wrapping(ReadingOrder.leftToRight(explanation)));
-        overlay = new Overlay(id, heading, content, WIDTH_EM);
+        overlay = new Overlay(id, heading, content, widthEm);
     }
 
     /** Adds a field below the others. Its ID is the dialog's, a hyphen and {@code name}. */
     public TextField field(String name, String label, String text) {
         TextField field = new TextField(text);
-        field.setId(id + "-" + name);
-        field.textProperty().addListener((property, before, typed) -> validate.run());
+        return add(name, label, field, field.textProperty());
+    }
+
+    /** Adds a field of several lines, which Tab leaves. */
+    public TextArea area(String name, String label, String text, int rows) {
+        TextArea area = new TextArea(text);
+        area.setPrefRowCount(rows);
+        area.setWrapText(true);
+        return add(name, label, area, area.textProperty());
+    }
+
+    /** Adds a list to choose from. */
+    public <T> ChoiceBox<T> choice(String name, String label, List<T> options, T chosen, Function<T, String> words) {
+        ChoiceBox<T> box = new ChoiceBox<>(FXCollections.observableArrayList(options));
+        box.setConverter(new StringConverter<>() {
+            @Override
+            public String toString(T option) {
+                return option == null ? "" : words.apply(option);
+            }
+
+            @Override
+            public T fromString(String text) {
+                throw new UnsupportedOperationException("a choice cannot be typed");
+            }
+        });
+        box.setValue(chosen);
+        box.setMaxWidth(Double.MAX_VALUE);
+        return add(name, label, box, box.valueProperty());
+    }
+
+    /** Adds a line of text that the caller updates, such as a preview of what accepting does. */
+    public Label note(String name) {
+        Label note = Labels.wrapping("", "small");
+        note.setId(id + "-" + name);
+        content.getChildren().add(note);
+        return note;
+    }
+
+    /** Puts the last two fields side by side. */
+    public void pairLastTwo() {
+        List<Node> last = content.getChildren()
+                .subList(content.getChildren().size() - 2, content.getChildren().size());
+        List<Node> pair = List.copyOf(last);
+        last.clear();
+        for (Node field : pair) {
+            ((VBox) field).setPrefWidth(0);
+            HBox.setHgrow(field, Priority.ALWAYS);
+        }
+        content.getChildren().add(new HBox(GAP_PX, pair.toArray(Node[]::new)));
+    }
+
+    public void focus(Node control) {
+        overlay.setInitialFocus(control);
+    }
+
+    private <C extends Control> C add(String name, String label, C control, ObservableValue<?> value) {
+        control.setId(id + "-" + name);
+        value.addListener((property, before, now) -> validate.run());
         Label caption = Labels.of(label, "caption");
-        caption.setLabelFor(field);
-        content.getChildren().add(new VBox(GAP_PX / 3, caption, field));
-        return field;
+        caption.setLabelFor(control);
+        content.getChildren().add(new VBox(GAP_PX / 3, caption, control));
+        return control;
     }
 
     /**
@@ -63,8 +135,8 @@ public final class FormDialog {
     }
 
     /** Keeps the dialog from being accepted while one of these fields is empty, without showing a message. */
-    public static void require(TextField... fields) {
-        for (TextField field : fields) {
+    public static void require(TextInputControl... fields) {
+        for (TextInputControl field : fields) {
             if (field.getText().isBlank()) {
                 throw new IllegalArgumentException("");
             }

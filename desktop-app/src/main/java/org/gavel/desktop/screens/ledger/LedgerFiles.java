@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.stage.FileChooser.ExtensionFilter;
 import org.gavel.desktop.model.PhoneStatus;
-import org.gavel.desktop.ui.Browser;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
@@ -19,6 +18,7 @@ import org.gavel.node.catalogue.results.BillsPage;
 import org.gavel.node.catalogue.results.CardPage;
 import org.gavel.node.catalogue.results.ExportFile;
 import org.gavel.node.catalogue.results.PaddleCards;
+import org.gavel.node.catalogue.results.Report;
 import org.gavel.node.catalogue.results.ResultsFile;
 import org.gavel.node.catalogue.results.ScanPoster;
 import org.gavel.node.client.PrintedAddress;
@@ -47,7 +47,16 @@ public final class LedgerFiles {
         if (bills.isEmpty()) {
             desk.notify(Notice.warning("No bills", "Nothing has been sold or charged yet."));
         } else {
-            page("Save the bills", name, BillsPage.html(ledger, bills, title(ledger), LocalDate.now()));
+            desk.notifyFailure(
+                    desk.house()
+                            .webDirectory()
+                            .thenAcceptAsync(
+                                    directory -> page(
+                                            "Save the bills",
+                                            name,
+                                            BillsPage.html(ledger, directory.event(), bills, LocalDate.now())),
+                                    desk.ui()),
+                    NOT_SAVED);
         }
     }
 
@@ -126,7 +135,11 @@ public final class LedgerFiles {
                 .ledger()
                 .handle((ledger, failure) -> failure == null ? ledger.title() : "")
                 .thenApply(title -> new CardPage(
-                        ScanPoster.html(title, links.event(), phones.shortAddress(), links.joinCode()),
+                        new ScanPoster(title, "", phones.directory())
+                                .html(
+                                        links.event(),
+                                        phones.shortAddress(),
+                                        phones.directory().urls()),
                         1,
                         1,
                         List.of(CardPage.addressNote(links))));
@@ -137,12 +150,23 @@ public final class LedgerFiles {
         choose(
                 "Save the results",
                 "results.xlsx",
-                file -> write(file, target -> {
-                    ResultsFile.write(target, ledger, Locale.getDefault(Locale.Category.FORMAT));
-                    return Notice.of("Saved", target.toString());
-                }),
+                file -> desk.notifyFailure(
+                        desk.house()
+                                .visibleContacts()
+                                .thenAcceptAsync(
+                                        contacts -> writeResults(
+                                                file, Report.ofEvent(ledger).withContacts(contacts)),
+                                        desk.ui()),
+                        NOT_SAVED),
                 new ExtensionFilter("Excel, LibreOffice, Google Sheets", "*.xlsx"),
                 new ExtensionFilter("CSV (this computer's regional format)", "*.csv"));
+    }
+
+    private void writeResults(Path file, Report report) {
+        write(file, target -> {
+            ResultsFile.write(target, report, Locale.getDefault(Locale.Category.FORMAT));
+            return Notice.of("Saved", target.toString());
+        });
     }
 
     /** Returns the event's title, or the heading that the bills have without one. */
@@ -164,7 +188,7 @@ public final class LedgerFiles {
             String more =
                     notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
             return Notice.of("Saved", "Open " + target + " in a browser to print it." + more)
-                    .withAction("Open to print", () -> Browser.open(desk, target));
+                    .withAction("Open to print", () -> desk.openInBrowser(target));
         });
     }
 

@@ -32,6 +32,12 @@ public final class PlainTables {
         column.setMinWidth(widthPx);
     }
 
+    /** Fits new columns into a table that is already on show, which the table itself does only when it is resized. */
+    public static void fitColumns(TableView<?> table) {
+        table.setColumnResizePolicy(TableView.UNCONSTRAINED_RESIZE_POLICY);
+        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
+    }
+
     /** Replaces the rows if they differ, and keeps the selection on the row with the same key. */
     public static <T> void fill(TableView<T> table, List<T> rows, Function<T, ?> key) {
         if (table.getItems().equals(rows)) {

@@ -12,13 +12,11 @@ import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.DirectoryChooser;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
-import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.phones.PhoneDialogs;
@@ -33,9 +31,6 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.text.Names;
-import org.gavel.protocol.web.EventChange;
-import org.gavel.protocol.web.EventField;
 
 /** Does what the Overview's buttons and the files dropped on it ask for. */
 final class OverviewActions {
@@ -186,23 +181,6 @@ final class OverviewActions {
                                 },
                                 desk.ui()),
                 "The start was not confirmed");
-    }
-
-    void nameWifi() {
-        FormDialog form = new FormDialog(
-                "event-wifi",
-                "The guests' Wi-Fi",
-                "Enter the name of the network that guests must join before they scan the code.");
-        TextField name = form.field(
-                "name",
-                "Name of the Wi-Fi",
-                desk.event().orElseThrow().profile().get(EventField.WIFI));
-        form.show(desk, "Save the name", () -> {
-            String typed = name.getText().isBlank() ? "" : Names.parse(name.getText(), EventField.WIFI.charsMax());
-            return () -> desk.notifyFailure(
-                    desk.house().changeEvent(new EventChange.SetField(EventField.WIFI, typed)),
-                    "The name was not saved");
-        });
     }
 
     /** A dialog with a button and an explanation for each choice. The first one has the focus. */

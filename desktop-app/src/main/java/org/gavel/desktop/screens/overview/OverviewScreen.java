@@ -9,6 +9,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ProgressBar;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.DragEvent;
 import javafx.scene.input.KeyEvent;
@@ -24,8 +25,11 @@ import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
+import org.gavel.desktop.screens.ledger.EventSettingsDialog;
+import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.screens.ledger.TotalsDialog;
 import org.gavel.desktop.screens.phones.QrView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
@@ -104,7 +108,19 @@ public final class OverviewScreen implements Screen {
     private Node totalsCard;
 
     @FXML
+    private Button details;
+
+    @FXML
+    private Button settings;
+
+    @FXML
     private Label raised;
+
+    @FXML
+    private Label goal;
+
+    @FXML
+    private ProgressBar progress;
 
     @FXML
     private Label leading;
@@ -142,8 +158,11 @@ public final class OverviewScreen implements Screen {
                 .resume(desk.event().orElseThrow().local()));
         resume.setDisable(desk.readOnly());
         poster.setOnAction(pressed -> new LedgerFiles(desk).poster());
-        wifi.setOnAction(pressed -> actions.nameWifi());
+        wifi.setOnAction(pressed -> EventSettingsDialog.show(desk, EventSettingsDialog.Focus.WIFI));
         wifi.setDisable(desk.readOnly());
+        settings.setOnAction(pressed -> EventSettingsDialog.show(desk, EventSettingsDialog.Focus.GOAL));
+        settings.setDisable(desk.readOnly());
+        details.setOnAction(pressed -> TotalsDialog.show(desk, source.ledger()));
         acceptFiles();
         return root;
     }
@@ -216,13 +235,27 @@ public final class OverviewScreen implements Screen {
             computers.show(event);
             showCode(event, phones);
             salesCard.show(all, phones.directory(), known);
-            EventTotals totals =
-                    source.isLoaded() ? EventTotals.of(source.ledger(), all, event.currency()) : EventTotals.UNKNOWN;
-            raised.setText(totals.raised());
-            leading.setText(totals.leading());
-            extras.setText(totals.extras());
-            guests.setText(totals.guests());
+            showTotals(
+                    source.isLoaded()
+                            ? EventTotals.of(
+                                    source.ledger(),
+                                    all.stream()
+                                            .flatMap(sale -> sale.details().stream())
+                                            .toList(),
+                                    event.profile())
+                            : EventTotals.UNKNOWN);
         });
+    }
+
+    private void showTotals(EventTotals totals) {
+        raised.setText(totals.raised());
+        goal.setText(totals.goal().isEmpty() ? "" : "Goal " + totals.goal());
+        progress.setProgress(totals.progress());
+        Visibility.show(!totals.goal().isEmpty(), progress);
+        leading.setText(totals.leading());
+        extras.setText(totals.extras());
+        guests.setText(totals.guests());
+        details.setDisable(!source.isLoaded());
     }
 
     private void showProblems(EventStatus event) {

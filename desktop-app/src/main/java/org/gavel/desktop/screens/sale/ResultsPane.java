@@ -25,6 +25,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 
@@ -38,7 +39,7 @@ final class ResultsPane extends VBox implements SaleTab {
     private static final Set<String> NUMBERS = Set.of("Price", "To pay", "Sold", "Not sold", "Total", "Bids");
 
     private static final Map<String, Integer> WIDTHS_PX =
-            Map.of("Lot", 50, "Title", 200, "At the hammer", 190, "Seller", 90);
+            Map.of("Lot", 50, "Title", 200, "Before correction", 190, "Seller", 90);
     private static final int TEXT_PX = 160;
     private static final int NUMBER_PX = 95;
     private static final double GAP_PX = 8;
@@ -56,6 +57,7 @@ final class ResultsPane extends VBox implements SaleTab {
     /** The buttons that correct the selected lot, each with the lots to which it applies. */
     private final Map<Button, Predicate<ResultRow>> corrections = new LinkedHashMap<>();
 
+    private final Button paper = button("Enter paper bids…", "results-paper-bids", this::enterPaperBids);
     private SaleModel sale;
     private long shownSeq = -1;
 
@@ -105,7 +107,7 @@ final class ResultsPane extends VBox implements SaleTab {
                 row -> row.runnerUp() != null && !row.runnerUp().equals(row.buyer()),
                 row -> dialogs.sellToRunnerUp(row, sale.info().lot(row.lot())));
         correction("Put up again…", "results-reoffer-lot", row -> !sale.isOver(), dialogs::putUpAgain);
-        actions.getChildren().add(hint);
+        actions.getChildren().addAll(paper, hint);
         actions.setMinHeight(USE_PREF_SIZE);
         table.setOnKeyPressed(pressed -> {
             if (pressed.getCode() == KeyCode.ENTER) {
@@ -122,6 +124,10 @@ final class ResultsPane extends VBox implements SaleTab {
             });
             return row;
         });
+    }
+
+    private void enterPaperBids() {
+        PaperBidsDialog.show(desk, source, sale::info);
     }
 
     private Button correction(String text, String id, Predicate<ResultRow> applies, Consumer<ResultRow> ask) {
@@ -150,6 +156,7 @@ final class ResultsPane extends VBox implements SaleTab {
                 PlainTables.column(table, name, WIDTHS_PX.getOrDefault(name, TEXT_PX), row -> row.get(index));
             }
         }
+        PlainTables.fitColumns(table);
         refresh();
     }
 
@@ -179,6 +186,7 @@ final class ResultsPane extends VBox implements SaleTab {
         sum.setText(known ? ResultsView.summary(ledger, sale.info()) : "");
         placeholder.setText(known ? "Nothing has been sold yet." : "Waiting for the results…");
         saving.setDisable(!known);
+        Visibility.show(known && sale.info().saleWay() != SaleWay.LIVE, paper);
         trouble.setText(source.trouble());
         Visibility.show(!source.trouble().isEmpty(), trouble);
         Visibility.show(by.getValue() == ResultsView.LOT && !desk.readOnly(), actions);

@@ -18,7 +18,7 @@ import org.gavel.protocol.text.PlainText;
 
 /** The ways to group the results of one sale. Each turns the ledger into rows whose first cell names the row. */
 enum ResultsView {
-    LOT("By lot", List.of("Lot", "Title", "Price", "To pay", "Bidder", "At the hammer", "Seller")) {
+    LOT("By lot", List.of("Lot", "Title", "Price", "To pay", "Bidder", "Before correction", "Seller")) {
         @Override
         List<List<String>> rows(Ledger ledger, SaleInfo sale) {
             return ledger.rows(sale.saleId()).stream()

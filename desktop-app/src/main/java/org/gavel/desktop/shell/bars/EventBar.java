@@ -12,6 +12,7 @@ import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
+import org.gavel.desktop.screens.ledger.EventSettingsDialog;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.ReadingOrder;
@@ -42,6 +43,9 @@ public final class EventBar {
 
     @FXML
     private MenuItem others;
+
+    @FXML
+    private MenuItem settings;
 
     @FXML
     private MenuItem stop;
@@ -75,6 +79,8 @@ public final class EventBar {
         this.sales = sales;
         Fxml.load(this, "event-bar.fxml");
         others.setOnAction(event -> desk.findClusters());
+        settings.setOnAction(event -> EventSettingsDialog.show(desk, EventSettingsDialog.Focus.TITLE));
+        settings.setVisible(!desk.readOnly());
         stop.setOnAction(event -> new HostingDialogs(desk, desk.events().orElseThrow())
                 .stop(desk.event().orElseThrow()));
         projector.setOnAction(event -> sales.toggleProjector());

@@ -1,0 +1,108 @@
+package org.gavel.desktop.screens.ledger;
+
+import java.util.List;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextField;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.node.client.EventSettings;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.web.ContactRequest;
+
+/** Changes what applies to the whole event. A refusal leaves the dialog's entries for another try. */
+public final class EventSettingsDialog {
+    public static final String ID = "event-settings";
+
+    private static final double WIDTH_EM = 42;
+    private static final int NOTE_ROWS = 3;
+
+    /** The field that has the focus when the dialog opens. */
+    public enum Focus {
+        TITLE,
+        GOAL,
+        WIFI
+    }
+
+    private EventSettingsDialog() {}
+
+    public static void show(Desk desk, Focus start) {
+        desk.notifyFailure(
+                EventSettings.read(desk.house()).thenAcceptAsync(now -> show(desk, now, now, start, ""), desk.ui()),
+                "The settings cannot be read");
+    }
+
+    private static void show(Desk desk, EventSettings before, EventSettings shown, Focus start, String refusal) {
+        FormDialog form = new FormDialog(ID, "Event settings", "They apply to every computer and phone.", WIDTH_EM);
+        if (!refusal.isEmpty()) {
+            Label note = form.note("refusal");
+            note.setText(ReadingOrder.leftToRight("Not all settings were saved. " + refusal));
+            note.getStyleClass().addAll("callout", "bad");
+        }
+        TextField title = form.field("title", "Title", shown.title());
+        TextField organisation = form.field("organisation", "Club or school, for the bills", shown.organisation());
+        form.pairLastTwo();
+        TextField currency = form.field("currency", "Currency, until the first bid", shown.currency());
+        TextField goal = form.field(
+                "goal",
+                "Goal, for the projector (optional)",
+                shown.goalCents() == 0 ? "" : Amount.number(shown.goalCents(), shown.currency()));
+        form.pairLastTwo();
+        TextField wifi = form.field("wifi", "Name of the guests' Wi-Fi", shown.wifi());
+        ChoiceBox<ContactRequest> contact = form.choice(
+                "contact",
+                "Check-in asks for",
+                List.of(ContactRequest.values()),
+                shown.contact(),
+                EventSettingsDialog::words);
+        form.pairLastTwo();
+        TextArea note = form.area(
+                "payment-note",
+                "How to pay, for bills and phones: bank details or an https link",
+                shown.paymentNote(),
+                NOTE_ROWS);
+        form.note("reference").setText("Gavel adds the guest's paddle as the reference.");
+        form.focus(
+                switch (start) {
+                    case TITLE -> title;
+                    case GOAL -> goal;
+                    case WIFI -> wifi;
+                });
+        form.show(desk, "Save", () -> {
+            EventSettings wanted = new EventSettings(
+                    title.getText(),
+                    currency.getText(),
+                    organisation.getText(),
+                    goal.getText().isBlank()
+                            ? 0
+                            : new MoneyFormat(currency.getText().strip()).parse(goal.getText()),
+                    note.getText(),
+                    wifi.getText(),
+                    contact.getValue());
+            wanted.check(before);
+            return () -> desk.feeds().withClerkName(() -> save(desk, before, wanted));
+        });
+    }
+
+    private static void save(Desk desk, EventSettings before, EventSettings wanted) {
+        wanted.save(desk.house(), before)
+                .whenCompleteAsync(
+                        (saved, failure) -> {
+                            if (failure != null) {
+                                show(desk, before, wanted, Focus.TITLE, desk.explain(LedgerModel.sentence(failure)));
+                            }
+                        },
+                        desk.ui());
+    }
+
+    private static String words(ContactRequest request) {
+        return switch (request) {
+            case NONE -> "Only a name";
+            case PHONE -> "Name and phone number";
+            case EMAIL -> "Name and e-mail address";
+            case EITHER -> "Name, and phone number or e-mail";
+        };
+    }
+}
