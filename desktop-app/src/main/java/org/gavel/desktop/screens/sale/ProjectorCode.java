@@ -2,25 +2,38 @@ package org.gavel.desktop.screens.sale;
 
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.screens.phones.QrView;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.protocol.web.EventField;
 
-/** The projector's QR code, with the address and the join code for guests who sit too far away to scan it. */
+/** The projector's QR code, with the Wi-Fi, the address and the join code for guests who cannot scan it. */
 final class ProjectorCode extends VBox {
     private final Label invitation = Labels.untruncated("", "room-invitation");
     private final QrView code = new QrView();
+    private final Label wifi = Labels.of("", "room-address");
     private final Label address = Labels.untruncated("", "room-address");
     private final Label joinCode = Labels.untruncated("", "room-address");
+    private final HBox wifiLine = line("Wi-Fi", wifi);
+    private final HBox joinLine = line("Code", joinCode);
 
     ProjectorCode() {
-        getStyleClass().add("room-code");
+        getStyleClass().addAll("room-card", "room-code");
         setAlignment(Pos.CENTER);
-        setMinWidth(USE_PREF_SIZE);
-        getChildren().addAll(invitation, code, address, joinCode);
+        setMinSize(USE_PREF_SIZE, 0);
+        wifiLine.setPrefWidth(0); // A long name must not widen the card.
+        getChildren().addAll(invitation, code, wifiLine, address, joinLine);
+    }
+
+    private static HBox line(String name, Label value) {
+        HBox line = new HBox(Labels.untruncated(name, "room-address", "room-name"), value);
+        line.getStyleClass().add("room-fact");
+        return line;
     }
 
     void setSide(double px) {
@@ -31,13 +44,15 @@ final class ProjectorCode extends VBox {
     void show(PhoneStatus phones, String saleId) {
         Visibility.show(phones.links().isPresent(), this);
         phones.links().ifPresent(links -> show(links, saleId, phones.shortAddress()));
+        wifi.setText(ReadingOrder.leftToRight(phones.directory().event().get(EventField.WIFI)));
+        Visibility.show(!phones.directory().event().get(EventField.WIFI).isEmpty(), wifiLine);
     }
 
     private void show(WebLinks links, String saleId, String shortAddress) {
         invitation.setText(links.isLoopback() ? "This computer only" : "Scan to bid");
         code.show(links.sale(saleId));
         address.setText(shortAddress);
-        joinCode.setText("Join code " + links.joinCode());
-        Visibility.show(!links.joinCode().isEmpty(), joinCode);
+        joinCode.setText(links.joinCode());
+        Visibility.show(!links.joinCode().isEmpty(), joinLine);
     }
 }

@@ -1,22 +1,24 @@
 package org.gavel.desktop.screens.sale;
 
-import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.image.Image;
 import javafx.scene.image.ImageView;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.screens.bidform.Photo;
+import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.Ledger;
 
 /** Draws the projector view. The font size scales with the height, and the price's digits take a tenth of it. */
 final class ProjectorPane extends VBox {
@@ -29,11 +31,15 @@ final class ProjectorPane extends VBox {
     private static final double PICTURE_SHARE = 0.42;
     private static final double PICTURE_SHARE_BESIDE_CODE = 0.27;
     /** The side of the QR code as a share of the height. A phone scans a code from about ten times its width. */
-    private static final double CODE_SHARE = 0.45;
+    private static final double CODE_SHARE = 0.385;
 
-    private static final double CODE_SHARE_BEFORE_START = 0.66;
+    private static final double CODE_SHARE_BEFORE_START = 0.5;
+
+    /** On a screen that is narrower than this, the table's text is smaller, so that the titles keep their room. */
+    private static final double WIDE_ASPECT = 1.75;
+
     /** The code's side is at most this multiple of its share of the width, which leaves room on a 4:3 screen. */
-    private static final double CODE_WIDTH_FACTOR = 0.6;
+    private static final double CODE_WIDTH_FACTOR = 0.7;
 
     private final Pictures pictures;
     private final Label head = Labels.of("", "room-head");
@@ -46,14 +52,16 @@ final class ProjectorPane extends VBox {
     private final Label next = Labels.of("", "room-next");
     private final ImageView picture = new ImageView();
     private final StackPane frame = new StackPane(picture);
-    private final GridPane board = new GridPane();
+    private final Label closes = Labels.untruncated("", "room-quiet");
+    private final ProjectorTable table = new ProjectorTable();
+    private final ProjectorTotal total = new ProjectorTotal();
     private final ProjectorCode code = new ProjectorCode();
-    private List<ProjectorView.Line> lines = List.of();
 
     ProjectorPane(Pictures pictures) {
         super();
         this.pictures = pictures;
         getStyleClass().addAll("gavel", "room-screen");
+        getStylesheets().add(ProjectorPane.class.getResource("projector.css").toExternalForm());
         price.setId(Ids.Sale.ROOM_PRICE);
         head.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(head, Priority.ALWAYS);
@@ -63,8 +71,9 @@ final class ProjectorPane extends VBox {
         picture.setSmooth(true);
         frame.setMinHeight(0);
         frame.setMinWidth(0);
-        board.getStyleClass().add("room-board");
-        HBox top = new HBox(head, clock);
+        VBox.setVgrow(table, Priority.ALWAYS);
+        HBox top = new HBox(head, closes, clock);
+        top.getStyleClass().add("room-top");
         top.setAlignment(Pos.BASELINE_LEFT);
         VBox details = new VBox(title, price, new VBox(paddle, bidder), call);
         details.getStyleClass().add("room-told");
@@ -75,15 +84,15 @@ final class ProjectorPane extends VBox {
         middle.getStyleClass().add("room-middle");
         middle.setMinHeight(0);
         VBox.setVgrow(middle, Priority.ALWAYS);
-        VBox main = new VBox(middle, board);
+        VBox main = new VBox(middle, table);
         main.setMinSize(0, 0);
         main.setPrefSize(0, 0);
         HBox.setHgrow(main, Priority.ALWAYS);
         HBox columns = new HBox(main, code);
-        columns.getStyleClass().add("room-middle");
+        columns.getStyleClass().add("room-columns");
         columns.setMinHeight(0);
         VBox.setVgrow(columns, Priority.ALWAYS);
-        getChildren().addAll(top, columns, next);
+        getChildren().addAll(top, columns, next, total);
         heightProperty()
                 .addListener(
                         (property, was, now) -> setStyle("-fx-font-size: " + now.doubleValue() * EM_SHARE + "px;"));
@@ -91,19 +100,27 @@ final class ProjectorPane extends VBox {
         picture.fitHeightProperty().bind(middle.heightProperty());
     }
 
-    void show(SaleModel sale, PhoneStatus phones, long nowMs) {
-        String saleId = sale.info().saleId();
-        code.show(sale.isOver() ? PhoneStatus.SEARCHING : phones, saleId);
+    void show(SaleModel sale, PhoneStatus phones, Ledger ledger, EventTotals totals, long nowMs) {
+        SaleInfo info = sale.info();
+        code.show(sale.isOver() || ledger.isCancelled(info.saleId()) ? PhoneStatus.SEARCHING : phones, info.saleId());
         pseudoClassStateChanged(WITH_CODE, code.isVisible());
-        double share = sale.info().phase() == SalePhase.PREPARED ? CODE_SHARE_BEFORE_START : CODE_SHARE;
-        code.setSide(Math.floor(share * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
+        boolean isPrepared = info.phase() == SalePhase.PREPARED;
+        total.show(isPrepared ? EventTotals.UNKNOWN : totals);
+        table.setScale(Math.min(1, getWidth() / Math.max(1, getHeight()) / WIDE_ASPECT));
+        code.setSide(Math.floor((isPrepared ? CODE_SHARE_BEFORE_START : CODE_SHARE)
+                * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
         frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));
-        ProjectorView view = ProjectorView.of(sale, nowMs);
+        ProjectorView view = ProjectorView.of(sale, ledger, nowMs);
+        if (!view.page().lines().isEmpty()) {
+            boolean hasPhotos = info.lots().stream().anyMatch(lot -> pictures.photo(info, lot) != Photo.NONE);
+            table.show(view.page(), lot -> pictures.photo(info, lot), hasPhotos, nowMs);
+        }
         show(view, view.lot() == null ? null : pictures.of(sale.info(), view.lot()));
     }
 
     private void show(ProjectorView view, Image image) {
         head.setText(ReadingOrder.leftToRight(view.head()));
+        closes.setText(view.closes());
         clock.setText(view.clock());
         title.setText(ReadingOrder.leftToRight(view.title()));
         price.setText(view.price());
@@ -117,31 +134,9 @@ final class ProjectorPane extends VBox {
         if (image == null) {
             getStyleClass().add(NO_PICTURE);
         }
-        boolean silent = !view.board().isEmpty();
-        Visibility.show(silent, board);
-        Visibility.show(!silent, title.getParent().getParent());
-        if (!view.board().equals(lines)) {
-            lines = view.board();
-            board.getChildren().clear();
-            for (int row = 0; row < lines.size(); row++) {
-                ProjectorView.Line line = lines.get(row);
-                board.addRow(
-                        row,
-                        cell(line.lot(), "lot"),
-                        cell(line.title(), "name"),
-                        cell(line.who(), "paddle"),
-                        cell(line.price(), "price"),
-                        cell(line.clock(), "clock"));
-            }
-        }
-    }
-
-    private static Label cell(String text, String kind) {
-        Label cell = Labels.of(ReadingOrder.leftToRight(text), "room-cell-" + kind);
-        boolean name = kind.equals("name");
-        cell.setMinWidth(name ? 0 : USE_PREF_SIZE);
-        cell.setMaxWidth(Double.MAX_VALUE);
-        GridPane.setHgrow(cell, name ? Priority.ALWAYS : Priority.NEVER);
-        return cell;
+        boolean hasTable = !view.page().lines().isEmpty();
+        Visibility.show(hasTable, table);
+        Visibility.show(!hasTable, title.getParent().getParent());
+        Visibility.show(!view.next().isEmpty(), next);
     }
 }

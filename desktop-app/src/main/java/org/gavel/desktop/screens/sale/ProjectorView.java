@@ -1,15 +1,17 @@
 package org.gavel.desktop.screens.sale;
 
-import java.util.Comparator;
-import java.util.List;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.Objects;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.Ledger;
 
 /**
  * The content of the projector view, kept short so that it can be read from the back row.
@@ -23,7 +25,8 @@ import org.gavel.protocol.client.SaleInfo;
  * @param clock the remaining time; empty if no clock is running
  * @param call a call such as "Going once" or "Sold"; empty during normal bidding
  * @param next the next lot
- * @param board the lots on the current page of a silent sale; otherwise empty
+ * @param closes the closing time, such as "Closes at 21:30"; or empty
+ * @param page the lots of a silent sale or the winners; otherwise it has no lines
  */
 record ProjectorView(
         LotInfo lot,
@@ -35,29 +38,40 @@ record ProjectorView(
         String clock,
         String call,
         String next,
-        List<ProjectorView.Line> board) {
-    /** The number of lots on one page of a silent sale. */
-    static final int LINES = 9;
-    /** How long each page is shown. */
-    static final long PAGE_MS = 9_000;
+        String closes,
+        ProjectorPage page) {
+    private static final long MINUTE_MS = 60_000;
+    private static final long HOUR_MINUTES = 60;
 
-    /** A row for one lot of a silent sale. */
-    record Line(String lot, String title, String price, String who, String clock) {}
+    /** The clock shows seconds during this many last minutes. */
+    private static final long SECONDS_FROM_MINUTES = 5;
 
-    static ProjectorView of(SaleModel sale, long nowMs) {
+    static ProjectorView of(SaleModel sale, Ledger ledger, long nowMs) {
         SaleInfo info = sale.info();
         LotRow front = sale.currentLot();
-        if (info.phase() == SalePhase.PREPARED || sale.isOver()) {
+        String event = ledger.title().isEmpty() ? info.title() : ledger.title();
+        String saleName = event.equals(info.title()) ? "" : info.title() + " · ";
+        if (ledger.isCancelled(info.saleId())) {
+            return message(ledger.title(), "Welcome", "");
+        }
+        if (sale.isOver()) {
+            ProjectorPage winners = ProjectorPage.ofWinners(info, ledger, saleName, nowMs);
+            return winners.lines().isEmpty()
+                    ? message(event, "Thank you!", "")
+                    : table(event, "", "Thank you!", winners);
+        }
+        if (info.phase() == SalePhase.PREPARED) {
             return message(
-                    info.title(),
-                    sale.isOver() ? "Thank you!" : "Starting soon",
-                    sale.isOver() ? sale.soldSummary() : info.lots().size() + " lots");
+                    event,
+                    "Starting soon",
+                    saleName + info.lots().size() + (info.lots().size() == 1 ? " lot" : " lots"));
         }
         if (info.saleWay() == SaleWay.SILENT) {
-            return board(sale, nowMs);
+            return table(
+                    event, closes(sale, nowMs), timeLeft(sale, nowMs), ProjectorPage.ofOpenLots(sale, saleName, nowMs));
         }
         if (front == null) {
-            return message(info.title(), "Starting soon", "");
+            return message(event, "Starting soon", "");
         }
         LotInfo lot = front.lot();
         long leftMs = sale.leftMs(lot, nowMs);
@@ -70,16 +84,19 @@ record ProjectorView(
                 "Lot " + lot.lot(),
                 lot.title(),
                 money(info, lot.priceCents()),
-                lot.leader() == null ? "" : "Paddle " + lot.paddle(),
+                lot.hasFixedPrice()
+                        ? ProjectorPage.stock(lot.fixedPrice())
+                        : lot.leader() == null ? "" : "Paddle " + lot.paddle(),
                 Objects.requireNonNullElse(lot.leaderName(), "").strip(),
                 leftMs < 0 ? "" : Durations.clock(leftMs),
                 call(info, lot),
                 next,
-                List.of());
+                "",
+                ProjectorPage.NONE);
     }
 
     private static ProjectorView message(String head, String title, String next) {
-        return new ProjectorView(null, head, title, "", "", "", "", "", next, List.of());
+        return new ProjectorView(null, head, title, "", "", "", "", "", next, "", ProjectorPage.NONE);
     }
 
     private static String money(SaleInfo info, long cents) {
@@ -96,36 +113,38 @@ record ProjectorView(
                                 : lot.calls() == 1 ? "Going once" : lot.calls() == 2 ? "Going twice" : "";
     }
 
-    /** Lists the open lots by closing time. The pages rotate because an audience cannot scroll. */
-    private static ProjectorView board(SaleModel sale, long nowMs) {
-        List<LotRow> open = sale.rows().stream()
-                .filter(row -> row.lot().isOpen())
-                .sorted(Comparator.comparingLong(row -> row.lot().endsAtMs()))
-                .toList();
-        int pages = Math.max(1, (open.size() + LINES - 1) / LINES);
-        int page = (int) (nowMs / PAGE_MS % pages);
-        List<Line> lines = open.stream()
-                .skip((long) page * LINES)
-                .limit(LINES)
-                .map(row -> new Line(
-                        row.number(),
-                        row.lot().title(),
-                        money(sale.info(), row.lot().priceCents()),
-                        row.lot().leader() == null
-                                ? ""
-                                : Integer.toString(row.lot().paddle()),
-                        Durations.clock(sale.leftMs(row.lot(), nowMs))))
-                .toList();
-        return new ProjectorView(
-                null,
-                sale.info().title(),
-                "",
-                "",
-                "",
-                "",
-                "",
-                sale.info().phase() == SalePhase.PAUSED ? "Break" : "",
-                open.size() + " lots open" + (pages == 1 ? "" : " · page " + (page + 1) + " of " + pages),
-                lines);
+    /** Returns the view of a silent sale, or of the winners, under the event's title. */
+    private static ProjectorView table(String head, String closes, String clock, ProjectorPage page) {
+        return new ProjectorView(null, head, "", "", "", "", clock, "", "", closes, page);
+    }
+
+    /** Words the closing time by this computer's clock. A break has none, because it holds the lots' clocks up. */
+    private static String closes(SaleModel sale, long nowMs) {
+        SaleInfo info = sale.info();
+        long passedMs = info.lots().stream()
+                .filter(LotInfo::isOpen)
+                .findFirst()
+                .map(lot -> info.leftMs(lot) - sale.leftMs(lot, nowMs))
+                .orElse(0L);
+        return ClosingSentences.of(info.at(info.timeMs() + passedMs), ZonedDateTime.now(ZoneId.systemDefault()))
+                .filter(phrase -> info.phase() == SalePhase.RUNNING)
+                .map(phrase -> Character.toUpperCase(phrase.charAt(0)) + phrase.substring(1))
+                .orElse("");
+    }
+
+    /** Says how long it is until the first of the open lots closes. */
+    private static String timeLeft(SaleModel sale, long nowMs) {
+        long leftMs = sale.info().lots().stream()
+                .filter(LotInfo::isOpen)
+                .mapToLong(lot -> sale.leftMs(lot, nowMs))
+                .min()
+                .orElse(0);
+        long minutes = leftMs / MINUTE_MS;
+        if (sale.info().phase() == SalePhase.PAUSED) {
+            return "Break";
+        } else if (minutes < SECONDS_FROM_MINUTES) {
+            return Durations.clock(Math.max(0, leftMs)) + " left";
+        }
+        return (minutes < HOUR_MINUTES ? "" : minutes / HOUR_MINUTES + " h ") + minutes % HOUR_MINUTES + " min left";
     }
 }

@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Group;
@@ -11,21 +13,35 @@ import javafx.scene.input.KeyEvent;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.screens.ledger.EventTotals;
+import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.protocol.client.SaleInfo;
 
 /**
  * The window of the projector view. It opens on another monitor if there is one, so that the clerk can keep working.
  * Otherwise it covers the app until F11 or Esc is pressed.
  */
 final class ProjectorWindow {
+    /** The total is worked out once in this time. */
+    private static final long TOTAL_MS = 500;
+
     private final Desk desk;
     private final ProjectorPane pane;
+    private final LedgerModel source;
+    /** The latest state of every sale, whose leading bids count towards the total. */
+    private final Map<String, SaleInfo> sales = new HashMap<>();
+
+    private EventTotals totals = EventTotals.UNKNOWN;
+    private long totalledSlot = -1;
     private Stage stage;
     private String saleId = "";
 
     ProjectorWindow(Desk desk, Pictures pictures) {
         this.desk = desk;
         pane = new ProjectorPane(pictures);
+        source = new LedgerModel(desk::house, desk.ui(), () -> {});
     }
 
     boolean isOpen() {
@@ -42,6 +58,9 @@ final class ProjectorWindow {
 
     private void open(SaleModel sale) {
         saleId = sale.info().saleId();
+        source.reset();
+        sales.clear();
+        totals = EventTotals.UNKNOWN;
         Window mainWindow = desk.window();
         Rectangle2D here =
                 new Rectangle2D(mainWindow.getX(), mainWindow.getY(), mainWindow.getWidth(), mainWindow.getHeight());
@@ -89,10 +108,29 @@ final class ProjectorWindow {
                 .orElse(monitors.get(0));
     }
 
-    /** Updates the view if it displays this sale, whatever the main window shows. */
+    /**
+     * Takes note of any sale, and updates the view if it displays that one, whatever the main window shows. After a
+     * false start, the view moves from the cancelled sale to the next one.
+     */
     void show(SaleModel sale) {
-        if (isOpen() && sale.info().saleId().equals(saleId)) {
-            pane.show(sale, desk.phones().get(), desk.view().get().nowMs());
+        if (!isOpen()) {
+            return;
+        }
+        String id = sale.info().saleId();
+        sales.put(id, sale.info());
+        if (source.ledger().isCancelled(saleId) && !source.ledger().isCancelled(id) && !sale.isOver()) {
+            saleId = id;
+        }
+        if (id.equals(saleId)) {
+            long nowMs = desk.view().get().nowMs();
+            PhoneStatus phones = desk.phones().get();
+            source.poll(nowMs);
+            if (source.isLoaded() && nowMs / TOTAL_MS != totalledSlot) {
+                totalledSlot = nowMs / TOTAL_MS;
+                totals = EventTotals.of(
+                        source.ledger(), sales.values(), phones.directory().event());
+            }
+            pane.show(sale, phones, source.ledger(), totals, nowMs);
         }
     }
 

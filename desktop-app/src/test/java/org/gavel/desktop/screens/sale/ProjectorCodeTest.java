@@ -20,10 +20,12 @@ import javafx.scene.image.Image;
 import javafx.scene.image.PixelFormat;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.screens.bidform.Photo;
+import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.shell.Theme;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -112,7 +114,7 @@ class ProjectorCodeTest {
         PhoneStatus status = new PhoneStatus(
                 links.isPresent() ? PhoneStatus.State.SERVED : PhoneStatus.State.NO_ANSWER, links, WebDirectory.EMPTY);
         return TestWindow.call(() -> {
-            pane.show(sale, status, 0);
+            pane.show(sale, status, Ledger.EMPTY, EventTotals.UNKNOWN, 0);
             return pane.getScene().snapshot(null);
         });
     }

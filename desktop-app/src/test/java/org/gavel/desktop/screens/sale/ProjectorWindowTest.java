@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.sale;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,8 +10,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
 import org.gavel.desktop.screens.bidform.Photo;
+import org.gavel.desktop.screens.ledger.EventTotals;
+import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.client.view.SaleResults;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventProfile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +26,7 @@ class ProjectorWindowTest {
 
     private ProjectorView see(SampleSale lots) {
         sale.update(List.of(), lots.info(), 0);
-        return ProjectorView.of(sale, 0);
+        return ProjectorView.of(sale, Ledger.EMPTY, 0);
     }
 
     @Test
@@ -41,15 +48,56 @@ class ProjectorWindowTest {
     void shouldPageThroughTheLotsOfASilentSale() {
         SampleSale lots = SampleSale.waiting("silent", 20, SampleSale.ME);
         Stream.iterate(1, i -> i + 1).limit(20).forEach(lots::open);
-        assertThat(see(lots).board())
-                .hasSize(ProjectorView.LINES)
-                .first()
-                .extracting(ProjectorView.Line::lot)
-                .isEqualTo("1");
-        assertThat(ProjectorView.of(sale, 2 * ProjectorView.PAGE_MS).board())
-                .extracting(ProjectorView.Line::lot)
-                .containsExactly("19", "20");
-        assertThat(ProjectorView.of(sale, 3 * ProjectorView.PAGE_MS).board()).hasSize(ProjectorView.LINES);
+        ProjectorPage first = see(lots.bid(2, SampleSale.NOA, 2_000)).page();
+
+        assertThat(first.caption()).isEqualTo("Lots 1–6 of 20");
+        assertThat(first.lines().subList(0, 2))
+                .extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::prefix, ProjectorPage.Line::price)
+                .containsExactly(tuple("No bids yet", "from", "10.00"), tuple("17", "", "20.00"));
+        assertThat(page(3).lines()).extracting(line -> line.lot().lot()).containsExactly("19", "20");
+        assertThat(page(4).caption()).isEqualTo(first.caption());
+    }
+
+    private ProjectorPage page(int turns) {
+        return ProjectorView.of(sale, Ledger.EMPTY, turns * ProjectorPage.PAGE_MS)
+                .page();
+    }
+
+    @Test
+    void shouldShowTheWinnersWithTheirCorrectionsAndNothingOfACancelledSale() {
+        SampleSale lots = SampleSale.waiting("silent", 2, SampleSale.ME)
+                .open(1)
+                .bid(1, SampleSale.NOA, 2_000)
+                .end(1, "sold")
+                .state("finished");
+        see(lots);
+        FakeLedger books = new FakeLedger(SaleResults.of(lots.info()));
+        books.append(books.ledger().changes().title("Fair"), "");
+        Ledger corrected = books.append(books.ledger().changes().correct("evening-1", "1", 4, "Mika", 30_00L), "");
+
+        ProjectorView end = ProjectorView.of(sale, corrected, 0);
+        assertThat(List.of(end.head(), end.page().caption())).containsExactly("Fair", "An evening · Winners");
+        assertThat(end.page().lines())
+                .extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::price)
+                .containsExactly(tuple("Mika (4)", "30.00"));
+
+        Ledger cancelled = books.append(corrected.changes().cancel("evening-1"), "");
+        assertThat(ProjectorView.of(sale, cancelled, 0).toString()).doesNotContain("evening", "Thing");
+    }
+
+    @Test
+    void shouldCountALotOnceWhetherOrNotTheLedgerKnowsThatItIsSold() {
+        SampleSale lots =
+                SampleSale.waiting("silent", 2, SampleSale.ME).open(1).open(2).bid(1, SampleSale.NOA, 2_000);
+        Ledger open = new FakeLedger(SaleResults.of(lots.info())).ledger();
+        EventProfile event = EventProfile.NONE.with(EventChange.SetField.goal(8_000));
+        assertThat(EventTotals.of(open, List.of(lots.info()), event).progress()).isEqualTo(0.25);
+
+        List<SaleInfo> sold = List.of(lots.end(1, "sold").info());
+        assertThat(EventTotals.of(open, sold, event).raised()).isEqualTo("20.00");
+        assertThat(EventTotals.of(new FakeLedger(SaleResults.of(lots.info())).ledger(), sold, event)
+                        .raised())
+                .isEqualTo("22.00");
     }
 
     @Test

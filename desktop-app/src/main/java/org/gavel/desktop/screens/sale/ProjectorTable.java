@@ -1,0 +1,185 @@
+package org.gavel.desktop.screens.sale;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.css.PseudoClass;
+import javafx.geometry.Rectangle2D;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.image.Image;
+import javafx.scene.image.ImageView;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.scene.shape.Rectangle;
+import org.gavel.desktop.screens.bidform.Photo;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.protocol.client.LotInfo;
+
+/** Draws a {@link ProjectorPage}, with a photo for each lot, and marks a lot for a moment when its price changes. */
+final class ProjectorTable extends VBox {
+    private static final PseudoClass FRESH = PseudoClass.getPseudoClass("fresh");
+    private static final PseudoClass QUIET = PseudoClass.getPseudoClass("quiet");
+    private static final long FRESH_MS = 4_000;
+
+    /** The photo's height as a share of its row's, and its width as a multiple of that height. */
+    private static final double PHOTO_SHARE = 0.84;
+
+    private static final double PHOTO_ASPECT = 1.5;
+    private static final double PHOTO_CORNER = 0.16;
+
+    private final Label caption = Labels.of("", "room-caption");
+    private final Label bidderHeading = Labels.untruncated("", "room-caption");
+    private final List<LotLine> rows =
+            Stream.generate(LotLine::new).limit(ProjectorPage.LINES).toList();
+    private double scale = 1;
+
+    ProjectorTable() {
+        getStyleClass().addAll("room-card", "room-table");
+        caption.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(caption, Priority.ALWAYS);
+        HBox head = new HBox(caption, bidderHeading, priceCell(Labels.untruncated("Price", "room-caption")));
+        head.getStyleClass().addAll("room-row", "room-headings");
+        head.setMinHeight(USE_PREF_SIZE);
+        getChildren().add(head);
+        getChildren().addAll(rows);
+        setMinSize(0, 0);
+        rows.get(0).heightProperty().addListener((property, before, now) -> sizePhotos());
+    }
+
+    /** Makes the text and the photos smaller by a factor of up to 1. */
+    void setScale(double factor) {
+        if (factor != scale) {
+            scale = factor;
+            setStyle("-fx-font-size: " + factor + "em;");
+            sizePhotos();
+        }
+    }
+
+    /** The rows' heights may differ by a pixel, which must not shift their columns. */
+    private void sizePhotos() {
+        rows.forEach(row -> row.sizePhoto(rows.get(0).getHeight() * PHOTO_SHARE * scale * scale));
+    }
+
+    /** A strut gives the column its usual width, and a longer price widens its own cell instead of being cut. */
+    private static Node priceCell(Node... parts) {
+        HBox price = new HBox(parts);
+        price.getStyleClass().add("room-price-cell");
+        price.setMaxHeight(USE_PREF_SIZE);
+        Region strut = new Region();
+        strut.getStyleClass().add("room-price-strut");
+        StackPane cell = new StackPane(strut, price);
+        cell.setMinWidth(USE_PREF_SIZE);
+        return cell;
+    }
+
+    /** @param hasPhotos whether any lot of the sale has a photo, so that every page has a column for them */
+    void show(ProjectorPage page, Function<LotInfo, Photo> photos, boolean hasPhotos, long nowMs) {
+        caption.setText(ReadingOrder.leftToRight(page.caption()));
+        bidderHeading.setText(page.bidderHeading());
+        for (int i = 0; i < rows.size(); i++) {
+            LotLine row = rows.get(i);
+            row.setVisible(i < page.lines().size());
+            if (row.isVisible()) {
+                row.show(page.lines().get(i), nowMs);
+                row.showPhoto(photos.apply(page.lines().get(i).lot()), hasPhotos, nowMs);
+            }
+        }
+    }
+
+    /** One row. All rows share the table's height equally. */
+    private static final class LotLine extends HBox {
+        private static final long RETRY_MS = 2_000;
+
+        private final ImageView picture = new ImageView();
+        private final Rectangle corners = new Rectangle();
+        private final Region frame = new Pane(picture);
+        private final Label number = Labels.untruncated("", "room-cell-lot");
+        private final Label title = Labels.of("", "room-cell-name");
+        private final Label clock = Labels.untruncated("", "room-cell-clock");
+        private final Label bidder = Labels.of("", "room-cell-paddle");
+        private final Label prefix = Labels.untruncated("", "room-cell-prefix");
+        private final Label price = Labels.untruncated("", "room-cell-price");
+        private ProjectorPage.Line shown;
+        private long freshUntilMs;
+        private Photo photo = Photo.NONE;
+        private CompletableFuture<Image> loading = CompletableFuture.completedFuture(null);
+        private long askedMs;
+
+        LotLine() {
+            getStyleClass().addAll("room-row", "room-line");
+            setMinHeight(0);
+            setPrefHeight(0);
+            VBox.setVgrow(this, Priority.ALWAYS);
+            title.setMaxWidth(Double.MAX_VALUE);
+            title.setPrefWidth(0);
+            HBox.setHgrow(title, Priority.ALWAYS);
+            picture.setSmooth(true);
+            frame.setClip(corners);
+            frame.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
+            frame.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+            getChildren().addAll(frame, number, title, clock, bidder, priceCell(prefix, price));
+        }
+
+        void sizePhoto(double height) {
+            frame.setPrefSize(height * PHOTO_ASPECT, height);
+            picture.setFitWidth(height * PHOTO_ASPECT);
+            picture.setFitHeight(height);
+            corners.setWidth(height * PHOTO_ASPECT);
+            corners.setHeight(height);
+            corners.setArcWidth(height * PHOTO_CORNER);
+            corners.setArcHeight(height * PHOTO_CORNER);
+        }
+
+        void show(ProjectorPage.Line line, long nowMs) {
+            boolean sameLot =
+                    shown != null && shown.lot().lot().equals(line.lot().lot());
+            if (!sameLot) {
+                freshUntilMs = 0;
+            } else if (line.lot().bids() > shown.lot().bids()
+                    || line.lot().soldCents() > shown.lot().soldCents()) {
+                freshUntilMs = nowMs + FRESH_MS;
+            }
+            shown = line;
+            pseudoClassStateChanged(FRESH, nowMs < freshUntilMs);
+            pseudoClassStateChanged(QUIET, line.isQuiet());
+            number.setText(ReadingOrder.leftToRight(line.lot().lot()));
+            title.setText(ReadingOrder.leftToRight(line.lot().title()));
+            clock.setText(line.clock());
+            bidder.setText(ReadingOrder.leftToRight(line.bidder()));
+            bidder.setMinWidth(line.lot().isOpen() ? USE_PREF_SIZE : 0); // Only a winner's name may be cut.
+            prefix.setText(line.prefix());
+            price.setText(line.price());
+            Visibility.show(!line.clock().isEmpty(), clock);
+            Visibility.show(!line.prefix().isEmpty(), prefix);
+        }
+
+        void showPhoto(Photo wanted, boolean hasColumn, long nowMs) {
+            Visibility.show(hasColumn, frame);
+            boolean failed = loading.isDone() && loading.getNow(null) == null && nowMs - askedMs > RETRY_MS;
+            if (!wanted.equals(photo) || failed) {
+                photo = wanted;
+                askedMs = nowMs;
+                loading = photo.load(PictureSize.SMALL);
+            }
+            Image image = loading.getNow(null);
+            boolean isReady = image != null && !image.isError() && image.getWidth() > 0;
+            picture.setImage(isReady ? image : null);
+            if (isReady) {
+                // The middle of the photo fills the frame.
+                double width = Math.min(image.getWidth(), image.getHeight() * PHOTO_ASPECT);
+                double height = width / PHOTO_ASPECT;
+                picture.setViewport(new Rectangle2D(
+                        (image.getWidth() - width) / 2, (image.getHeight() - height) / 2, width, height));
+            }
+        }
+    }
+}
