@@ -55,7 +55,7 @@ public final class ListedItems {
                                         + before.row())
                         + "; give it another number");
             }
-            items.add(item(id, lot));
+            items.add(item(id, lot, file));
         }
         return validated(items, file);
     }
@@ -69,7 +69,7 @@ public final class ListedItems {
             while (!ids.add(titled.candidate(attempt).id())) {
                 attempt++;
             }
-            items.add(item(titled.candidate(attempt).id(), lot));
+            items.add(item(titled.candidate(attempt).id(), lot, file));
         }
         return validated(items, file);
     }
@@ -82,7 +82,11 @@ public final class ListedItems {
         }
     }
 
-    private static Item item(String id, Lot lot) {
+    private static Item item(String id, Lot lot, Path file) throws LotsFileException {
+        if (lot.fixedPriceCents() != null) {
+            throw new LotsFileException(SystemText.name(file) + ", row " + lot.row() + ": lot '" + lot.lot()
+                    + "' has a fixed price, which only a sale of many lots offers; use 'sell', or remove that price");
+        }
         long increment = lot.incrementCents() != null
                 ? lot.incrementCents()
                 : Steps.usual(lot.startPriceCents() == null ? 0 : lot.startPriceCents());

@@ -21,7 +21,6 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.text.ClockTimes;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.Names;
 
@@ -263,7 +262,7 @@ public final class ClerkInput {
         if (rest.isEmpty()) {
             throw new IllegalArgumentException("give the time, as in: closes 21:30");
         }
-        return SaleWord.closes(ClockTimes.atMs(rest, ZonedDateTime.now()));
+        return SaleWord.closes(ClosingSentences.parse(rest, ZonedDateTime.now()));
     }
 
     static SaleWord withText(SaleAction action, String rest, String example) {

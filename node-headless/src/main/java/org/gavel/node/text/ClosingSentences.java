@@ -6,16 +6,33 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
+import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.ClockTimes;
 
-/** Says when a silent sale closes, by the reader's clock. */
+/** Reads and says when a silent sale closes, by the reader's clock. */
 public final class ClosingSentences {
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
     private static final DateTimeFormatter OTHER_DAY = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
     private static final long HALF_MINUTE_MS = 30_000;
 
     private ClosingSentences() {}
+
+    /**
+     * Reads a closing time as {@link ClockTimes#atMs} does, and refuses one that no sale lasts until.
+     *
+     * @throws IllegalArgumentException with a message that names the mistake and what to type
+     */
+    public static long parse(String text, ZonedDateTime now) {
+        long atMs = ClockTimes.atMs(text, now);
+        if (atMs - now.toInstant().toEpochMilli() >= AuctionTerms.DURATION_MS_MAX) {
+            throw new IllegalArgumentException(
+                    ReasonCode.CLOSING_TIME_TOO_LATE.with().sentence() + "; check the date");
+        }
+        return atMs;
+    }
 
     /** Returns a phrase such as "closes at 21:30", or an empty result if the sale has no closing time. */
     public static Optional<String> of(SaleInfo sale, ZonedDateTime now) {

@@ -54,6 +54,8 @@ public final class SimulatedHouse {
     public AuctionHouse open(ClientOptions options) {
         SimulatedClient client = world.newClient(
                 options.as(), people.computeIfAbsent(options.as(), name -> new Uid(0xa0 + people.size())));
+        // A command reads a time of day by the real clock, which its client has to share.
+        client.host().jumpWallClock(System.currentTimeMillis() - client.host().wallClockMs());
         onOpen.accept(client);
         ConfinedClient house = new ConfinedClient(Runnable::run, client.client(), "this client is closed");
         InvocationHandler waiting = (proxy, method, arguments) -> {

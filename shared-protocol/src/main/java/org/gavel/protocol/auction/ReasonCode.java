@@ -77,8 +77,7 @@ public enum ReasonCode {
     QUANTITY_BELOW_SOLD(
             "quantity-below-sold", "lot {0} has sold {1}, so it needs a fixed price and a quantity of at least {1}"),
     LOT_HAS_PURCHASES(
-            "lot-has-purchases",
-            "lot {0} has sold {1}; enter '{2} {0}' to stop selling it, or undo its purchases first"),
+            "lot-has-purchases", "lot {0} has sold {1}; enter 'sold' to close it, or undo its purchases first"),
     NO_PURCHASE_TO_UNDO("no-purchase-to-undo", "paddle {1} has no purchase of lot {0} that can be undone"),
 
     // Bids in a sale of many lots

@@ -316,7 +316,10 @@ final class Sale {
             return noneOpen(number);
         }
         if (!sold && !lot.purchases().isEmpty()) {
-            return hasPurchases(lot);
+            return CommandResult.rejected(
+                    ReasonCode.LOT_HAS_PURCHASES,
+                    lot.lot().number(),
+                    lot.purchases().sold());
         }
         if (sold && !lot.canBeSold()) {
             return CommandResult.rejected(
@@ -324,16 +327,6 @@ final class Sale {
                     lot.lot().number());
         }
         return end(lot.withEnd(timeMs), sold);
-    }
-
-    /** Rejects a command that would leave a lot with purchases unsold. */
-    private CommandResult hasPurchases(LotState lot) {
-        String remedy = terms.way() == SaleWay.LIVE ? "sold" : "close";
-        return CommandResult.rejected(
-                ReasonCode.LOT_HAS_PURCHASES,
-                lot.lot().number(),
-                lot.purchases().sold(),
-                remedy);
     }
 
     private CommandResult end(LotState lot, boolean sold) {
@@ -403,13 +396,11 @@ final class Sale {
         return rules.includes(RuleSet.FORMAT_8) ? result.withUndone(what) : result;
     }
 
+    /** Takes a lot out of the sale. Its purchases stay on the bills. */
     private CommandResult withdraw(String number) {
         LotState lot = lots.lot(number.isEmpty() ? front : number);
         if (lot == null || lot.phase() == LotPhase.SOLD) {
             return CommandResult.rejected(lot == null ? unknown(number) : alreadyOver(lot));
-        }
-        if (!lot.purchases().isEmpty()) {
-            return hasPurchases(lot);
         }
         if (isClosing(lot) && lot.canBeSold()) {
             return CommandResult.rejected(alreadyOver(lot.withPhase(LotPhase.SOLD)));

@@ -74,6 +74,11 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
             cents == 0 ? null : cents, leaderId);
     }
 
+    /** Returns the same auction with another word for its state, for display. */
+    public AuctionInfo withState(String word) {
+        return new AuctionInfo(auctionId, group, itemId, title, word, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way, buyNowCents, leaderId);
+    }
+
     /** Returns the {@link #state} as a constant. */
     public AuctionStatus status() {
         return AuctionStatus.of(state);

@@ -50,11 +50,16 @@ final class BiddingRoom {
 
     /** Begins a sale whose first lot has the number 1. */
     static BiddingRoom sale(SaleWay way, Steps steps, SaleLot... lots) {
-        SaleTerms terms = new SaleTerms(way, END_MS, 0, SOFT_CLOSE_MS, 0, "", steps);
+        BiddingRoom room = prepared(way, 0, steps, lots);
+        room.clerk(SaleWord.begin());
+        return room;
+    }
+
+    static BiddingRoom prepared(SaleWay way, long staggerMs, Steps steps, SaleLot... lots) {
+        SaleTerms terms = new SaleTerms(way, END_MS, staggerMs, SOFT_CLOSE_MS, 0, "", steps);
         BiddingRoom room = new BiddingRoom().opened(Item.ofSale("evening", "Evening", terms), 86_400_000);
         room.lot = "1";
         room.clerk(SaleWord.lots(List.of(lots)));
-        room.clerk(SaleWord.begin());
         return room;
     }
 

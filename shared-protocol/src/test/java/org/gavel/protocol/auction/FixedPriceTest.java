@@ -102,9 +102,11 @@ class FixedPriceTest {
     void shouldKeepPurchasesWhateverTheClerkDoesToTheLot() {
         BiddingRoom room = room(SaleWay.LIVE, 0);
         room.play("A buy 10");
-        assertThat(room.clerk(SaleWord.withdraw("1", "")).reason()).contains("has sold 1; enter 'sold 1'");
-        assertThat(room.clerk(SaleWord.passed("1")).accepted()).isFalse();
+        assertThat(room.clerk(SaleWord.passed("1")).reason()).contains("has sold 1; enter 'sold'");
         for (SaleWord step : List.of(
+                SaleWord.withdraw("1", ""),
+                SaleWord.restore("1"),
+                SaleWord.next("1"),
                 SaleWord.sold("1"),
                 SaleWord.undo("1", ""),
                 SaleWord.sold("1"),

@@ -36,6 +36,7 @@ final class Columns {
             Meaning.STEP,
             Meaning.RESERVE,
             Meaning.BUY_NOW,
+            Meaning.FIXED_PRICE,
             Meaning.PADDLE,
             Meaning.NAME);
 
@@ -96,6 +97,7 @@ final class Columns {
             assignByScore();
             if (kind == ListKind.LOTS) {
                 completeLots();
+                settleValue();
             } else {
                 completeGuests();
             }
@@ -178,6 +180,7 @@ final class Columns {
                     .ifPresent(column -> assigned.put(Meaning.LOT, column));
         }
         settleBuyNow();
+        settleFixedPrice();
         Column description = assigned.get(Meaning.DESCRIPTION);
         List<Column> texts =
                 unknown().stream().filter(column -> column.content().isText()).toList();
@@ -287,6 +290,35 @@ final class Columns {
                     .forEach(other -> notes.add("'" + other.label() + "' was left out; if it holds buy-now prices, add "
                             + option(other, Meaning.BUY_NOW)));
         }
+    }
+
+    /** In a list without quantities, a fixed price that always stands beside another start price is not for many. */
+    private void settleFixedPrice() {
+        Column column = assigned.get(Meaning.FIXED_PRICE);
+        if (column == null
+                || chosenByUser.contains(column)
+                || has(Meaning.QUANTITY)
+                || column.content().isBlank()) {
+            return;
+        }
+        boolean besideStartPrices = rows.stream()
+                .filter(row -> Content.isNumber(in(row, Meaning.FIXED_PRICE)))
+                .allMatch(row -> in(row, Meaning.START_PRICE).text().matches(".*[1-9].*")
+                        && !in(row, Meaning.START_PRICE)
+                                .text()
+                                .equals(in(row, Meaning.FIXED_PRICE).text()));
+        if (besideStartPrices) {
+            assigned.remove(Meaning.FIXED_PRICE);
+            notes.add("'" + column.label() + "' was left out, because its lots have start prices; remove those if many"
+                    + " can buy these lots, or add " + option(column, Meaning.BUY_NOW));
+        }
+    }
+
+    private void settleValue() {
+        free().stream()
+                .filter(column -> column.match().value() && column.content().hasNumber())
+                .min(Comparator.comparing(column -> !column.match().whole()))
+                .ifPresent(column -> assigned.putIfAbsent(Meaning.VALUE, column));
     }
 
     /** 'Price' is the start price only if no unknown word qualifies it and no other amounts could be. */

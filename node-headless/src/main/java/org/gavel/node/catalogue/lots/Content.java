@@ -63,7 +63,7 @@ final class Content {
                         : (isText() && !mostlyMatch(FORM_OF_ADDRESS) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
             case START_PRICE, STEP, RESERVE ->
                 mostly(cell -> isNumber(cell) || Prices.isEmpty(cell)) ? 0 : DOUBTFUL / 2;
-            case BUY_NOW -> cells.stream().anyMatch(Content::isNumber) || isBlank() ? 0 : IMPOSSIBLE;
+            case BUY_NOW, FIXED_PRICE -> hasNumber() || isBlank() ? 0 : IMPOSSIBLE;
             default -> meaning.isFreeText() && !isText() ? DOUBTFUL : 0;
         };
     }
@@ -120,6 +120,10 @@ final class Content {
     /** Returns whether the cells are words without any digit. */
     boolean isWords() {
         return mostlyMatch(WORDS);
+    }
+
+    boolean hasNumber() {
+        return cells.stream().anyMatch(Content::isNumber);
     }
 
     boolean isNumbers() {

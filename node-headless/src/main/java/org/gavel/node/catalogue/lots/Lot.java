@@ -15,6 +15,9 @@ import org.gavel.protocol.auction.SaleLot;
  * @param reserveCents the price below which the lot is not sold, or null
  * @param row the spreadsheet row, counted from 1
  * @param buyNowCents the price at which the lot can be bought at once, or null
+ * @param fixedPriceCents the price at which many can buy the lot, or null if it takes bids
+ * @param quantity how many can be bought at the fixed price; null if there is no limit or no fixed price
+ * @param valueCents the lot's stated value, or null
  */
 @JsonAdapter(FlatLotJson.class)
 public record Lot(
@@ -24,12 +27,40 @@ public record Lot(
         Long incrementCents,
         Long reserveCents,
         int row,
-        Long buyNowCents)
+        Long buyNowCents,
+        Long fixedPriceCents,
+        Integer quantity,
+        Long valueCents)
         implements DescribedLot {
+    /** Creates a lot that takes bids and has no stated value. */
+    public Lot(
+            String lot,
+            LotTexts texts,
+            Long startPriceCents,
+            Long incrementCents,
+            Long reserveCents,
+            int row,
+            Long buyNowCents) {
+        this(lot, texts, startPriceCents, incrementCents, reserveCents, row, buyNowCents, null, null, null);
+    }
+
+    /** Returns the quantity in words, or an empty string if the lot takes bids. */
+    public String quantityText() {
+        return fixedPriceCents == null ? "" : quantity == null ? "unlimited" : quantity.toString();
+    }
+
     /** Converts this to a lot of a sale. Without a start price, any first bid is allowed. */
     public SaleLot toSell() {
         return new SaleLot(
-                lot, texts, orZero(startPriceCents), orZero(incrementCents), orZero(reserveCents), orZero(buyNowCents));
+                lot,
+                texts,
+                orZero(startPriceCents),
+                orZero(incrementCents),
+                orZero(reserveCents),
+                orZero(buyNowCents),
+                orZero(fixedPriceCents),
+                quantity == null ? 0 : quantity,
+                orZero(valueCents));
     }
 
     private static long orZero(Long cents) {

@@ -28,9 +28,11 @@ final class LotRows {
     private final Columns columns;
     private final Findings findings;
     private final Prices prices;
+    private final Prices values;
 
     private final List<Lot> lots = new ArrayList<>();
     private final List<String> quantities = new ArrayList<>();
+    private final List<String> unreadValues = new ArrayList<>();
     private final List<String> headingRows = new ArrayList<>();
     private final Map<String, Integer> rowOfLot = new LinkedHashMap<>();
     /** The first currency symbol in the amounts, or null. */
@@ -49,6 +51,14 @@ final class LotRows {
                 .map(Row.Cell::text)
                 .toList();
         prices = new Prices(amounts, decimalMark, columns.table().separator());
+        Stream<String> valueTexts = findings.rows().stream()
+                .map(row -> columns.in(row, Meaning.VALUE))
+                .filter(cell -> cell.number() == null)
+                .map(Row.Cell::text);
+        values = new Prices(
+                Stream.concat(amounts.stream(), valueTexts).toList(),
+                decimalMark,
+                columns.table().separator());
     }
 
     /**
@@ -86,6 +96,12 @@ final class LotRows {
         LotTexts texts = LotTexts.from(field -> text(row, field)).withoutEmpty();
         Long increment = cents(row, Meaning.STEP);
         String number = number(row);
+        Long fixed = cents(row, Meaning.FIXED_PRICE);
+        if (fixed != null && fixed > 0) {
+            requireNoOtherPrice(row, fixed, increment);
+            return new Lot(
+                    number, texts, null, null, null, row.number(), null, fixed, quantity(row), value(row, number));
+        }
         String quantity = TableHeader.oneLine(columns.in(row, Meaning.QUANTITY).text());
         if (!quantity.matches("(?:1(?:[.,]0+)?(?: ?\\p{L}+\\.?)?|-)?")) {
             quantities.add(number + " (" + quantity + ")");
@@ -99,7 +115,48 @@ final class LotRows {
                 increment != null && increment == 0 ? null : increment,
                 reserve,
                 row.number(),
-                buyNow(row, start, reserve));
+                buyNow(row, start, reserve),
+                null,
+                null,
+                value(row, number));
+    }
+
+    /** A start price or a buy-now price may repeat the fixed price. */
+    private void requireNoOtherPrice(Row row, long fixedCents, Long incrementCents) {
+        for (Meaning meaning : List.of(Meaning.START_PRICE, Meaning.STEP, Meaning.RESERVE, Meaning.BUY_NOW)) {
+            Long cents = meaning == Meaning.STEP ? incrementCents : cents(row, meaning);
+            boolean mayRepeat = meaning == Meaning.START_PRICE || meaning == Meaning.BUY_NOW;
+            if (cents != null && cents != 0 && !(mayRepeat && cents == fixedCents)) {
+                findings.mistake(
+                        row,
+                        meaning,
+                        "must be empty, because a lot with a fixed price takes no bids; clear this cell or the one under '"
+                                + columns.name(Meaning.FIXED_PRICE) + "'");
+            }
+        }
+    }
+
+    private Integer quantity(Row row) {
+        try {
+            return findings.isUsable(row, Meaning.QUANTITY)
+                    ? Quantities.parse(findings.line(row, Meaning.QUANTITY))
+                    : null;
+        } catch (IllegalArgumentException e) {
+            findings.mistake(row, Meaning.QUANTITY, e.getMessage());
+            return null;
+        }
+    }
+
+    /** Returns the stated value, or null. A value such as 'priceless' is only noted, because the lot sells without. */
+    private Long value(Row row, String number) {
+        Row.Cell cell = columns.in(row, Meaning.VALUE);
+        try {
+            Long cents = values.cents(cell);
+            return cents == null || cents == 0 ? null : cents;
+        } catch (IllegalArgumentException e) {
+            unreadValues.add(number + " (" + TableHeader.oneLine(cell.text()) + ")");
+            return null;
+        }
     }
 
     private String text(Row row, LotField field) {
@@ -217,14 +274,27 @@ final class LotRows {
                     "pictures inside the workbook were left out; save them in a folder, named after their lots, such as 12.jpg");
         }
         prices.note().ifPresent(notes::add);
-        long unpriced =
-                lots.stream().filter(lot -> lot.startPriceCents() == null).count();
+        long unpriced = lots.stream()
+                .filter(lot -> lot.startPriceCents() == null && lot.fixedPriceCents() == null)
+                .count();
         if (unpriced > 0) {
             notes.add(unpriced + (unpriced == 1 ? " lot has" : " lots have") + " no start price");
         }
         if (!quantities.isEmpty()) {
             notes.add("each row is sold once, whatever its quantity: lot " + Findings.listed(quantities, ", ")
-                    + "; to sell the pieces separately, give each its own row");
+                    + "; to sell the pieces separately, give each its own row, or give the lot a fixed price");
+        }
+        List<String> unlimited = lots.stream()
+                .filter(lot -> lot.fixedPriceCents() != null && lot.quantity() == null)
+                .map(Lot::lot)
+                .toList();
+        if (!unlimited.isEmpty()) {
+            notes.add("any number can be bought of lot " + Findings.listed(unlimited, ", ")
+                    + "; a quantity sets a limit");
+        }
+        if (!unreadValues.isEmpty()) {
+            notes.add("bills will show no value, because it is not an amount: lot "
+                    + Findings.listed(unreadValues, ", "));
         }
         List<Lot> below = lots.stream()
                 .filter(lot -> lot.reserveCents() != null

@@ -15,6 +15,8 @@ public enum Meaning {
     SELLER,
     PHOTO,
     QUANTITY,
+    FIXED_PRICE,
+    VALUE,
     PADDLE,
     NAME,
     FIRST_NAME,
@@ -23,8 +25,20 @@ public enum Meaning {
     IGNORE;
 
     /** The meanings that a column can have in a list of lots. */
-    public static final List<Meaning> OF_LOTS =
-            List.of(LOT, TITLE, DESCRIPTION, START_PRICE, STEP, RESERVE, BUY_NOW, SELLER, PHOTO, QUANTITY, IGNORE);
+    public static final List<Meaning> OF_LOTS = List.of(
+            LOT,
+            TITLE,
+            DESCRIPTION,
+            START_PRICE,
+            STEP,
+            RESERVE,
+            BUY_NOW,
+            FIXED_PRICE,
+            QUANTITY,
+            VALUE,
+            SELLER,
+            PHOTO,
+            IGNORE);
 
     /** The meanings that a column can have in a guest list. */
     public static final List<Meaning> OF_GUESTS = List.of(PADDLE, NAME, FIRST_NAME, LAST_NAME, IGNORE);
@@ -39,7 +53,8 @@ public enum Meaning {
         return this == DESCRIPTION || this == SELLER;
     }
 
+    /** Returns true for a price. A stated value is none: it decides nothing about a row, and may be in words. */
     boolean isAmount() {
-        return this == START_PRICE || this == STEP || this == RESERVE || this == BUY_NOW;
+        return this == START_PRICE || this == STEP || this == RESERVE || this == BUY_NOW || this == FIXED_PRICE;
     }
 }

@@ -34,8 +34,9 @@ final class Vocabulary {
      * @param known true if any word is known
      * @param whole true if no word is unknown
      * @param contact true if the column holds a person's address or telephone number
+     * @param value true if the column holds what a lot is worth
      */
-    record Match(Map<Meaning, Integer> scores, boolean known, boolean whole, boolean contact) {
+    record Match(Map<Meaning, Integer> scores, boolean known, boolean whole, boolean contact, boolean value) {
         int score(Meaning meaning) {
             return scores.getOrDefault(meaning, 0);
         }
@@ -115,12 +116,17 @@ final class Vocabulary {
             unknown += covered > from ? 0 : 1;
         }
         if (deciding == null) {
-            return new Match(Map.of(), false, unknown == 0, false);
+            return new Match(Map.of(), false, unknown == 0, false, false);
         }
         int penalty = Math.min(PENALTY_MAX, unknown * UNKNOWN_WORD_PENALTY);
         Map<Meaning, Integer> scores = new EnumMap<>(deciding.scores());
         scores.replaceAll((meaning, score) -> score - penalty);
-        return new Match(scores, true, unknown == 0, deciding.label().equals("contact"));
+        return new Match(
+                scores,
+                true,
+                unknown == 0,
+                deciding.label().equals("contact"),
+                deciding.label().equals("value"));
     }
 
     /** Splits a compound of two known words, such as 'Spendername'. */

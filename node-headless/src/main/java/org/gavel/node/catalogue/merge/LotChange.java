@@ -8,6 +8,7 @@ import java.util.function.LongFunction;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 
 /**
@@ -22,7 +23,7 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
     public enum Kind {
         ADD,
         CHANGE,
-        /** The lot has a bid and may become a different thing, so a person has to confirm the change. */
+        /** The lot has a bid or a purchase and may become a different thing, so a person has to confirm the change. */
         MOVES_BID,
         /** The list differs, but the lot stays as it is because it is sold or has bids. */
         KEEP,
@@ -48,12 +49,17 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
         if (before.isSold()) {
             return new LotChange(Kind.KEEP, lot, before, List.of("it is sold"));
         }
-        boolean pricesFixed = before.isOpen() && before.bids() > 0;
-        if (!pricesFixed) {
+        boolean pricesFixed = before.bids() > 0 && (before.isOpen() || lot.hasFixedPrice());
+        valueChange(before, lot, money).ifPresent(details::add);
+        if (!pricesFixed && (before.hasFixedPrice() || lot.hasFixedPrice())) {
+            details.addAll(offerChanges(before.fixedPrice(), lot, money));
+        } else if (!pricesFixed) {
             details.addAll(priceChanges(before, lot, money));
             buyNowChange(before, lot, money).filter(change -> !live).ifPresent(details::add);
         }
-        Kind kind = before.bids() > 0 && isAnotherThing(before, lot, sharedTitle)
+        boolean taken = before.bids() > 0
+                || before.hasFixedPrice() && before.fixedPrice().sold() > 0;
+        Kind kind = taken && isAnotherThing(before, lot, sharedTitle)
                 ? Kind.MOVES_BID
                 : !details.isEmpty() ? Kind.CHANGE : pricesFixed ? Kind.KEEP : Kind.SAME;
         if (pricesFixed) {
@@ -95,6 +101,38 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
         return changes;
     }
 
+    private static Optional<String> valueChange(LotInfo before, SaleLot lot, LongFunction<String> money) {
+        if (Objects.requireNonNullElse(before.valueCents(), 0L) == lot.valueCents()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                lot.valueCents() == 0 ? "the value is removed" : "the value becomes " + money.apply(lot.valueCents()));
+    }
+
+    /** @param before the present offer, or null if the lot takes bids */
+    private static List<String> offerChanges(FixedPriceInfo before, SaleLot lot, LongFunction<String> money) {
+        if (!lot.hasFixedPrice()) {
+            return List.of("the fixed price is removed" + (before.sold() == 0 ? "" : tooFew(before)));
+        }
+        List<String> changes = new ArrayList<>();
+        if (before == null || before.priceCents() != lot.fixedPriceCents()) {
+            changes.add("the fixed price becomes " + money.apply(lot.fixedPriceCents())
+                    + (before == null || before.sold() == 0 ? "" : " for further purchases"));
+        }
+        if (before == null || Objects.requireNonNullElse(before.quantity(), 0) != lot.quantity()) {
+            changes.add(
+                    lot.quantity() == 0
+                            ? "the quantity becomes unlimited"
+                            : "the quantity becomes " + lot.quantity()
+                                    + (before != null && lot.quantity() < before.sold() ? tooFew(before) : ""));
+        }
+        return changes;
+    }
+
+    private static String tooFew(FixedPriceInfo before) {
+        return ", which the sale will refuse because it has sold " + before.sold();
+    }
+
     /** Clients know a buy-now price only while the lot is waiting or open. */
     private static Optional<String> buyNowChange(LotInfo before, SaleLot lot, LongFunction<String> money) {
         long cents = Objects.requireNonNullElse(before.buyNowCents(), 0L);
@@ -122,7 +160,8 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
 
     /** Returns the sentence that warns of a {@link Kind#MOVES_BID} change. */
     String risk(LongFunction<String> money) {
-        return "Lot " + lot.number() + " has a bid of " + money.apply(before.priceCents()) + " for '" + before.title()
+        return "Lot " + lot.number() + (before.hasFixedPrice() ? " has purchases at " : " has a bid of ")
+                + money.apply(before.priceCents()) + " for '" + before.title()
                 + "', and the list may make it a different thing (" + details.get(0) + ").";
     }
 }

@@ -1,8 +1,10 @@
 package org.gavel.node.cli.bidding;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.gavel.node.cli.command.AnswerWaiter;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.Question;
@@ -14,8 +16,10 @@ import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.text.Money;
 import picocli.CommandLine.Command;
@@ -36,7 +40,8 @@ import picocli.CommandLine.Parameters;
             "  gavel-node bid lamp-3 125,50 --as mika --json",
             "  gavel-node bid evening-1/12 125      (lot 12 of a sale)",
             "  gavel-node bid evening-1/12 --max 200",
-            "  gavel-node bid evening-1/12 --buy-now"
+            "  gavel-node bid evening-1/12 --buy-now",
+            "  gavel-node bid evening-1/2 --buy-now --count 3"
         })
 public final class BidCommand extends BidderCommand {
     /** A bid in time is worth more than a question before it. */
@@ -64,9 +69,15 @@ public final class BidCommand extends BidderCommand {
     boolean maximum;
 
     @Option(
-            names = "--buy-now",
-            description = "buy at once at the buy-now price; with AMOUNT, only if that is the price")
+            names = {"--buy-now", "--buy"},
+            description = "buy at once at the buy-now price or the fixed price; with AMOUNT, only if that is the price")
     boolean buyNow;
+
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "with --buy-now, how many of a lot with a fixed price; all or none are bought (default: 1)")
+    int count = 1;
 
     @Option(names = "--note", paramLabel = "TEXT", description = "a short note to store with the bid")
     String note;
@@ -83,19 +94,25 @@ public final class BidCommand extends BidderCommand {
         int slash = auction.indexOf('/');
         String lot = slash < 0 ? "" : auction.substring(slash + 1);
         String id = slash < 0 ? auction : auction.substring(0, slash);
+        if (count != 1 && (!buyNow || lot.isEmpty() || count < 1 || count > Purchases.PER_ORDER_MAX)) {
+            throw CliException.usage("--count takes 1 to " + Purchases.PER_ORDER_MAX
+                    + ", and needs --buy-now and a lot with a fixed price");
+        }
         // Without an offer, a price of 0 is sent, so that the auction gives the reason.
         long cents = amountCents != null
                 ? amountCents
                 : Objects.requireNonNullElse(await(quote(house, id, lot)).buyNowCents(), 0L);
         if (!yes && cents > 0 && Question.isWelcome(context)) {
-            Quote quote =
-                    await(quote(house, id, lot).completeOnTimeout(Quote.UNKNOWN, QUOTE_MS_MAX, TimeUnit.MILLISECONDS));
-            BidConfirmation.before(kind, cents, quote, Money::format)
+            await(confirmation(house, id, lot, cents)
+                            .completeOnTimeout(
+                                    BidConfirmation.before(kind, cents, Quote.UNKNOWN, Money::format),
+                                    QUOTE_MS_MAX,
+                                    TimeUnit.MILLISECONDS))
                     .ifPresent(caution -> Question.ask(context, caution.risk(), caution.question()));
         }
         BidResult result = InterruptNotice.during(
                 () -> AnswerWaiter.await(
-                        send(house, id, SaleWord.bid(kind, lot, cents, 0)), id, house, context.lines()),
+                        send(house, id, SaleWord.bid(kind, lot, cents, 0).times(count)), id, house, context.lines()),
                 context.lines(),
                 () -> "it is not yet known whether your bid was accepted; 'join " + id + "' shows the outcome");
         BidReport report = new BidReport(auction, kind, cents, result);
@@ -132,6 +149,22 @@ public final class BidCommand extends BidderCommand {
                     + (maximum ? " --max" : "") + " 125'");
         }
         return buyNow ? BidKind.BUY_NOW : maximum ? BidKind.MAXIMUM : BidKind.BID;
+    }
+
+    private CompletableFuture<Optional<BidConfirmation>> confirmation(
+            AuctionHouse house, String id, String number, long cents) {
+        Function<Quote, Optional<BidConfirmation>> usual =
+                quote -> BidConfirmation.before(kind(), cents, quote, Money::format);
+        if (number.isEmpty()) {
+            return house.quote(id).thenApply(usual);
+        }
+        return house.sale(id).thenApply(sale -> {
+            LotInfo lot = sale.lot(number);
+            return lot == null || !lot.hasFixedPrice()
+                    ? usual.apply(sale.quote(lot))
+                    : Optional.of(BidConfirmation.beforePurchase(count, cents, Money::format))
+                            .filter(any -> buyNow);
+        });
     }
 
     private static CompletableFuture<Quote> quote(AuctionHouse house, String id, String lot) {

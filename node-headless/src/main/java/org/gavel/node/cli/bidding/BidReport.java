@@ -26,6 +26,10 @@ record BidReport(String auction, BidKind kind, long amountCents, BidResult resul
             return kind == BidKind.BUY_NOW ? "you did not buy " + auction : subject + " is rejected";
         }
         String event = result.seq() > 0 ? " (event " + result.seq() + ")" : "";
+        int count = result.outcome().purchased();
+        if (count > 0) {
+            return "you bought " + count + " of " + auction + " for " + Money.format(count * amountCents) + event;
+        }
         if (kind == BidKind.BUY_NOW) {
             return "you bought " + auction + " for " + amount + event;
         }
@@ -50,15 +54,26 @@ record BidReport(String auction, BidKind kind, long amountCents, BidResult resul
         boolean accepted = result.accepted();
         boolean winning = accepted && !isOutbid();
         return Json.object(
-                "result", accepted ? "accepted" : "rejected",
-                "seq", result.seq(),
-                "priceCents", known(result.priceCents()),
-                "reason", accepted ? null : result.reason(),
-                "reasonCode", accepted ? null : result.reasonCode(),
-                "minimumCents", winning ? null : known(result.minimumCents()),
-                "outbid", isOutbid() ? true : null,
-                "maximumCents", winning && kind == BidKind.MAXIMUM ? amountCents : null,
-                "bought", accepted && kind == BidKind.BUY_NOW ? true : null);
+                "result",
+                accepted ? "accepted" : "rejected",
+                "seq",
+                result.seq(),
+                "priceCents",
+                known(result.priceCents()),
+                "reason",
+                accepted ? null : result.reason(),
+                "reasonCode",
+                accepted ? null : result.reasonCode(),
+                "minimumCents",
+                winning ? null : known(result.minimumCents()),
+                "outbid",
+                isOutbid() ? true : null,
+                "maximumCents",
+                winning && kind == BidKind.MAXIMUM ? amountCents : null,
+                "bought",
+                accepted && kind == BidKind.BUY_NOW ? true : null,
+                "count",
+                result.outcome().purchased() == 0 ? null : result.outcome().purchased());
     }
 
     private static Long known(long cents) {

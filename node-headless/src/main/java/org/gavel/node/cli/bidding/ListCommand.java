@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.PersonalCommand;
@@ -13,8 +14,10 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quote;
@@ -37,6 +40,9 @@ import picocli.CommandLine.Option;
 public final class ListCommand extends PersonalCommand {
     /** An auction that does not answer within this time is listed without the user's maximum. */
     private static final long QUOTE_MS_MAX = 2_000;
+
+    /** In any other state, the trouble of a sale's nodes matters more than its phase. */
+    private static final Set<AuctionStatus> SERVED = Set.of(AuctionStatus.PENDING, AuctionStatus.RUNNING);
 
     @Option(
             names = "--search",
@@ -78,8 +84,22 @@ public final class ListCommand extends PersonalCommand {
         // The list names nodes by uid alone; people know them by name, as 'status' shows them.
         List<NodeInfo> nodes =
                 list.auctions().isEmpty() ? List.of() : await(house.status()).nodes();
-        Tables.auctions(list.auctions(), nodes, maxima).forEach(this::out);
+        Tables.auctions(asShown(house, list.auctions()), nodes, maxima).forEach(this::out);
         return ExitCode.DONE;
+    }
+
+    /** The nodes run a sale from the moment it is prepared. Only the sale itself knows whether bidding has begun. */
+    private List<AuctionInfo> asShown(AuctionHouse house, List<AuctionInfo> auctions) {
+        List<CompletableFuture<AuctionInfo>> shown = auctions.stream()
+                .map(auction -> !auction.isSale() || auction.bids() > 0 || !SERVED.contains(auction.status())
+                        ? CompletableFuture.completedFuture(auction)
+                        : house.sale(auction.auctionId())
+                                .thenApply(sale ->
+                                        sale.phase() == SalePhase.PREPARED ? auction.withState(sale.state()) : auction)
+                                .exceptionally(failure -> auction)
+                                .completeOnTimeout(auction, QUOTE_MS_MAX, TimeUnit.MILLISECONDS))
+                .toList();
+        return shown.stream().map(one -> await(one)).toList();
     }
 
     /** Only an auction knows a maximum, so each one that shows the user's name as its high bidder is asked. */

@@ -1,6 +1,7 @@
 package org.gavel.node.cli.sale;
 
 import java.io.IOException;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.node.text.ClerkSyntax;
+import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.node.text.SaleSentences;
 import org.gavel.protocol.auction.BidKind;
@@ -170,14 +172,21 @@ public final class ClerkCommand extends BidderCommand {
         }
         try {
             if (ClerkCorrection.isOne(typed)) {
-                return correct(await(house.ledger()), ClerkCorrection.read(typed, info.saleId()));
+                return correct(await(house.ledger()), ClerkCorrection.read(typed, info));
             }
             ClerkInput.Reading reading = ClerkInput.read(typed, info);
             SaleWord command = reading.command();
             if (command.action() == SaleAction.PADDLE && info.phase() == SalePhase.FINISHED) {
                 return report(ledger.name(info, command.paddle(), command.text()));
             }
-            return maySend(command, info) && sendIfConfirmed(house, info, command, reading.doubt());
+            if (!maySend(command, info)) {
+                return false;
+            }
+            boolean allDone = true;
+            for (SaleWord each : reading.commands()) {
+                allDone &= sendIfConfirmed(house, info, each, reading.doubt());
+            }
+            return allDone;
         } catch (LedgerException | RefusedException e) {
             return refuse(e.getMessage());
         } catch (IllegalArgumentException e) {
@@ -259,7 +268,10 @@ public final class ClerkCommand extends BidderCommand {
         BidResult result = await(house.say(sale, command));
         SaleInfo now = await(house.sale(sale));
         if (!result.accepted()) {
-            refuse(result.reason() == null ? "the command was refused" : result.reason());
+            LotInfo lot = lotOf(command, now);
+            boolean oneOfMany = command.action() == SaleAction.BUY_NOW && lot != null && lot.hasFixedPrice();
+            refuse((oneOfMany ? "paddle " + command.paddle() + ": " : "")
+                    + (result.reason() == null ? "the command was refused" : result.reason()));
             lateRemedy(command, now).ifPresent(this::refuse);
         } else if (command.action() == SaleAction.PADDLE) {
             ledger.settleName(now, command).forEach(note -> context.lines().err(Tables.plain(note)));
@@ -288,6 +300,11 @@ public final class ClerkCommand extends BidderCommand {
                 || command.action() == SaleAction.NEXT && command.lot().isEmpty()) {
             return Optional.empty();
         }
+        if (lot.hasFixedPrice()) {
+            return Optional.of(
+                    "'#" + lot.lot()
+                            + " PADDLE undo' takes a purchase back while the sale runs, and 'correct' changes one by its number in 'results'");
+        }
         String correct = "'correct " + sale.saleId() + "/" + lot.lot();
         return Optional.of(correct + " --paddle N --price AMOUNT' changes the buyer or the price, and " + correct
                 + " --void' cancels the sale"
@@ -306,6 +323,16 @@ public final class ClerkCommand extends BidderCommand {
         SaleAction action = command.action();
         if (action == SaleAction.BID || action == SaleAction.MAXIMUM) {
             return describeBid(command, result) + state;
+        }
+        if (result.outcome().purchased() > 0) {
+            return "paddle " + command.paddle() + " bought one; " + state;
+        }
+        if (action == SaleAction.WITHDRAW && lot != null && lot.soldCents() > 0) {
+            return state + "; its purchases stay on the bills";
+        }
+        if (action == SaleAction.CLOSES) {
+            return now.saleId() + " "
+                    + ClosingSentences.of(now, ZonedDateTime.now()).orElse("has closed");
         }
         if (action == SaleAction.UNDO) {
             return sentences.undone(result.outcome()) + "; " + state;
@@ -366,7 +393,11 @@ public final class ClerkCommand extends BidderCommand {
     private static String currentLot(SaleInfo sale) {
         LotInfo lot = sale.inFront();
         if (lot == null || sale.phase() != SalePhase.RUNNING) {
-            return sale.saleId() + " is " + sale.state() + ", " + SaleCommand.sold(sale);
+            return sale.saleId() + " is " + sale.state() + ", " + SaleCommand.sold(sale)
+                    + ClosingSentences.of(sale, ZonedDateTime.now())
+                            .filter(any -> sale.phase() != SalePhase.PAUSED)
+                            .map(closing -> "; it " + closing)
+                            .orElse("");
         }
         return line(lot);
     }
@@ -374,14 +405,19 @@ public final class ClerkCommand extends BidderCommand {
     private static String line(LotInfo lot) {
         String state = !lot.isOpen()
                 ? lot.state()
-                : "asking " + Money.format(lot.minimumCents())
+                : (lot.hasFixedPrice()
+                                ? Money.format(lot.priceCents()) + " each"
+                                : "asking " + Money.format(lot.minimumCents()))
                         + (lot.calls() == 1 ? ", going once" : lot.calls() > 1 ? ", going twice" : "")
-                        + (lot.buyNowCents() == null ? "" : ", buy now " + Money.format(lot.buyNowCents()));
+                        + (lot.buyNowCents() == null || lot.hasFixedPrice()
+                                ? ""
+                                : ", buy now " + Money.format(lot.buyNowCents()));
         return line(lot, state);
     }
 
     private static String line(LotInfo lot, String state) {
         String highBid = lot.leader() == null ? "" : ", " + Money.format(lot.priceCents()) + " by " + lot.who();
-        return "lot " + lot.lot() + " " + lot.title() + highBid + ": " + state;
+        return "lot " + lot.lot() + " " + lot.title() + highBid + ": " + state
+                + (lot.hasFixedPrice() ? ", " + lot.fixedPrice().describe() : "");
     }
 }

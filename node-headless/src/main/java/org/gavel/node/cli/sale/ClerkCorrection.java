@@ -3,6 +3,7 @@ package org.gavel.node.cli.sale;
 import java.util.List;
 import java.util.Locale;
 import org.gavel.node.client.prompts.CorrectionDoubts;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.Money;
@@ -27,7 +28,7 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
     }
 
     /** @throws IllegalArgumentException with a message for the user, if the text is not a correction */
-    static ClerkCorrection read(String typed, String currentSale) {
+    static ClerkCorrection read(String typed, SaleInfo current) {
         String[] parts = typed.strip().split("(?i)\\s+(because|--reason)\\s+", 2);
         List<String> words = List.of(parts[0].split("\\s+"));
         if (words.size() < 2) {
@@ -53,8 +54,9 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
             throw new IllegalArgumentException(USAGE);
         }
         String address = words.get(1);
-        int slash = address.indexOf('/');
-        String saleId = slash < 0 ? currentSale : address.substring(0, slash);
+        // A purchase of this sale, such as 2/7, has a slash of its own.
+        int slash = current.lot(address.split("/", 2)[0]) == null ? address.indexOf('/') : -1;
+        String saleId = slash < 0 ? current.saleId() : address.substring(0, slash);
         String reason = parts.length > 1 ? parts[1] : "";
         return new ClerkCorrection(saleId, address.substring(slash + 1), voids, paddle, priceCents, reason);
     }

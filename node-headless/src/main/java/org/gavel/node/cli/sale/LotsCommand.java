@@ -57,8 +57,8 @@ public final class LotsCommand implements Callable<Integer> {
     }
 
     private void print(LotList list) {
-        List<List<String>> rows =
-                new ArrayList<>(List.of(List.of("LOT", "TITLE", "START", "STEP", "RESERVE", "SELLER", "BUY NOW")));
+        List<List<String>> rows = new ArrayList<>(List.of(List.of(
+                "LOT", "TITLE", "START", "STEP", "RESERVE", "SELLER", "BUY NOW", "FIXED PRICE", "QUANTITY", "VALUE")));
         list.lots()
                 .forEach(lot -> rows.add(List.of(
                         lot.lot(),
@@ -67,7 +67,10 @@ public final class LotsCommand implements Callable<Integer> {
                         TerminalColumns.amount(lot.incrementCents()),
                         TerminalColumns.amount(lot.reserveCents()),
                         lot.seller() == null ? "" : lot.seller(),
-                        TerminalColumns.amount(lot.buyNowCents()))));
+                        TerminalColumns.amount(lot.buyNowCents()),
+                        TerminalColumns.amount(lot.fixedPriceCents()),
+                        lot.quantityText(),
+                        TerminalColumns.amount(lot.valueCents()))));
         TerminalColumns.aligned(rows, 6).forEach(context.lines()::out);
         long sum = list.lots().stream()
                 .filter(lot -> lot.startPriceCents() != null)

@@ -2,6 +2,7 @@ package org.gavel.node.cli.sale;
 
 import com.google.gson.JsonObject;
 import java.math.BigDecimal;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.cli.command.PersonalCommand;
@@ -9,8 +10,10 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.text.Money;
@@ -37,13 +40,27 @@ public final class SaleCommand extends PersonalCommand {
         if (json()) {
             JsonObject head = GSON.toJsonTree(info).getAsJsonObject();
             head.remove("lots");
+            info.closing(System.currentTimeMillis())
+                    .ifPresent(closing -> head.addProperty("closesAtMs", closing.firstAtMs()));
             out(GSON.toJson(head));
             info.lots().forEach(lot -> out(GSON.toJson(lot)));
             return ExitCode.DONE;
         }
         out(Tables.plain(head(info)));
         List<List<String>> rows = new ArrayList<>(List.of(List.of(
-                "LOT", "TITLE", "STATE", "PRICE", "LEADER", "BIDS", "NEXT BID", "ENDS IN", "BUY NOW", "YOUR MAX")));
+                "LOT",
+                "TITLE",
+                "STATE",
+                "PRICE",
+                "LEADER",
+                "BIDS",
+                "NEXT BID",
+                "ENDS IN",
+                "BUY NOW",
+                "YOUR MAX",
+                "SOLD",
+                "LEFT",
+                "YOU BOUGHT")));
         info.lots().forEach(lot -> rows.add(row(info, lot)));
         TerminalColumns.aligned(rows, 8).forEach(this::out);
         return ExitCode.DONE;
@@ -57,6 +74,9 @@ public final class SaleCommand extends PersonalCommand {
                                 .stripTrailingZeros()
                                 .toPlainString() + " % on top";
         return sale.title() + " (" + sale.saleId() + "), " + sale.way() + ", " + sale.state() + ", " + sold(sale)
+                + ClosingSentences.of(sale, ZonedDateTime.now())
+                        .map(closing -> "; " + closing)
+                        .orElse("")
                 + (sale.currency().isEmpty() ? "" : "; prices in " + sale.currency()) + premium;
     }
 
@@ -67,6 +87,9 @@ public final class SaleCommand extends PersonalCommand {
 
     private static List<String> row(SaleInfo sale, LotInfo lot) {
         boolean below = lot.isOpen() && Boolean.FALSE.equals(lot.reserveMet());
+        if (lot.hasFixedPrice()) {
+            return fixedPriceRow(sale, lot);
+        }
         return List.of(
                 lot.lot(),
                 lot.title(),
@@ -75,8 +98,34 @@ public final class SaleCommand extends PersonalCommand {
                 lot.who(),
                 Long.toString(lot.bids()),
                 lot.isOpen() ? Money.format(lot.minimumCents()) : "",
-                lot.endsAtMs() == 0 ? "" : Durations.clock(sale.leftMs(lot)),
+                endsIn(sale, lot),
                 TerminalColumns.amount(lot.buyNowCents()),
-                TerminalColumns.amount(lot.maximumCents()));
+                TerminalColumns.amount(lot.maximumCents()),
+                "",
+                "",
+                "");
+    }
+
+    private static List<String> fixedPriceRow(SaleInfo sale, LotInfo lot) {
+        FixedPriceInfo offer = lot.fixedPrice();
+        int yours = offer.purchasesOf(sale.you()).size();
+        return List.of(
+                lot.lot(),
+                lot.title(),
+                lot.isOpen() && offer.isSoldOut() ? "sold out" : lot.state(),
+                Money.format(offer.priceCents()) + " each",
+                "",
+                "",
+                "",
+                endsIn(sale, lot),
+                "",
+                "",
+                Integer.toString(offer.sold()),
+                offer.left() == null ? "unlimited" : offer.left().toString(),
+                yours == 0 ? "" : Integer.toString(yours));
+    }
+
+    private static String endsIn(SaleInfo sale, LotInfo lot) {
+        return lot.endsAtMs() == 0 ? "" : Durations.clock(sale.leftMs(lot));
     }
 }

@@ -2,6 +2,7 @@ package org.gavel.node.cli.sale;
 
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.lots.Lot;
@@ -22,6 +24,7 @@ import org.gavel.node.cli.options.PremiumConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.Item;
@@ -56,6 +59,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  gavel-node sell \"Silent auction.xlsx\" --way silent --each 2h --stagger 30s",
+            "  gavel-node sell list.csv --way silent --closes 21:30",
             "  gavel-node sell list.csv --way live --premium 10",
             "  gavel-node sell list.csv --into evening-1      (late lots and corrections)"
         })
@@ -88,8 +92,16 @@ public final class SellCommand extends BidderCommand {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             preprocessor = DurationConverter.class,
-            description = "how long each lot is open; required for a silent sale (default for a timed sale: 60s)")
+            description =
+                    "how long each lot is open; a silent sale needs this or --closes (default for a timed sale: 60s)")
     Long eachMs;
+
+    @Option(
+            names = "--closes",
+            paramLabel = "TIME",
+            description =
+                    "when a silent sale closes, such as 21:30, 9:30pm or \"14 March 21:30\"; a break or an outage postpones it")
+    String closes;
 
     @Option(
             names = "--stagger",
@@ -146,7 +158,7 @@ public final class SellCommand extends BidderCommand {
     @Option(
             names = "--into",
             paramLabel = "SALE",
-            description = "add these lots to an existing sale, or correct its lots; its title and terms cannot change")
+            description = "add these lots to an existing sale, or correct its lots; its title and terms stay")
     String into;
 
     @Option(names = "--dry-run", description = "with --into, show what would be added and changed, and send nothing")
@@ -177,12 +189,14 @@ public final class SellCommand extends BidderCommand {
         if (dryRun) {
             throw CliException.usage("--dry-run needs --into; 'gavel-node lots FILE' previews the list of a new sale");
         }
+        OptionalLong closesAtMs = closesAtMs();
         if (way == null) {
             throw CliException.usage(
                     "choose the kind of sale: --way live (run by a clerk), timed (one lot after another) or silent (all lots open at once)");
         }
-        if (eachMs == null && way == SaleWay.SILENT) {
-            throw CliException.usage("a silent sale needs a duration, such as --each 2h");
+        if (eachMs == null && closes == null && way == SaleWay.SILENT) {
+            throw CliException.usage(
+                    "a silent sale needs a duration, such as --each 2h, or a closing time, such as --closes 21:30");
         }
         long openMs = eachMs == null ? DEFAULT_TIMED_LOT_MS : eachMs;
         String shown = title != null ? title : file.getFileName().toString().replaceFirst("\\.[^.]*$", "");
@@ -192,7 +206,7 @@ public final class SellCommand extends BidderCommand {
             throw CliException.usage(complaint);
         });
         try {
-            open(house, SaleRequest.of(id, shown, terms), list, pictures, folder);
+            open(house, SaleRequest.of(id, shown, terms), closesAtMs, list, pictures, folder);
         } catch (NoAnswerException e) {
             throw new NoAnswerException(e.getMessage()
                     + "; run the same command again now, which completes this sale and creates no second one unless"
@@ -204,9 +218,29 @@ public final class SellCommand extends BidderCommand {
         return ExitCode.DONE;
     }
 
+    /** Reads {@code --closes}, which implies a silent sale. */
+    private OptionalLong closesAtMs() {
+        if (closes == null) {
+            return OptionalLong.empty();
+        }
+        if (way != null && way != SaleWay.SILENT) {
+            throw CliException.usage("only a silent sale has a closing time; leave out --closes, or use --way silent");
+        }
+        if (eachMs != null) {
+            throw CliException.usage("give either --each or --closes");
+        }
+        way = SaleWay.SILENT;
+        try {
+            return OptionalLong.of(ClosingSentences.parse(closes, ZonedDateTime.now()));
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, "--closes: " + e.getMessage(), e);
+        }
+    }
+
     private void open(
             AuctionHouse house,
             SaleRequest request,
+            OptionalLong closesAtMs,
             LotList list,
             PictureCalls pictures,
             Optional<PictureFolder> folder) {
@@ -220,6 +254,9 @@ public final class SellCommand extends BidderCommand {
             throw new RefusedException("this sale already exists and is complete (" + sale.saleId()
                     + "); a second one needs another name");
         }
+        if (closesAtMs.isPresent()) { // It precedes the lots, so a sale that has its lots is complete.
+            requireAccepted(await(house.say(sale.saleId(), SaleWord.closes(closesAtMs.getAsLong()))));
+        }
         if (sale.stage() == SaleOpening.Stage.CREATED) {
             sendLotsOrEnd(house, sale.saleId(), lots);
         } else {
@@ -232,12 +269,16 @@ public final class SellCommand extends BidderCommand {
         if (!prepare) {
             requireAccepted(await(house.say(sale.saleId(), SaleWord.begin())));
         }
-        print(sale, list, request.terms().eachMs());
+        print(sale, list, request.terms().eachMs(), closesAtMs);
         pictureResult.ifPresent(Runnable::run);
     }
 
     /** A sale keeps its name, title and terms, so with {@code --into} an option may only repeat them. */
     private void requireSameTerms(SaleInfo sale) {
+        if (closes != null) {
+            throw CliException.usage(
+                    "--into changes only the lots; 'clerk " + sale.saleId() + " closes TIME' moves the closing time");
+        }
         SaleTerms terms = sale.terms();
         Map<String, Boolean> same = new LinkedHashMap<>();
         same.put("--way", way == terms.way());
@@ -281,7 +322,7 @@ public final class SellCommand extends BidderCommand {
         }
     }
 
-    private void print(SaleOpening started, LotList list, long openMs) {
+    private void print(SaleOpening started, LotList list, long openMs, OptionalLong closesAtMs) {
         JsonObject json = Json.object(
                 "saleId",
                 started.saleId(),
@@ -290,14 +331,19 @@ public final class SellCommand extends BidderCommand {
                 "way",
                 way.word(),
                 "lots",
-                list.lots().size());
+                list.lots().size(),
+                "closesAtMs",
+                closesAtMs.isPresent() ? closesAtMs.getAsLong() : null);
         String what = "sale " + started.saleId() + ": " + list.lots().size()
-                + (list.lots().size() == 1 ? " lot, " : " lots, ") + way.word();
+                + (list.lots().size() == 1 ? " lot, " : " lots, ") + way.word()
+                + (closesAtMs.isPresent()
+                        ? ", closes at " + ClosingSentences.time(closesAtMs.getAsLong(), ZonedDateTime.now())
+                        : "");
         String next = prepare
                 ? "; 'clerk " + started.saleId() + " begin' opens it"
                 : way == SaleWay.LIVE
                         ? "; 'clerk " + started.saleId() + "' lets you run it"
-                        : "; the first lot is open for " + Durations.clock(openMs);
+                        : closesAtMs.isPresent() ? "" : "; the first lot is open for " + Durations.clock(openMs);
         out(json, what + next);
         printReport(list);
         list.noteFor(way).ifPresent(context.lines()::err);

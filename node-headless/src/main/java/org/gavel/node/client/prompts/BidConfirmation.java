@@ -48,6 +48,13 @@ public record BidConfirmation(String risk, String question) {
         return risk.isEmpty() ? Optional.empty() : Optional.of(new BidConfirmation(risk, question));
     }
 
+    /** Returns the question before a purchase at a fixed price. */
+    public static BidConfirmation beforePurchase(int count, long eachCents, LongFunction<String> money) {
+        return new BidConfirmation(
+                "A purchase is binding and goes on your bill at once.",
+                "Buy " + count + " for " + money.apply(count * eachCents) + "?");
+    }
+
     private static String riskOfBid(long amountCents, Quote quote, LongFunction<String> money) {
         String own = quote.leads()
                 ? "You are already the high bidder at " + money.apply(quote.priceCents())

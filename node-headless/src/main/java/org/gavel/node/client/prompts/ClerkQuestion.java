@@ -40,7 +40,10 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         LotInfo lot = command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot());
         boolean open = lot != null && lot.isOpen();
         if (command.bidKind() != null) {
-            boolean possible = open && (command.bidKind() == BidKind.BID || sale.takesMaximums());
+            boolean possible = open
+                    && (lot.hasFixedPrice()
+                            ? command.bidKind() == BidKind.BUY_NOW
+                            : command.bidKind() == BidKind.BID || sale.takesMaximums());
             return possible && command.paddle() != 0 ? beforeBid(command, lot, sale, guests, money) : Optional.empty();
         }
         if (command.action() == SaleAction.SOLD && open && sale.saleWay() == SaleWay.LIVE) {
@@ -48,6 +51,18 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         }
         if (command.action() == SaleAction.ACCEPT && lot != null) {
             return beforeAccept(lot, sale, money);
+        }
+        if (command.action() == SaleAction.WITHDRAW
+                && lot != null
+                && lot.hasFixedPrice()
+                && !lot.phase().isOver()) {
+            return Optional.of(lot.fixedPrice().sold())
+                    .filter(sold -> sold > 0)
+                    .map(sold -> new ClerkQuestion(
+                            "Lot " + lot.lot() + " has sold " + sold
+                                    + ". Purchases stay on the bills until they are undone or voided. Withdraw the lot?",
+                            "Withdraw the lot",
+                            command));
         }
         return command.action() == SaleAction.END ? beforeEnd(command, sale) : Optional.empty();
     }
@@ -86,7 +101,9 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
             if (!Long.valueOf(bid.amountCents()).equals(lot.buyNowCents())) {
                 return Optional.empty(); // The sale rejects it and says why.
             }
-            doubts.add("This sells the lot at once, and 'undo' cannot take it back.");
+            if (!lot.hasFixedPrice()) {
+                doubts.add("This sells the lot at once, and 'undo' cannot take it back.");
+            }
         } else if (hasAskingPrice && bid.amountCents() >= ASKING_PRICE_FACTOR * lot.minimumCents()) {
             doubts.add(money.apply(bid.amountCents()) + " is at least ten times the asking price of "
                     + money.apply(lot.minimumCents()) + ".");

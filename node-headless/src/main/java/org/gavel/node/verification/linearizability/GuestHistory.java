@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.gavel.node.verification.linearizability.HistoryRecorder.Call;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 
@@ -31,6 +32,12 @@ public final class GuestHistory {
      */
     public Bid begin(String saleId, String lot, Uid guest, BidKind kind, long cents) {
         return new Bid(recorder.invoke(Op.of(kind), SaleLines.auction(saleId, lot), guest, cents));
+    }
+
+    /** Records a purchase of several at a fixed price, just before its first attempt. */
+    public Bid beginPurchase(String saleId, String lot, Uid guest, long eachCents, int count) {
+        return new Bid(recorder.invoke(
+                saleId, guest, SaleWord.buyNow(lot, eachCents, 0).times(count)));
     }
 
     /** Records that a clerk is about to block a guest. The guest's maxima in this auction may end from now on. */

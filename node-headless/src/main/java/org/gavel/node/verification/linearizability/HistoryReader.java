@@ -139,7 +139,7 @@ final class HistoryReader {
             unanswered(before);
         }
         long amountCents = event.op().isBid() ? event.value().cents("amount") : 0;
-        SaleArguments sale = event.op().isClerks() || event.value().has("paddle") ? SaleArguments.of(event.value()) : null;
+        SaleArguments sale = event.op().isClerks() || event.value().has("paddle") || event.value().has("count") ? SaleArguments.of(event.value()) : null;
         open.put(key, new Open(event.process(), event.op(), event.auction(), event.client(), amountCents, line, false, sale));
         draft(event.auction());
     }

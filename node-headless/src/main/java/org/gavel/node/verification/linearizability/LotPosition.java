@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.Uid;
  * @param highBids the current and previous high bids, newest first, as far back as bids can be undone
  * @param commands the number of clerk commands so far, so that every command changes the state
  * @param lastSeq the highest sequence number so far, or 0 if sequence numbers are not checked
+ * @param orders the purchases of a lot with a fixed price
  */
 record LotPosition(
         LotTerms terms,
@@ -26,7 +27,8 @@ record LotPosition(
         boolean over,
         List<HighBid> highBids,
         int commands,
-        long lastSeq) {
+        long lastSeq,
+        LotOrders orders) {
     private static final int UNDO_DEPTH_MAX = 3;
     private static final HighBid NONE = new HighBid(Lead.NONE, Uid.NOBODY);
 
@@ -62,7 +64,7 @@ record LotPosition(
     record HighBid(Lead lead, Uid sender) {}
 
     static LotPosition before() {
-        return new LotPosition(null, Phase.WAITING, false, false, false, List.of(NONE), 0, 0);
+        return new LotPosition(null, Phase.WAITING, false, false, false, List.of(NONE), 0, 0, LotOrders.NONE);
     }
 
     Lead now() {
@@ -80,9 +82,11 @@ record LotPosition(
                 true,
                 paused,
                 over,
-                List.of(new HighBid(Lead.opening(terms.startPriceCents()), Uid.NOBODY)),
+                List.of(new HighBid(
+                        Lead.opening(terms.isFixed() ? terms.fixedPriceCents() : terms.startPriceCents()), Uid.NOBODY)),
                 commands,
-                lastSeq);
+                lastSeq,
+                orders);
     }
 
     /** Returns this lot without bids, waiting for its turn. */
@@ -113,7 +117,7 @@ record LotPosition(
     }
 
     private LotPosition withHighBids(List<HighBid> others) {
-        return new LotPosition(terms, phase, begun, paused, over, List.copyOf(others), commands, lastSeq);
+        return new LotPosition(terms, phase, begun, paused, over, List.copyOf(others), commands, lastSeq, orders);
     }
 
     boolean canUndoBid() {
@@ -125,31 +129,39 @@ record LotPosition(
         return earlier.withLead(now().undoneTo(earlier.now(), highBids.get(0).sender()), Uid.NOBODY);
     }
 
+    boolean isFixed() {
+        return terms != null && terms.isFixed();
+    }
+
+    LotPosition withOrders(LotOrders others) {
+        return new LotPosition(terms, phase, begun, paused, over, highBids, commands, lastSeq, others);
+    }
+
     LotPosition withTerms(LotTerms others) {
-        return new LotPosition(others, phase, begun, paused, over, highBids, commands, lastSeq);
+        return new LotPosition(others, phase, begun, paused, over, highBids, commands, lastSeq, orders);
     }
 
     LotPosition withPhase(Phase other) {
-        return new LotPosition(terms, other, begun, paused, over, highBids, commands, lastSeq);
+        return new LotPosition(terms, other, begun, paused, over, highBids, commands, lastSeq, orders);
     }
 
     LotPosition withPaused(boolean now) {
-        return new LotPosition(terms, phase, begun, now, over, highBids, commands, lastSeq);
+        return new LotPosition(terms, phase, begun, now, over, highBids, commands, lastSeq, orders);
     }
 
     LotPosition asBegun() {
-        return new LotPosition(terms, phase, true, paused, over, highBids, commands, lastSeq);
+        return new LotPosition(terms, phase, true, paused, over, highBids, commands, lastSeq, orders);
     }
 
     LotPosition asOver() {
-        return new LotPosition(terms, phase, begun, paused, true, highBids, commands, lastSeq);
+        return new LotPosition(terms, phase, begun, paused, true, highBids, commands, lastSeq, orders);
     }
 
     LotPosition afterCommand() {
-        return new LotPosition(terms, phase, begun, paused, over, highBids, commands + 1, lastSeq);
+        return new LotPosition(terms, phase, begun, paused, over, highBids, commands + 1, lastSeq, orders);
     }
 
     LotPosition withSeq(long seq) {
-        return new LotPosition(terms, phase, begun, paused, over, highBids, commands, seq);
+        return new LotPosition(terms, phase, begun, paused, over, highBids, commands, seq, orders);
     }
 }

@@ -13,8 +13,17 @@ import org.gavel.protocol.wire.MalformedException;
  * @param reserveCents the reserve, or 0 for none
  * @param buyNowCents the buy-now price, or 0 for none
  * @param hasSeller whether the lot names a seller, who may not bid; the checker cannot tell which client that is
+ * @param fixedPriceCents the price at which many can buy the lot, or 0 if it takes bids
+ * @param quantity how many can be bought at the fixed price, or 0 for no limit
  */
-record LotTerms(long startPriceCents, long incrementCents, long reserveCents, long buyNowCents, boolean hasSeller) {
+record LotTerms(
+        long startPriceCents,
+        long incrementCents,
+        long reserveCents,
+        long buyNowCents,
+        boolean hasSeller,
+        long fixedPriceCents,
+        long quantity) {
     static JsonObject toJson(SaleLot lot) {
         return Json.object(
                 "lot",
@@ -27,6 +36,10 @@ record LotTerms(long startPriceCents, long incrementCents, long reserveCents, lo
                 lot.reserveCents() > 0 ? lot.reserveCents() : null,
                 "buyNowCents",
                 lot.buyNowCents() > 0 ? lot.buyNowCents() : null,
+                "fixedPriceCents",
+                lot.hasFixedPrice() ? lot.fixedPriceCents() : null,
+                "quantity",
+                lot.quantity() > 0 ? lot.quantity() : null,
                 "seller",
                 lot.seller().isEmpty() ? null : lot.seller());
     }
@@ -37,7 +50,18 @@ record LotTerms(long startPriceCents, long incrementCents, long reserveCents, lo
                 in.centsOr("increment", 0L),
                 in.centsOr("reserve", 0L),
                 in.centsOr("buyNow", 0L),
-                in.has("seller"));
+                in.has("seller"),
+                in.centsOr("fixedPrice", 0L),
+                in.numberOr("quantity", 0));
+    }
+
+    boolean isFixed() {
+        return fixedPriceCents > 0;
+    }
+
+    /** Returns true if this many can be sold in all. */
+    boolean holds(long units) {
+        return units == 0 || isFixed() && (quantity == 0 || units <= quantity);
     }
 
     ReferencePrices prices(SaleRules sale) {
@@ -46,6 +70,7 @@ record LotTerms(long startPriceCents, long incrementCents, long reserveCents, lo
     }
 
     LotTerms withSeller(boolean named) {
-        return new LotTerms(startPriceCents, incrementCents, reserveCents, buyNowCents, named);
+        return new LotTerms(
+                startPriceCents, incrementCents, reserveCents, buyNowCents, named, fixedPriceCents, quantity);
     }
 }

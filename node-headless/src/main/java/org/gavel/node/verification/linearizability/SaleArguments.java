@@ -13,8 +13,9 @@ import org.gavel.protocol.wire.MalformedException;
  * @param paddle the paddle for which a clerk bids, or 0
  * @param listed the terms in a list of lots, by lot number
  * @param holder the paddle's holder if the answer names one, or {@code Uid.NOBODY}
+ * @param count how many a purchase asks for; otherwise 1
  */
-record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed, Uid holder) {
+record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed, Uid holder, long count) {
     static final int LOTS_MAX = 10_000;
     private static final int PADDLE_MAX = 1_000_000;
 
@@ -28,7 +29,7 @@ record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed, Uid h
             listed.put(key(one.text("lot", HistoryValue.NAME_CHARS_MAX)), LotTerms.of(one));
         }
         int paddle = (int) Math.max(0, Math.min(in.numberOr("paddle", 0), PADDLE_MAX));
-        return new SaleArguments(lotOf(in), paddle, listed, Uid.NOBODY);
+        return new SaleArguments(lotOf(in), paddle, listed, Uid.NOBODY, in.numberOr("count", 1));
     }
 
     /** Returns the lot that a call or an answer names, or an empty string. */
@@ -40,6 +41,10 @@ record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed, Uid h
     SaleArguments answeredBy(HistoryValue answer) throws MalformedException {
         String number = lotOf(answer);
         return new SaleArguments(
-                number.isEmpty() ? lot : number, paddle, listed, answer.party(answer.has("by") ? "by" : "leader"));
+                number.isEmpty() ? lot : number,
+                paddle,
+                listed,
+                answer.party(answer.has("by") ? "by" : "leader"),
+                count);
     }
 }

@@ -60,6 +60,8 @@ final class SaleLines {
                 command.bidKind() != null ? command.amountCents() : null,
                 "paddle",
                 command.paddle() > 0 ? command.paddle() : null,
+                "count",
+                command.count() == 1 ? null : command.count(),
                 "lots",
                 command.lots().isEmpty()
                         ? null
@@ -97,7 +99,7 @@ final class SaleLines {
         return hex == null || hex.isEmpty() ? Uid.NOBODY : Uid.parseHex(hex);
     }
 
-    /** Returns the result of each lot. */
+    /** Returns the result of each lot. For one with a fixed price, the number sold stands in place of the bids. */
     static Map<String, Answer> results(SaleInfo sale) {
         Map<String, Answer> results = new LinkedHashMap<>();
         for (LotInfo lot : sale.lots()) {
@@ -108,7 +110,7 @@ final class SaleLines {
                             Answer.ABSENT,
                             lot.bids() == 0 ? Answer.ABSENT : lot.priceCents(),
                             Answer.ABSENT,
-                            lot.bids(),
+                            lot.hasFixedPrice() ? lot.fixedPrice().sold() : lot.bids(),
                             lot.isSold() ? uid(lot.leader()) : Uid.NOBODY,
                             lot.isSold(),
                             false));

@@ -151,11 +151,15 @@ final class SaleObjects {
                         o.answer(),
                         o.invokedAt(),
                         o.returnedAt(),
-                        new SaleArguments(lot, 0, Map.of(lot, o.sale().listed().get(lot)), Uid.NOBODY));
+                        new SaleArguments(lot, 0, Map.of(lot, o.sale().listed().get(lot)), Uid.NOBODY, 1));
     }
 
     private Operation attributeToPaddleHolder(Operation o) {
         int paddle = o.op().isBid() && o.sale() != null ? o.sale().paddle() : 0;
-        return paddle == 0 ? o : o.by(paddles.getOrDefault(paddle, new Uid(ROOM_BIDDER_PREFIX | paddle)));
+        return paddle == 0 ? o : o.by(paddles.getOrDefault(paddle, inTheRoom(paddle)));
+    }
+
+    static Uid inTheRoom(int paddle) {
+        return new Uid(ROOM_BIDDER_PREFIX | paddle);
     }
 }

@@ -9,6 +9,7 @@ import org.gavel.node.verification.linearizability.LotPosition.Phase;
 import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
+import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.identity.Uid;
@@ -42,7 +43,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
      */
     static List<Operation> clock(SaleRules sale, List<Operation> operations) {
         long returns = operations.stream()
-                .filter(o -> o.op() == Op.REOFFER || o.op() == Op.RESTORE)
+                .filter(o -> o.op() == Op.REOFFER || o.op() == Op.RESTORE || listsFixedPrice(o))
                 .count();
         long openings = operations.stream()
                 .filter(o -> o.op() == Op.NEXT || o.op() == Op.UNDO)
@@ -59,6 +60,11 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                 .forEach(o -> clock.add(ofClock(Op.RESTORE)));
         Stream.generate(Operation::end).limit(openings + returns + 2).forEach(clock::add);
         return List.copyOf(clock);
+    }
+
+    /** Such a list changes a lot with purchases until the lot is announced as sold, so the clock may take a turn. */
+    private static boolean listsFixedPrice(Operation o) {
+        return o.op() == Op.LOTS && o.sale().listed().values().stream().anyMatch(LotTerms::isFixed);
     }
 
     /** The search expects operations in the order of their calls, so all of the clock's are called at the start. */
@@ -78,9 +84,10 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         if (counts && answer.seq() <= at.lastSeq()) {
             return null;
         }
-        LotPosition after =
-                switch (operation.op()) {
-                    case BID, MAXIMUM, BUY_NOW -> bid(at, operation);
+        LotPosition after = !at.orders().known()
+                ? at.afterCommand()
+                : switch (operation.op()) {
+                    case BID, MAXIMUM, BUY_NOW -> at.isFixed() ? purchase(at, operation) : bid(at, operation);
                     case BLOCK -> at.withEveryLead(lead -> lead.withoutMaximumOf(operation.client()));
                     case RESULT -> result(at, answer);
                     case END -> at.is(Phase.OPEN) ? at.withPhase(byClock(at)) : at;
@@ -94,7 +101,9 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     private LotPosition bid(LotPosition at, Operation bid) {
         boolean open =
                 at.is(Phase.OPEN) && !at.paused() && !at.over() && (bid.op() == Op.BID || sale.way() != SaleWay.LIVE);
-        Move move = open ? prices(at).apply(at.now(), bid.op().bidKind(), bid.client(), bid.amountCents()) : null;
+        Move move = open && count(bid) == 1
+                ? prices(at).apply(at.now(), bid.op().bidKind(), bid.client(), bid.amountCents())
+                : null;
         Answer answer = bid.answer();
         boolean accepted = move != null
                 && (answer == null || answer.accepted() || !at.terms().hasSeller());
@@ -106,6 +115,30 @@ final class SequentialLot implements SequentialObject<LotPosition> {
             return null;
         }
         return accepted && bid.op() == Op.BUY_NOW ? after.withPhase(Phase.SOLD) : after;
+    }
+
+    private static long count(Operation bid) {
+        return bid.sale() == null ? 1 : bid.sale().count();
+    }
+
+    /** A lot with a fixed price sells all that a command asks for or nothing, and never more than its quantity. */
+    private static LotPosition purchase(LotPosition at, Operation bid) {
+        long count = count(bid);
+        boolean possible = at.is(Phase.OPEN)
+                && !at.paused()
+                && !at.over()
+                && bid.op() == Op.BUY_NOW
+                && bid.amountCents() == at.terms().fixedPriceCents()
+                && count >= 1
+                && count <= Purchases.PER_ORDER_MAX
+                && at.terms().holds(at.orders().sold() + count);
+        Answer answer = bid.answer();
+        boolean accepted =
+                possible && (answer == null || answer.accepted() || !at.terms().hasSeller());
+        if (answer != null && (answer.accepted() != accepted || !answer.fits(at.now()))) {
+            return null;
+        }
+        return accepted ? at.withOrders(at.orders().with(bid.client(), count)) : at;
     }
 
     /** A change of a maximum that places no bid can be undone only if a clerk has entered it. */
@@ -121,7 +154,8 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     }
 
     private static boolean isSellable(LotPosition at) {
-        return at.now().bids() > 0 && at.now().priceCents() >= at.terms().reserveCents();
+        return at.orders().sold() > 0
+                || at.now().bids() > 0 && at.now().priceCents() >= at.terms().reserveCents();
     }
 
     private static Phase byClock(LotPosition at) {
@@ -137,7 +171,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                         && answer.fits(
                                 at.now().priceCents(),
                                 answer.minimumCents(),
-                                at.now().bids(),
+                                at.now().bids() + at.orders().sold(),
                                 answer.sold() ? at.now().bidder() : Uid.NOBODY);
         return right ? at.asOver() : null;
     }
@@ -166,6 +200,15 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     private LotPosition apply(LotPosition at, Operation command) {
         if (command.op() == Op.LOTS) {
             return list(at, command.sale().listed().values().iterator().next());
+        }
+        int paddle = command.sale() == null ? 0 : command.sale().paddle();
+        if (command.op() == Op.UNDO
+                && at.isFixed()
+                && (paddle > 0 || at.is(Phase.OPEN) || at.phase().isByClock())) {
+            return undoPurchase(at, paddle);
+        }
+        if (at.orders().sold() > 0 && command.op() == Op.PASSED) {
+            return null;
         }
         return switch (command.op()) {
             case BEGIN ->
@@ -220,6 +263,18 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         return at.is(Phase.OPEN) ? after : after.withPhase(byClock(after));
     }
 
+    private static LotPosition undoPurchase(LotPosition at, int paddle) {
+        LotOrders rest = at.orders().undone(paddle);
+        if (rest == null) {
+            return null;
+        }
+        LotPosition after = at.withOrders(rest);
+        if (at.phase().isByClock()) {
+            return after.withPhase(byClock(after));
+        }
+        return at.is(Phase.SOLD) && !isSellable(after) ? after.withPhase(Phase.PASSED) : after;
+    }
+
     private LotPosition open(LotPosition at) {
         return at.terms() == null || at.is(Phase.OPEN) || at.phase().isSold() || sale.way() == SaleWay.SILENT
                 ? null
@@ -228,7 +283,11 @@ final class SequentialLot implements SequentialObject<LotPosition> {
 
     /** Applies new terms. A lot that has bids keeps its prices, because the bidders relied on them. */
     private LotPosition list(LotPosition at, LotTerms terms) {
-        boolean priced = at.phase().isSold() || at.is(Phase.OPEN) && at.now().bids() > 0;
+        if (!terms.holds(at.orders().sold())) {
+            return null;
+        }
+        boolean priced = at.phase().isSold()
+                || (at.is(Phase.OPEN) || terms.isFixed()) && at.now().bids() > 0;
         LotPosition after = at.withTerms(priced ? at.terms().withSeller(terms.hasSeller()) : terms);
         boolean opens =
                 at.is(Phase.OPEN) && !priced || at.is(Phase.WAITING) && at.begun() && sale.way() == SaleWay.SILENT;
@@ -266,10 +325,12 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     public String describe(LotPosition at, OperationText text) {
         return "the lot is " + at.phase().name().toLowerCase(Locale.ROOT).replace('_', ' ')
                 + (at.paused() ? ", the sale is paused" : "")
-                + (at.now().bids() == 0
-                        ? ", nobody has bid"
-                        : ", the price is " + Money.format(at.now().priceCents()) + " by "
-                                + text.name(at.now().bidder()))
+                + (at.isFixed()
+                        ? ", it has sold " + at.orders().sold()
+                        : at.now().bids() == 0
+                                ? ", nobody has bid"
+                                : ", the price is " + Money.format(at.now().priceCents()) + " by "
+                                        + text.name(at.now().bidder()))
                 + (at.lastSeq() > 0 ? ", the last sequence number is " + at.lastSeq() : "");
     }
 }

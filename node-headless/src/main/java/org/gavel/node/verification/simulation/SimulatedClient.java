@@ -95,7 +95,8 @@ public final class SimulatedClient {
 
     /** A bid for a lot of a sale, or a clerk's word. */
     public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
-        return observed(new Operation(world.nextOperation(), name, Operation.Kind.SAY, saleId, word.amountCents(), "", world.nowNs(), word), () -> client.say(saleId, word));
+        return observed(new Operation(world.nextOperation(), name, Operation.Kind.SAY, saleId, word.amountCents(), "", world.nowNs(), word.sentAt(host().wallClockMs())),
+            () -> client.say(saleId, word));
     }
 
     /** Asks how a sale stands, or what became of it; the observers hear the answer like any other news of it. */

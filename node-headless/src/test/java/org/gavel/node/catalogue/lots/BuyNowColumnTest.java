@@ -57,7 +57,8 @@ class BuyNowColumnTest {
                 .lots()
                 .get(0);
 
-        assertThat(lot).isEqualTo(new Lot("1", LotTexts.of("Kite", null), 800L, null, 900L, 2, 3_000L));
+        assertThat(lot)
+                .isEqualTo(new Lot("1", LotTexts.of("Kite", null), 800L, null, 900L, 2, 3_000L, null, null, 2_000L));
     }
 
     @ParameterizedTest

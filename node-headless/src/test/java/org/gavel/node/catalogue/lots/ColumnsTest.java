@@ -118,11 +118,11 @@ class ColumnsTest {
 
     @Test
     void shouldReportWhatEachColumnBecameAndNoteQuantities() throws IOException, LotsFileException {
-        assertThat(read("Item,Value,Start,Qty~Kite,20,8,1~Drum,9,5,3", Map.of()).report())
+        assertThat(read("Item,Cost,Start,Qty~Kite,20,8,1~Drum,9,5,3", Map.of()).report())
                 .satisfiesExactly(
                         line -> assertThat(line)
                                 .isEqualTo("columns: Item = title, Start = start price, Qty = quantity"),
-                        line -> assertThat(line).isEqualTo("ignored columns: Value"),
+                        line -> assertThat(line).isEqualTo("ignored columns: Cost"),
                         line -> assertThat(line).contains("quantity: lot 2 (3)"));
     }
 

@@ -83,13 +83,13 @@ class RandomListsTest {
             boolean stepped = maybe(Lot::incrementCents, "Bid increment", "Min. raise", "Schritt", "Rilancio minimo");
             boolean reserved = maybe(Lot::reserveCents, "Reserve", "Reserve price", "Limit", "Prix de réserve");
             boolean sellers = maybe(Lot::seller, "Donor", "Name of donor", "Donated by", "Spender", "Offert par");
-            maybe(
-                    lot -> random.nextInt(4) == 0 ? "Priceless" : amount(),
+            boolean valued = maybe(
+                    lot -> lot.valueCents() == null ? "Priceless" : lot.valueCents(),
                     "Value",
                     "FMV",
                     "Retail price",
-                    "Price",
                     "Wert");
+            maybe(lot -> amount(), "Price", "Estimate");
             boolean buyNow = maybe(Lot::buyNowCents, "Buy now", "Buy It Now Price", "Guaranteed bid", "Sofortkauf");
             maybe(lot -> amount(), "Winning bid", "Last year's price");
             maybe(lot -> pick("Toys", "Food"), "Category", "Item type", "Winner name", "Notes");
@@ -124,7 +124,10 @@ class RandomListsTest {
                         step,
                         reserve,
                         rows.size() + 1,
-                        buyNow ? pick(ABOVE_ALL_AMOUNTS_CENTS + amount(), null) : null);
+                        buyNow ? pick(ABOVE_ALL_AMOUNTS_CENTS + amount(), null) : null,
+                        null,
+                        null,
+                        valued ? pick(amount(), amount(), null) : null);
                 lots.add(lot);
                 rows.add(
                         columns.stream().map(column -> column.cell().apply(lot)).toList());

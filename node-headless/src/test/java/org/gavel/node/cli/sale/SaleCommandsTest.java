@@ -110,7 +110,7 @@ class SaleCommandsTest {
             ! --steps must be pairs of price and increment, such as 0:1,20:2,100:5, not '5'
             [2]
             $ sell FILE --way silent
-            ! a silent sale needs a duration, such as --each 2h
+            ! a silent sale needs a duration, such as --each 2h, or a closing time, such as --closes 21:30
             [2]
             $ sell FILE --way live --as clara
             sale sale-1: 3 lots, live; 'clerk sale-1' lets you run it
@@ -195,7 +195,7 @@ class SaleCommandsTest {
             $ clerk sale-1 pause --as mika
             sale-1 is paused, 0 of 3 lots sold
             $ sale sale-1
-            Our lots (sale-1), silent, paused, 0 of 3 lots sold
+            Our lots (sale-1), silent, paused, 0 of 3 lots sold; closes 1:59:59 after the break
             LOT  TITLE    STATE                  PRICE   LEADER  BIDS  NEXT BID  ENDS IN
             1    Lamp     open                   40.00           0     40.00     1:59:59
             2    Sofa     open, reserve not met  100.00          0     100.00    2:09:59

@@ -91,6 +91,29 @@ class SaleHistoriesTest {
         });
     }
 
+    private void buyTickets(String client, int count, String answer) {
+        addCall(client, "buy-now", "evening-1/2", ",\"amount\":10,\"count\":" + count, answer);
+    }
+
+    @Test
+    void shouldFindALotThatIsOversold() throws Exception {
+        addCall(
+                "clara",
+                "lots",
+                "evening-1",
+                ",\"lots\":[{\"lot\":\"2\",\"fixedPrice\":10,\"quantity\":3}]",
+                "accepted");
+        addCall("clara", "begin", "evening-1", "", "accepted,\"lot\":\"2\"");
+        buyTickets("ana", 2, "accepted");
+        buyTickets("bo", 2, "rejected");
+        clerk("undo", "2");
+        buyTickets("bo", 3, "accepted");
+        assertValid();
+
+        buyTickets("cy", 1, "accepted");
+        assertViolation("2", "cy was told that buying now for 10.00 was accepted");
+    }
+
     @Test
     void shouldAcceptARestoreWithoutAnAnswer() throws Exception {
         listAndOpen("live");

@@ -147,7 +147,8 @@ final class RunHistory implements OperationObserver {
         if (auctionsOfGuests.computeIfAbsent(bid.guest(), any -> new LinkedHashSet<>()).add(auctionId) && everBlocked.contains(bid.guest())) {
             guests.block(auctionId, bid.guest());
         }
-        guestBids.computeIfAbsent(new GuestBid(auctionId, bid), any -> guests.begin(auctionId, sale ? bid.lot() : "", bid.guest(), bid.kind(), bid.cents()));
+        guestBids.computeIfAbsent(new GuestBid(auctionId, bid), any -> bid.count() != 1 ? guests.beginPurchase(auctionId, bid.lot(), bid.guest(), bid.cents(), bid.count())
+            : guests.begin(auctionId, sale ? bid.lot() : "", bid.guest(), bid.kind(), bid.cents()));
     }
 
     @Override

@@ -190,8 +190,8 @@ final class AuctionModel {
     private void word(LogEntry entry, Uid sender, JsonObject body, Outcome outcome) {
         ReferenceSale.Ruling ruling = sale.apply(sender, entry.timeMs(), body);
         boolean bid = BidKind.ofType(outcome.type()) != null;
-        expect(ruling.accepted(), entry, outcome, bid ? InvariantNames.HIGHEST_WINS : InvariantNames.LOT_BY_LOT);
         LotModel lot = ruling.lot();
+        expect(ruling.accepted(), entry, outcome, !bid ? InvariantNames.LOT_BY_LOT : lot != null && lot.isFixed() ? InvariantNames.NEVER_OVERSOLD : InvariantNames.HIGHEST_WINS);
         Standing told = outcome.standing();
         boolean same = lot == null ? !ruling.accepted() || told.priceCents() == sale.soldCents() : outcome.lot().equals(lot.number()) && told.bids() == lot.bids()
             && told.leader().equals(lot.leader()) && (lot.bids() == 0 || told.priceCents() == lot.priceCents()) && (!lot.is(LotPhase.OPEN) || told.minimumCents() == lot.minimumCents());

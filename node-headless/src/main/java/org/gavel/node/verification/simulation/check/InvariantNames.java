@@ -14,6 +14,8 @@ public final class InvariantNames {
     public static final String HIGHEST_WINS = "price-rises-highest-bid-wins";
     /** Lots of a sale come, go and are sold as its clerks and its clock say, each once (protocol.md section 12). */
     public static final String LOT_BY_LOT = "lots-as-the-clerk-says";
+    /** A lot with a fixed price sells what its rules allow, and never more than its quantity. */
+    public static final String NEVER_OVERSOLD = "never-oversold";
     /** Every copy of a sale, on nodes and clients and in the ring's log, is the same at the same place of its order. */
     public static final String SALE_COPIES = "sale-copies-agree";
     /** Whatever stood still, a lot ends by its clock only after bidders had their time. */

@@ -275,10 +275,7 @@ final class ReferenceSale {
             case PASSED -> open && !isClocked() && target.unitsSold() == 0 ? end(target, false) : REFUSED;
             case UNDO -> undo(target, (int) number(command, "paddle"));
             case WITHDRAW ->
-                target == null
-                                || target.is(LotPhase.SOLD)
-                                || target.unitsSold() > 0
-                                || target.isClosing() && target.reachesReserve()
+                target == null || target.is(LotPhase.SOLD) || target.isClosing() && target.reachesReserve()
                         ? REFUSED
                         : act(target, lot -> {
                             lot.end(LotPhase.WITHDRAWN);

@@ -10,9 +10,12 @@ import org.gavel.protocol.identity.Uid;
 /** Remembers where each guest's idempotency key first appears in one auction's log. It never forgets a key. */
 final class RelayedKeys {
     /** Is the entry that first held a key. */
-    record First(long index, String kind, String lot, long cents, Outcome outcome) {
+    record First(long index, String kind, String lot, long cents, int count, Outcome outcome) {
         boolean isFor(RelayedBid bid) {
-            return kind.equals(bid.kind().type()) && lot.equalsIgnoreCase(bid.lot()) && cents == bid.cents();
+            return kind.equals(bid.kind().type())
+                    && lot.equalsIgnoreCase(bid.lot())
+                    && cents == bid.cents()
+                    && count == bid.count();
         }
     }
 
@@ -28,6 +31,7 @@ final class RelayedKeys {
                 relayed.get("kind").getAsString(),
                 relayed.get("lot").getAsString(),
                 relayed.get("cents").getAsLong(),
+                relayed.has("count") ? relayed.get("count").getAsInt() : 1,
                 outcome);
         if (firsts.putIfAbsent(key, first) != null) {
             return null;
@@ -36,6 +40,7 @@ final class RelayedKeys {
         command.addProperty("type", first.kind());
         command.addProperty("lot", first.lot());
         command.addProperty("amountCents", first.cents());
+        command.addProperty("count", first.count());
         command.add("guestName", relayed.get("name"));
         command.add("guestPaddle", relayed.get("paddle"));
         return command;

@@ -68,6 +68,12 @@ final class SaleReplicaCheck implements OperationObserver {
 
     @Override
     public void onSale(String process, SaleInfo sale) {
+        sale.lots().stream()
+                .filter(lot -> lot.hasFixedPrice()
+                        && lot.fixedPrice().left() != null
+                        && lot.fixedPrice().left() < 0)
+                .forEach(lot -> violations.accept(new Violation(
+                        InvariantNames.NEVER_OVERSOLD, process + " shows " + lot + " of " + sale.saleId())));
         ReferenceSale model = model(sale.saleId());
         String expected = model == null ? null : sale.seq() == 0 ? model.digest() : model.digestAt(sale.seq());
         if (expected == null || !expected.equals(SaleDigest.of(sale))) {

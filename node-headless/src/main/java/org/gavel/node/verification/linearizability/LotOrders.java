@@ -1,0 +1,46 @@
+package org.gavel.node.verification.linearizability;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * The purchases of a lot with a fixed price, at one position in a candidate order.
+ *
+ * @param known false once a clerk has undone the purchase of a client's paddle, whose holder the history does not name
+ */
+record LotOrders(List<Order> orders, boolean known) {
+    static final LotOrders NONE = new LotOrders(List.of(), true);
+    static final LotOrders UNKNOWN = new LotOrders(List.of(), false);
+
+    /** What one command has bought. */
+    record Order(Uid buyer, long count) {}
+
+    long sold() {
+        return orders.stream().mapToLong(Order::count).sum();
+    }
+
+    LotOrders with(Uid buyer, long count) {
+        return new LotOrders(
+                Stream.concat(orders.stream(), Stream.of(new Order(buyer, count)))
+                        .toList(),
+                true);
+    }
+
+    /** Returns these without the last order of a paddle, or of anybody for 0. Returns null if there is none. */
+    LotOrders undone(int paddle) {
+        if (paddle >= SaleWord.FIRST_OWN_PADDLE) {
+            return UNKNOWN;
+        }
+        for (int i = orders.size() - 1; i >= 0; i--) {
+            if (paddle == 0 || orders.get(i).buyer().equals(SaleObjects.inTheRoom(paddle))) {
+                List<Order> rest = new ArrayList<>(orders);
+                rest.remove(i);
+                return new LotOrders(List.copyOf(rest), true);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,91 @@
+package org.gavel.node.catalogue.lots;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.gavel.node.catalogue.ItemsFile;
+import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.SaleLot;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the columns for fixed prices, quantities and stated values. A tilde separates the rows of a list. */
+class FixedPriceColumnTest {
+    @TempDir
+    Path folder;
+
+    private Path file(String rows) throws IOException {
+        return Files.writeString(folder.resolve("list.csv"), rows.replace('~', '\n'));
+    }
+
+    private LotList read(String rows) throws IOException, LotsFileException {
+        return LotsFile.read(file(rows), LotsFile.Hints.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fixed price,quantity,value",
+        "Ticket price ($),Seats,Retail value",
+        "Festpreis,Anzahl,Wert",
+        "Price (fixed),Max qty,FMV",
+        "Set price,Available,Fair Market Value"
+    })
+    void shouldReadTheUsualHeaders(String price, String quantity, String value) throws Exception {
+        List<Lot> lots = read(String.join(",", "Item,Start", price, quantity, value) + "~Kite,8,,,20~Dinner,,25,10,15")
+                .lots();
+
+        assertThat(lots.get(0).toSell()).isEqualTo(new SaleLot("1", "Kite", "", 8_00, 0, 0, "", "").withValue(20_00));
+        assertThat(lots.get(1).toSell())
+                .isEqualTo(SaleLot.atFixedPrice("2", LotTexts.of("Dinner", null), 25_00, 10)
+                        .withValue(15_00));
+    }
+
+    @Test
+    void shouldReadQuantitiesAsPeopleWriteThem() throws Exception {
+        LotList list = read("Item;Fixed price;Qty~Oak;5;~Elm;5;Unlimited~Ash;5;10 tickets~Fir;5;1,000~Yew;5;12.0");
+
+        assertThat(list.lots()).extracting(Lot::quantity).containsExactly(null, null, 10, 1_000, 12);
+        assertThat(list.notes()).containsExactly("any number can be bought of lot 1, 2; a quantity sets a limit");
+    }
+
+    @Test
+    void shouldNameEachContradiction() {
+        assertThatThrownBy(() -> read(
+                        "Item,Start,Reserve,Fixed price,Qty~Oak,,9,5,3~Elm,2,,5,3~Ash,,,5,0~Fir,,,5,2.5~Yew,5,,5,1"))
+                .hasMessageContainingAll(
+                        "4 mistakes",
+                        "row 2, Reserve: must be empty, because a lot with a fixed price takes no bids",
+                        "row 3, Start: must be empty",
+                        "row 4, Qty: '0' is not a quantity",
+                        "row 5, Qty: '2.5' is not a quantity");
+    }
+
+    @Test
+    void shouldKeepTheMeaningOfListsWithoutLotsForMany() throws Exception {
+        assertThat(read("Item,Start,Qty~Kite,8,3").lots().get(0).toSell().hasFixedPrice())
+                .isFalse();
+        LotList beside = read("Item,Start,Fixed price~Kite,8,30~Drum,5,");
+        assertThat(beside.lots()).extracting(Lot::fixedPriceCents).containsOnlyNulls();
+        assertThat(beside.notes()).anyMatch(note -> note.startsWith("'Fixed price' was left out"));
+    }
+
+    @Test
+    void shouldOnlyNoteAValueThatIsNoAmount() throws Exception {
+        LotList list = read("Item,Start,Value~Kite,8,Priceless~Drum,5,\"$1,200\"~Hat,2,#REF!");
+
+        assertThat(list.lots()).extracting(Lot::valueCents).containsExactly(null, 1_200_00L, null);
+        assertThat(list.notes()).anyMatch(note -> note.endsWith("lot 1 (Priceless), 3 (#REF!)"));
+    }
+
+    @Test
+    void shouldNotAuctionATicketAsASingleItem() {
+        assertThatThrownBy(() -> ItemsFile.read(file("Item,Fixed price~Dinner,25")))
+                .hasMessageContaining("only a sale of many lots");
+    }
+}

@@ -1,0 +1,101 @@
+package org.gavel.node.cli.sale;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.gavel.node.cli.Terminal;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sells tickets and an appeal through the terminal, against simulated nodes. */
+class FixedPriceCommandsTest {
+    private static final String HEADER = "lot,title,start price,fixed price,quantity,value\n";
+
+    @TempDir
+    Path folder;
+
+    private Terminal terminal;
+
+    @BeforeEach
+    void writeTheList() throws IOException {
+        terminal = new Terminal(5, folder);
+        Files.writeString(folder.resolve("lots.csv"), HEADER + "1,Appeal,,50,,\n2,Ticket,,10,5,8\n3,Sofa,100,,,\n");
+    }
+
+    private String clerk(int exitCode, String line) {
+        return terminal.run(exitCode, "clerk eve-1 --as clara " + line);
+    }
+
+    @Test
+    void shouldPreviewTheList() {
+        assertThat(terminal.run("lots @lots.csv"))
+                .containsPattern("1 +Appeal +50.00 +unlimited")
+                .containsPattern("2 +Ticket +10.00 +5 +8.00");
+        assertThat(terminal.run("lots @lots.csv --json"))
+                .contains("\"fixedPriceCents\":1000,\"quantity\":5,\"valueCents\":800");
+    }
+
+    @Test
+    void shouldSellTicketsToPaddlesAndBiddersUntilNoneIsLeft() {
+        terminal.run("sell @lots.csv --name eve --as clara --way silent --each 1h --premium 10");
+        assertThat(clerk(0, "#2 5 buy")).isEqualTo("paddle 5 bought one; lot 2 Ticket: 10.00 each, 1 sold, 4 left");
+        assertThat(terminal.run("bid eve-1/2 --buy-now --count 2 --as ben"))
+                .startsWith("you bought 2 of eve-1/2 for 20.00");
+        assertThat(terminal.run(4, "bid eve-1/2 15 --as ben")).contains("takes no bids");
+        assertThat(clerk(2, "#2 5 15")).contains("#2 5 buy");
+        assertThat(clerk(2, "#3 5 8 buy")).contains("only one paddle can buy it");
+
+        assertThat(clerk(4, "#2 5, 8 13 buy"))
+                .containsSubsequence("paddle 5 bought", "paddle 8 bought", "none left", "paddle 13: lot 2 is sold out");
+        assertThat(terminal.run(4, "bid eve-1/2 --buy-now --as ben --json")).contains("\"reasonCode\":\"sold-out\"");
+        assertThat(terminal.run("sale eve-1 --as ben")).containsPattern("2 +Ticket +sold out +10.00 each .* 5 +0 +2\n");
+        assertThat(terminal.run("results --as clara"))
+                .containsPattern("2/4 +Ticket .*10.00")
+                .doesNotContain("11.00");
+    }
+
+    @Test
+    void shouldRepairSlipsBeforeAndAfterTheEnd() {
+        terminal.run("sell @lots.csv --name eve --as clara --way live");
+        assertThat(clerk(0, "5 8 13 buy --json").lines())
+                .hasSize(3)
+                .allMatch(line -> line.contains("\"type\":\"buy-now\""));
+        assertThat(clerk(0, "8 undo")).startsWith("took back the purchase by paddle 8 for 50.00");
+        assertThat(clerk(4, "passed")).contains("lot 1 has sold 2");
+        assertThat(clerk(0, "sold")).isEqualTo("lot 1 Appeal: sold, 2 sold");
+        clerk(0, "end");
+
+        clerk(0, "correct 1/3 paddle 5");
+        terminal.run("correct eve-1/1/1 --price 70 --as clara");
+        assertThat(terminal.run("checkout 5 --as clara")).contains("120.00");
+    }
+
+    @Test
+    void shouldKeepThePurchasesOfAWithdrawnLotUntilTheSaleIsCancelled() {
+        terminal.run("sell @lots.csv --name eve --as clara --way silent --each 1h");
+        clerk(0, "#1 5 buy");
+        clerk(0, "#2 5 buy");
+        assertThat(clerk(0, "withdraw 2")).endsWith("its purchases stay on the bills");
+        assertThat(terminal.run("checkout 5 --as clara")).contains("60.00");
+
+        terminal.run("cancel eve-1 --as clara --yes");
+        assertThat(terminal.run("sale eve-1")).contains("finished");
+    }
+
+    @Test
+    void shouldChangeTheOfferButNotBelowTheNumberSold() throws IOException {
+        terminal.run("sell @lots.csv --name eve --as clara --way silent --each 1h");
+        clerk(0, "#2 5 8 13 buy");
+        Files.writeString(folder.resolve("new.csv"), HEADER + "2,Ticket,,10,2,8\n");
+        assertThat(terminal.run(4, "sell @new.csv --into eve-1 --as clara")).contains("a quantity of at least 3");
+
+        Files.writeString(folder.resolve("new.csv"), HEADER + "2,Ticket,,12,9,7\n");
+        assertThat(terminal.run("sell @new.csv --into eve-1 --as clara"))
+                .contains(
+                        "the value becomes 7.00; the fixed price becomes 12.00 for further purchases; the quantity becomes 9");
+        assertThat(clerk(0, "#2 5 buy")).endsWith("12.00 each, 4 sold, 5 left");
+    }
+}
