@@ -188,7 +188,7 @@ class SaleCommandsTest {
             $ clerk sale-1 undo 12a a slip --as clara
             took back the bid of 90.00 by paddle 47; lot 12a Bicycle: asking 80.00
             $ clerk sale-1 desk --as mika
-            sale-1 is running, 0 of 3 lots sold
+            sale-1 is running, 0 of 3 lots sold; it closes from TIME to TIME
             $ clerk sale-1 passed 1 --as mika
             ! the lots of a silent sale end by the clock; 'close' ends a lot now, 'pause' stops the clock, and 'withdraw' removes a lot
             [4]
