@@ -224,7 +224,7 @@ class EventWindowTest {
     void shouldStopTheEventAndOfferToResumeIt() {
         openEvent();
         TestWindow.run(() ->
-                window.find("event-menu", MenuButton.class).getItems().get(1).fire());
+                window.find("event-menu", MenuButton.class).getItems().get(2).fire());
         press(Ids.yes(HostingDialogs.STOP));
         awaitText("#start-computer", "Resume");
         press("start-back");

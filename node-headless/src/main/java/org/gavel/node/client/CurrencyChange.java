@@ -12,8 +12,15 @@ final class CurrencyChange {
     private CurrencyChange() {}
 
     /** Changes the sales that have the old currency. It can be repeated after a failure. */
-    static CompletableFuture<Void> ofSales(AuctionHouse house, String old, String currency) {
+    static CompletableFuture<Void> ofSales(AuctionHouse house, String stated, String currency) {
         return house.ledger().thenCompose(ledger -> {
+            // A cluster that is not a hosted event states no currency, so it has that of its sales.
+            String old = stated.isEmpty() && ledger.currencies().size() == 1
+                    ? ledger.currencies().get(0)
+                    : stated;
+            if (old.equals(currency)) {
+                return CompletableFuture.completedFuture(null);
+            }
             if (ledger.bills().stream().anyMatch(bill -> isSame(bill.currency(), old))) {
                 throw new RefusedException("guests already have bills in the old currency, so it cannot be changed;"
                         + " if those were a trial, cancel that sale and reverse its entries first");

@@ -64,8 +64,9 @@ final class SaleCancellation {
         return house.say(saleId, command).handle((result, failure) -> null);
     }
 
+    /** A lot that a clerk has just closed ends only by the clock, so the pause must not outlast a failure. */
     private CompletableFuture<Void> failUnlessEnded(Throwable failure) {
-        return house.sale(saleId).thenAccept(sale -> {
+        return attempt(SaleWord.resume()).thenCompose(any -> house.sale(saleId)).thenAccept(sale -> {
             if (sale.phase() != SalePhase.FINISHED) {
                 throw new RefusedException(saleId + " is off the phones and the bills, but has not ended ("
                         + Objects.requireNonNullElse(failure.getCause(), failure)

@@ -5,20 +5,15 @@ import static org.gavel.node.process.ProcessCluster.PATIENCE_MS;
 import static org.gavel.node.process.ProcessCluster.await;
 import static org.gavel.node.web.Phone.API;
 
-import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,8 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.tools.processes.LocalNode;
@@ -77,7 +77,8 @@ class EveningAtTheDeskIT {
             cluster = processes;
             clara = new Terminal(cluster, home, "clara");
             for (int i = 0; i < NODES; i++) {
-                List<String> options = new ArrayList<>(List.of("--data", home.resolve("disk" + i).toString()));
+                List<String> options = new ArrayList<>(
+                        List.of("--data", home.resolve("disk" + i).toString()));
                 options.addAll(i < WEB_NODES ? List.of("--web", "0") : List.of());
                 nodes.add(cluster.startOne(options));
             }
@@ -99,10 +100,16 @@ class EveningAtTheDeskIT {
 
     private void prepareAfterAFalseStart() throws Exception {
         clara.run("event set --title \"Sprnig Gala\" --currency USD");
-        write("guests.csv", "Paddle,Name,Phone", "11," + ANNA + ",", "12," + BEN + ",", "14," + CEM + "," + CEMS_NUMBER);
+        write(
+                "guests.csv",
+                "Paddle,Name,Phone",
+                "11," + ANNA + ",",
+                "12," + BEN + ",",
+                "14," + CEM + "," + CEMS_NUMBER);
         clara.run("guests --import guests.csv");
         write("old.csv", "Lot,Title,Start price", "1,Last year's lamp,10");
-        String falseStart = clara.run("sell old.csv --way silent --each 1h --name old --currency USD").text("saleId");
+        String falseStart = clara.run("sell old.csv --way silent --each 1h --name old --currency USD")
+                .text("saleId");
         clara.clerk(falseStart, "#1 14 10");
         Polling.until("phones show the sale", () -> listedSales().contains(falseStart));
         clara.expect(ExitCode.REFUSED, "event set --currency EUR");
@@ -116,10 +123,14 @@ class EveningAtTheDeskIT {
                 "2,Raffle ticket,,5,12,,",
                 "3,Appeal,,50,unlimited,,",
                 "4,Quilt,20,,,,Miller");
-        LocalDateTime closes = LocalDateTime.now(ZoneId.systemDefault()).plusHours(3).truncatedTo(ChronoUnit.MINUTES);
+        LocalDateTime closes =
+                LocalDateTime.now(ZoneId.systemDefault()).plusHours(3).truncatedTo(ChronoUnit.MINUTES);
         closesAtMs = closes.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli();
-        sale = clara.run("sell lots.csv --way silent --name gala --currency USD --premium 10 --stagger 0s --soft-close 0s"
-                        + " --prepare --closes \"" + DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").format(closes) + "\"")
+        sale = clara.run(
+                        "sell lots.csv --way silent --name gala --currency USD --premium 10 --stagger 0s --soft-close 0s"
+                                + " --prepare --closes \""
+                                + DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm")
+                                        .format(closes) + "\"")
                 .text("saleId");
         clara.run("event set --title \"Spring Gala\" --currency EUR --organisation \"Hill School\" --goal 1000"
                 + " --wifi Hall --contact either --payment-note \"Pay at https://pay.example/gala?ref={paddle}\"");
@@ -144,30 +155,47 @@ class EveningAtTheDeskIT {
 
     private void checkIn() throws Exception {
         for (String url : urls) {
-            Polling.until("the page asks for contact details", () -> new Phone(url).get(API + "/event").text().contains("either"));
+            Polling.until(
+                    "the page asks for contact details",
+                    () -> new Phone(url).get(API + "/event").text().contains("either"));
         }
         Phone door = new Phone(urls.get(0));
         for (int i = 1; i <= PHONES; i++) {
             String name = "Visitor " + (char) ('A' + i);
             Phone phone = door.at(urls.get(i % WEB_NODES));
             JsonObject body = Json.object("name", name, "contact", "visitor" + i + "@example.org");
-            guests.put(name, phone.withToken(phone.post(API + "/bidders", body.toString()).ok().get("token").getAsString()));
+            guests.put(
+                    name,
+                    phone.withToken(phone.post(API + "/bidders", body.toString())
+                            .ok()
+                            .get("token")
+                            .getAsString()));
         }
 
         // Anna is on the list, so she gets her own paddle with the code on her card.
         annasCode = clara.run("guests --code 11").text("shortCode");
         assertThat(signIn(door, 11).paddle()).isEqualTo(11);
-        assertThat(door.post(API + "/sign-ins", Json.object("paddle", 12, "shortCode", annasCode).toString()).problem())
+        assertThat(door.post(
+                                API + "/sign-ins",
+                                Json.object("paddle", 12, "shortCode", annasCode)
+                                        .toString())
+                        .problem())
                 .isEqualTo("401 wrong-short-code");
 
         clara.run("guests --close-check-in");
-        assertThat(door.post(API + "/bidders", Json.object("name", "Joker", "contact", "joker@example.org").toString()).problem())
+        assertThat(door.post(
+                                API + "/bidders",
+                                Json.object("name", "Joker", "contact", "joker@example.org")
+                                        .toString())
+                        .problem())
                 .isEqualTo("409 check-in-closed");
     }
 
     private Phone signIn(Phone phone, int paddle) throws Exception {
         String body = Json.object("paddle", paddle, "shortCode", annasCode).toString();
-        return phone.withToken(untilAnswered(phone, one -> one.post(API + "/sign-ins", body)).get("token").getAsString());
+        return phone.withToken(untilAnswered(phone, one -> one.post(API + "/sign-ins", body))
+                .get("token")
+                .getAsString());
     }
 
     private interface Request {
@@ -221,13 +249,17 @@ class EveningAtTheDeskIT {
                     buyers.add(name);
                     paper.owes(name, EUR, TICKET_CENTS);
                 }
-                assertThat(buyTicket(guests.get(name))).as("a repeat gets the same answer").isEqualTo(buyers.contains(name));
+                assertThat(buyTicket(guests.get(name)))
+                        .as("a repeat gets the same answer")
+                        .isEqualTo(buyers.contains(name));
             }
             assertThat(buyers).hasSize(LAST_TICKETS);
         } finally {
             hands.shutdownNow();
         }
-        assertThat(clara.expect(ExitCode.REFUSED, "clerk " + sale + " \"#2 14 buy\"").err()).containsIgnoringCase("sold out");
+        assertThat(clara.expect(ExitCode.REFUSED, "clerk " + sale + " \"#2 14 buy\"")
+                        .err())
+                .containsIgnoringCase("sold out");
     }
 
     private boolean buyTicket(Phone phone) throws Exception {
@@ -270,14 +302,18 @@ class EveningAtTheDeskIT {
             Terminal.Output found = clara.attempt("web-address");
             urls = found.exitCode() != 0
                     ? List.of()
-                    : found.objects().get(0).getAsJsonArray("addresses").asList().stream().map(JsonElement::getAsString).toList();
+                    : found.objects().get(0).getAsJsonArray("addresses").asList().stream()
+                            .map(JsonElement::getAsString)
+                            .toList();
             return urls.size() == WEB_NODES;
         });
     }
 
     private void closeByTheClock() throws Exception {
         GavelClient clerk = cluster.client("clara", new Uid("clara".hashCode()));
-        assertThat(await(clerk.say(sale, SaleWord.closes(System.currentTimeMillis() + 31_000))).accepted()).isTrue();
+        assertThat(await(clerk.say(sale, SaleWord.closes(System.currentTimeMillis() + 31_000)))
+                        .accepted())
+                .isTrue();
         CompletableFuture<Void> ended = new CompletableFuture<>();
         clerk.watch(sale, event -> {
             if (event.type().equals("closed")) {
@@ -288,14 +324,17 @@ class EveningAtTheDeskIT {
         paper.owes(ANNA, EUR, 220_00);
 
         write("sheets.csv", "1 14 150", "4 14 40");
-        assertThat(clara.run("correct " + sale + " --paper sheets.csv").objects()).hasSize(1);
+        assertThat(clara.run("correct " + sale + " --paper sheets.csv").objects())
+                .hasSize(1);
         paper.owes(CEM, EUR, 44_00);
     }
 
     private void checkOut() throws Exception {
         // The web nodes have other addresses since the power cut, where Anna's phone has no token.
         Phone anna = signIn(new Phone(urls.get(0)), 11);
-        Polling.until("the phone shows the merged bill", () -> anna.get(API + "/me").text().contains("28000"));
+        Polling.until(
+                "the phone shows the merged bill",
+                () -> anna.get(API + "/me").text().contains("28000"));
         assertThat(anna.get(API + "/me").text())
                 .contains("https://pay.example/gala?ref=11")
                 .doesNotContain(CEMS_NUMBER, "example.org");
@@ -308,16 +347,19 @@ class EveningAtTheDeskIT {
         paper.pays(ANNA, EUR, -10_00);
 
         // Cem leaves owing 30, and the desk can reach him.
-        assertThat(clara.run("checkout 14 --paid cash --amount 79").text("phone")).isEqualTo(CEMS_NUMBER);
+        assertThat(clara.run("checkout 14 --paid cash --amount 79").text("phone"))
+                .isEqualTo(CEMS_NUMBER);
         paper.pays(CEM, EUR, 79_00);
     }
 
     private void compare() {
         Map<String, PaperLedger.Account> bills = new TreeMap<>();
         for (JsonObject guest : clara.run("guests").objects()) {
-            JsonObject bill = clara.run("checkout " + guest.get("paddle")).objects().get(0);
+            JsonObject bill =
+                    clara.run("checkout " + guest.get("paddle")).objects().get(0);
             if (PaperLedger.account(bill).owed() != 0) {
-                assertThat(bills.put(PaperLedger.key(bill), PaperLedger.account(bill))).isNull();
+                assertThat(bills.put(PaperLedger.key(bill), PaperLedger.account(bill)))
+                        .isNull();
             }
         }
         assertThat(bills).isEqualTo(paper.accounts());
@@ -325,7 +367,9 @@ class EveningAtTheDeskIT {
         assertThat(clara.run("results --totals").objects()).singleElement().satisfies(total -> {
             assertThat(total.get("raisedCents").getAsLong()).isEqualTo(onPaper(PaperLedger.Account::owed));
             assertThat(total.get("dueCents").getAsLong()).isEqualTo(onPaper(one -> Math.max(0, one.due())));
-            assertThat(total.getAsJsonObject("paidCentsByMethod").asMap().values().stream().mapToLong(JsonElement::getAsLong).sum())
+            assertThat(total.getAsJsonObject("paidCentsByMethod").asMap().values().stream()
+                            .mapToLong(JsonElement::getAsLong)
+                            .sum())
                     .isEqualTo(onPaper(PaperLedger.Account::paid));
         });
     }
@@ -340,16 +384,21 @@ class EveningAtTheDeskIT {
                 .content()
                 .contains("Hill School", "Spring Gala", ">320.00<", "2 × Raffle ticket", "ref=14")
                 .doesNotContain(sale, "Last year", "USD");
-        try (ReadableWorkbook saved = new ReadableWorkbook(home.resolve("results.xlsx").toFile())) {
-            assertThat(saved.findSheet("Bidders").orElseThrow().read().toString()).contains(CEMS_NUMBER, "@example.org");
-            assertThat(saved.findSheet("Sellers").orElseThrow().read().get(1).getCellText(3)).isEqualTo("220.00");
+        try (ReadableWorkbook saved =
+                new ReadableWorkbook(home.resolve("results.xlsx").toFile())) {
+            assertThat(saved.findSheet("Bidders").orElseThrow().read().toString())
+                    .contains(CEMS_NUMBER, "@example.org");
+            assertThat(saved.findSheet("Sellers").orElseThrow().read().get(1).getCellText(3))
+                    .isEqualTo("220.00");
         }
         clara.run("web-address --poster poster.html");
         assertThat(home.resolve("poster.html")).content().contains("Spring Gala", "Hall", "Camera");
 
-        Polling.until("the names are erased", () -> clara.attempt("erase-names --yes").exitCode() == 0);
+        Polling.until(
+                "the names are erased", () -> clara.attempt("erase-names --yes").exitCode() == 0);
         assertThat(clara.run("checkout").out().toString()).doesNotContain(CEMS_NUMBER, "example.org", CEM);
-        assertThat(clara.run("results --totals").text("raisedCents")).isEqualTo(Long.toString(onPaper(PaperLedger.Account::owed)));
+        assertThat(clara.run("results --totals").text("raisedCents"))
+                .isEqualTo(Long.toString(onPaper(PaperLedger.Account::owed)));
     }
 
     private void write(String file, String... lines) throws IOException {

@@ -12,7 +12,7 @@ public final class RoomPaddles {
     /** Returns the holder's name for each paddle. It is empty if guests of different names hold the paddle. */
     public static Map<Integer, String> names(Ledger ledger) {
         Map<Integer, String> names = new HashMap<>();
-        for (Guest guest : ledger.guests()) {
+        for (Guest guest : ledger.unmerged().guests()) {
             guest.bidders().stream()
                     .filter(bidder -> !bidder.isClient() && !guest.name().isEmpty())
                     .forEach(bidder ->

@@ -41,8 +41,18 @@ public final class Changes {
                                 row.saleId(),
                                 NameChanges.paddle(paddle),
                                 name == null || name.isBlank() ? "" : NameChanges.name(name))
-                        : ledger.guest(paddle, name).reference(),
+                        : holder(paddle, name),
                 priceCents);
+    }
+
+    /** On a merged bill, a lot goes to the paddle that was named, with which it stays if the merge is reversed. */
+    private Bidder holder(int paddle, String name) {
+        Guest billed = ledger.guest(paddle, name);
+        return ledger.unmerged().guests(paddle).stream()
+                .map(Guest::reference)
+                .filter(billed.bidders()::contains)
+                .findFirst()
+                .orElse(billed.reference());
     }
 
     /** Corrects a sold or voided lot. A null buyer or price is kept as it is. */
@@ -82,7 +92,7 @@ public final class Changes {
                     Kind.UNKNOWN_GUEST,
                     "no runner-up is on record for " + row.address() + "; give a paddle and a price, or void the sale");
         }
-        return correct(row, row.runnerUp().reference(), row.runnerUpCents());
+        return correct(row, ledger.unmerged().row(saleId, lot).runnerUp().reference(), row.runnerUpCents());
     }
 
     /**

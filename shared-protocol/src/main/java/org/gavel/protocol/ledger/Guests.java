@@ -25,7 +25,11 @@ final class Guests {
      * @param labelKey the label before it was made unique, as {@link Names#key}
      * @param appearances lacks the later mentions of settled bidders, which make no difference
      */
-    private record Member(Guest guest, String labelKey, Appearances appearances) {}
+    private record Member(Guest guest, String labelKey, String nameKey, Appearances appearances) {
+        Member(Guest guest, String labelKey, Appearances appearances) {
+            this(guest, labelKey, Names.key(guest.name()), appearances);
+        }
+    }
 
     private final List<Member> members;
     private final List<Guest> sorted;
@@ -175,6 +179,15 @@ final class Guests {
     List<Guest> holding(int paddle) {
         return byPaddle.getOrDefault(paddle, List.of()).stream()
                 .map(this::at)
+                .sorted(ORDER)
+                .toList();
+    }
+
+    List<Guest> named(String name) {
+        String key = Names.key(name);
+        return members.stream()
+                .filter(one -> one.nameKey.equals(key))
+                .map(Member::guest)
                 .sorted(ORDER)
                 .toList();
     }

@@ -25,6 +25,8 @@ public final class Ledger {
     private final List<String> gaps;
     private final Set<Integer> reversed;
     private final Billing billing;
+    /** The result of {@link #unmerged}, once it has been asked for. */
+    private volatile Ledger unmerged;
 
     private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn, List<String> gaps) {
         this.checkedIn = List.copyOf(checkedIn);
@@ -190,17 +192,41 @@ public final class Ledger {
         return billing.cancelled.contains(saleId);
     }
 
-    /** Returns this ledger as it would be if no bills had been merged, for changes to one of the merged guests. */
-    Ledger unmerged() {
-        return billing.hasMerges
-                ? new Ledger(
-                        sales,
-                        entries.stream()
-                                .filter(one -> !(one.change() instanceof Change.Merge))
-                                .toList(),
-                        checkedIn,
-                        gaps)
-                : this;
+    /**
+     * Returns this ledger as it would be if no bills had been merged, for whatever concerns a person and not a bill.
+     */
+    public Ledger unmerged() {
+        if (billing.hasMerges && unmerged == null) {
+            unmerged = new Ledger(
+                    sales,
+                    entries.stream()
+                            .filter(one -> !(one.change() instanceof Change.Merge))
+                            .toList(),
+                    checkedIn,
+                    gaps);
+        }
+        return billing.hasMerges ? unmerged : this;
+    }
+
+    /** Returns a sentence on what reversing an entry leaves to check, if it is a merge that other entries rely on. */
+    public Optional<String> reversalAdvice(int number) {
+        if (number < 1
+                || number > entries.size()
+                || !(entries.get(number - 1).change() instanceof Change.Merge merge)) {
+            return Optional.empty();
+        }
+        List<LedgerEntry> joint = LedgerEntry.inEffect(entries.subList(number, entries.size())).stream()
+                .filter(one -> (one.change() instanceof Change.Collection it
+                                ? Optional.of(it.guest())
+                                : GuestAccount.holder(one.change()))
+                        .flatMap(this::guest)
+                        .equals(guest(merge.into())))
+                .toList();
+        return joint.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The entries that were made for the joint bill ("
+                        + join(joint, one -> Integer.toString(one.number()))
+                        + ") stay with the guest who got that bill. Reverse and repeat any that belong to the other.");
     }
 
     public List<LedgerEntry> entries() {
@@ -277,9 +303,11 @@ public final class Ledger {
     /** Returns the other guests who have this guest's name, and so may be the same person. */
     public List<Guest> namesakes(Guest guest) {
         Guest own = guest(guest.reference()).orElse(guest);
-        return guests().stream()
-                .filter(one -> one != own && !own.name().isEmpty() && Names.isSame(one.name(), own.name()))
-                .toList();
+        return own.name().isEmpty()
+                ? List.of()
+                : billing.guests.named(own.name()).stream()
+                        .filter(one -> one != own)
+                        .toList();
     }
 
     /** Returns all guests, with or without a bill, sorted by label. */

@@ -94,9 +94,9 @@ final class NameChanges {
     }
 
     /** The name is also put on the guest list, so that it outlasts a sale that is left out of the bills. */
-    private List<Change.NewName> newNames(Guest guest, String name) {
-        List<Bidder> bidders =
-                new ArrayList<>(ledger.guest(guest.reference()).orElse(guest).bidders());
+    private List<Change.NewName> newNames(Guest given, String name) {
+        Guest guest = ledger.guest(given.reference()).orElse(given);
+        List<Bidder> bidders = new ArrayList<>(guest.bidders());
         if (!guest.reference().isClient()
                 && ledger.guest(onTheList(guest.paddle())).isEmpty()) {
             bidders.add(onTheList(guest.paddle()));

@@ -14,7 +14,8 @@ import org.gavel.protocol.text.Names;
  */
 public record PaddleNaming(List<Change> changes, List<String> notes) {
     /** Works out the consequences in a ledger that was read after the sale accepted the name. */
-    public static PaddleNaming of(Ledger ledger, String saleId, int paddle, String name) {
+    public static PaddleNaming of(Ledger bills, String saleId, int paddle, String name) {
+        Ledger ledger = bills.unmerged();
         Optional<Guest> named = ledger.sale(saleId).bidders().stream()
                 .filter(one -> one.paddle() == paddle && !ledger.isExcluded(one.saleId()))
                 .findFirst()

@@ -68,6 +68,37 @@ class MergedBillsTest {
     }
 
     @Test
+    void shouldLeaveTheOtherNameAloneWhenAClerkNamesTheAbsorbedPaddle() {
+        evening.bidders("live", Bidder.inTheRoom("live", 5, "Ben"))
+                .record(evening.changes().name(4, "Zoe"));
+        merge("5", "4");
+
+        assertThat(PaddleNaming.of(evening.ledger(), "live", 5, "Ben").changes())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldRenameOnlyTheTargetEvenIfItHasTheHigherPaddle() {
+        merge("4", "5").record(evening.changes().rename(evening.guest("4"), "The Bergers"));
+
+        evening.record(evening.changes().reverse(1));
+        assertThat(evening.balances()).containsExactly("The Bergers (5) €20.00", "Zoe (4) €10.00");
+        assertThat(evening.ledger().guests()).hasSize(2);
+    }
+
+    @Test
+    void shouldKeepACorrectionWithItsPaddleAndNameTheJointEntriesWhenTheMergeIsReversed() {
+        evening.sell("live", "3", 9, "Ada", 7_00);
+        merge("5", "4").record(evening.changes().correct("live", "3", 5, null, null));
+        assertThat(evening.ledger().reversalAdvice(1)).isEmpty();
+        evening.record(evening.changes().pay(evening.guest("5"), PaymentMethod.CASH));
+
+        assertThat(evening.ledger().reversalAdvice(1).orElseThrow()).contains("(3)");
+        evening.record(evening.changes().reverse(1));
+        assertThat(evening.balances()).containsExactly("Ben (5) €27.00", "Zoe (4) -€27.00");
+    }
+
+    @Test
     void shouldRefuseASecondDesksPaymentForTheOtherPaddle() {
         Change slow = evening.changes().pay(evening.guest("5"), PaymentMethod.CASH);
         merge("5", "4").record(evening.changes().pay(evening.guest("4"), PaymentMethod.CARD));

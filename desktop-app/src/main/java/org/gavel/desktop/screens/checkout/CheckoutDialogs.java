@@ -220,7 +220,10 @@ final class CheckoutDialogs {
         FormDialog form = new FormDialog(
                 "checkout-reverse",
                 "Reverse entry " + entry.number() + "?",
-                "The entry “" + ledger.describe(entry.change()) + "” stops counting, and stays in the history.");
+                "The entry “" + ledger.describe(entry.change()) + "” stops counting, and stays in the history."
+                        + ledger.reversalAdvice(entry.number())
+                                .map(advice -> " " + advice)
+                                .orElse(""));
         TextField reason = form.field("reason", "Reason (optional)", "");
         form.show(desk, "Reverse it", () -> {
             Change reversal = changes().reverse(entry.number());

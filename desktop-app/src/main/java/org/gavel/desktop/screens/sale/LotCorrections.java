@@ -48,7 +48,7 @@ final class LotCorrections {
             return List.of();
         }
         Bidder buyer = correction.buyer();
-        Integer paddle = buyer == null || ledger.guest(buyer).isPresent() ? null : buyer.paddle();
+        Integer paddle = buyer == null || buyer.paddle() == 0 ? null : buyer.paddle();
         return CorrectionDoubts.before(ledger, row, paddle, correction.priceCents());
     }
 
@@ -104,10 +104,10 @@ final class LotCorrections {
         FormDialog form = form(
                 "results-void", "Void the sale of", row, "The lot comes off the buyer's bill and counts as not sold.");
         TextField reason = reason(form);
-        form.show(
-                desk,
-                "Void the sale",
-                () -> recording(source.ledger().changes().voidSale(row.saleId(), row.lot()), reason));
+        form.show(desk, "Void the sale", () -> {
+            Change change = source.ledger().changes().voidSale(row.saleId(), row.lot());
+            return () -> confirm(CorrectionDoubts.beforeVoid(source.ledger(), row), recording(change, reason));
+        });
     }
 
     /** @param lot the lot as its sale shows it, which tells whether it has a reserve */

@@ -8,11 +8,14 @@ import javafx.scene.control.TextArea;
 import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.PaperBids;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.ledger.Change;
 
 /** Takes the bids from paper sheets that were collected after the close, and shows what each does while it is typed. */
 final class PaperBidsDialog {
@@ -23,13 +26,13 @@ final class PaperBidsDialog {
 
     private PaperBidsDialog() {}
 
-    static void show(Desk desk, LedgerModel source, Supplier<SaleInfo> sale) {
+    static void show(Desk desk, LedgerModel source, Supplier<SaleInfo> sale, String text) {
         FormDialog form = new FormDialog(
                 ID,
                 "Enter paper bids",
                 "Type the highest bid of each sheet. It wins its lot if it is above the price at the close.",
                 WIDTH_EM);
-        TextArea typed = form.area("lines", "One line for each: lot, paddle and amount, such as 12 17 130", "", ROWS);
+        TextArea typed = form.area("lines", "One line for each: lot, paddle and amount, such as 12 17 130", text, ROWS);
         Label preview = form.note("preview");
         form.show(desk, "Record the winning bids", () -> {
             PaperBids bids = PaperBids.read(typed.getText(), source.ledger(), sale.get());
@@ -43,24 +46,48 @@ final class PaperBidsDialog {
                 throw new IllegalArgumentException(
                         mistakes.isEmpty() ? "" : mistakes.get(0).sentence());
             }
-            return () -> desk.feeds().withClerkName(() -> record(desk, source, bids.changes()));
+            Runnable record = () -> desk.feeds().withClerkName(() -> record(desk, source, sale, typed.getText()));
+            return bids.doubts().isEmpty()
+                    ? record
+                    : () -> confirm(desk, bids.doubts(), record, () -> show(desk, source, sale, typed.getText()));
         });
     }
 
-    private static void record(Desk desk, LedgerModel source, List<Change> changes) {
-        desk.notifyFailure(
-                desk.house()
-                        .recordAll(changes, PaperBids.REASON)
-                        .thenRunAsync(
-                                () -> {
-                                    source.reload();
-                                    desk.notify(Notice.of(
-                                            "Recorded",
-                                            changes.size() == 1
-                                                    ? "One paper bid has won its lot."
-                                                    : changes.size() + " paper bids have won their lots."));
-                                },
-                                desk.ui()),
-                "Not all paper bids were confirmed, so enter them again");
+    private static void confirm(Desk desk, List<String> doubts, Runnable record, Runnable back) {
+        Overlay question = new Overlay(
+                ID + "-doubts",
+                "Record them anyway?",
+                Labels.wrapping(ReadingOrder.leftToRight(String.join("\n", doubts))),
+                WIDTH_EM);
+        question.setDefault(question.addButton("Back to the bids", back));
+        question.addButton("Record them", record).setId(Ids.yes(question.getId()));
+        desk.overlays().show(question);
+    }
+
+    /** Compares the bids with the latest results. After a failure, the dialog returns with the same text. */
+    private static void record(Desk desk, LedgerModel source, Supplier<SaleInfo> sale, String text) {
+        SaleInfo info = sale.get();
+        AuctionHouse house = desk.house();
+        house.ledger()
+                .thenApply(ledger -> PaperBids.read(text, ledger, info).changes())
+                .thenCompose(
+                        changes -> house.recordAll(changes, PaperBids.REASON).thenApply(ledger -> changes.size()))
+                .whenCompleteAsync(
+                        (count, failure) -> {
+                            source.reload();
+                            if (failure == null) {
+                                desk.notify(Notice.of(
+                                        "Recorded",
+                                        count == 1
+                                                ? "One paper bid has won its lot."
+                                                : count + " paper bids have won their lots."));
+                            } else {
+                                desk.notify(Notice.warning(
+                                        "Not all paper bids were confirmed",
+                                        desk.explain(LedgerModel.sentence(failure))));
+                                show(desk, source, sale, text);
+                            }
+                        },
+                        desk.ui());
     }
 }

@@ -106,7 +106,11 @@ final class ResultsPane extends VBox implements SaleTab {
                 "results-runner-up-lot",
                 row -> row.runnerUp() != null && !row.runnerUp().equals(row.buyer()),
                 row -> dialogs.sellToRunnerUp(row, sale.info().lot(row.lot())));
-        correction("Put up again…", "results-reoffer-lot", row -> !sale.isOver(), dialogs::putUpAgain);
+        correction(
+                "Put up again…",
+                "results-reoffer-lot",
+                row -> !sale.isOver() && !source.ledger().hasFixedPrice(row),
+                dialogs::putUpAgain);
         actions.getChildren().addAll(paper, hint);
         actions.setMinHeight(USE_PREF_SIZE);
         table.setOnKeyPressed(pressed -> {
@@ -127,7 +131,7 @@ final class ResultsPane extends VBox implements SaleTab {
     }
 
     private void enterPaperBids() {
-        PaperBidsDialog.show(desk, source, sale::info);
+        PaperBidsDialog.show(desk, source, sale::info, "");
     }
 
     private Button correction(String text, String id, Predicate<ResultRow> applies, Consumer<ResultRow> ask) {

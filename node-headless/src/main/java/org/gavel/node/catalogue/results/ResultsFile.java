@@ -121,7 +121,7 @@ public final class ResultsFile {
         boolean sold = row.isSold();
         boolean hammer = ResultWords.differsFromHammer(row);
         return cells(
-                row.lot(),
+                row.lot().replaceFirst("/(\\d+)$", " ($1)"), // A spreadsheet would read the purchase 2/7 as a date.
                 row.title(),
                 ResultWords.bidder(row),
                 ResultWords.price(row),

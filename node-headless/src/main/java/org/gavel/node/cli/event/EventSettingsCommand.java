@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** Shows or changes what applies to a whole event. It also works in a cluster that is not a hosted event. */
 @Command(
         name = "set",
-        description = "Changes an event's settings, and shows them. An empty text removes a setting.",
+        description = "Changes an event's settings, and shows them. An empty text removes any but the title.",
         footer = {"", "Example:", "  gavel-node event set --event \"Spring auction\" --goal 5000 --contact either"})
 final class EventSettingsCommand extends BidderCommand {
     @Option(names = "--title", paramLabel = "TEXT", description = "the title that guests see")

@@ -107,17 +107,19 @@ public final class CorrectCommand extends EntryCommand {
 
     /** Records nothing unless every line can be read. Repeating the command changes nothing more. */
     private Ledger enterPaperBids(AuctionHouse house, Ledger ledger) {
-        PaperBids bids = PaperBids.read(
-                readPaper(), ledger, await(house.sale(ledger.sale(address).saleId())));
+        String sheets = readPaper();
+        SaleInfo sale = await(house.sale(ledger.sale(address).saleId()));
+        PaperBids bids = PaperBids.read(sheets, ledger, sale);
         if (!bids.with(PaperBids.Effect.MISTAKE).isEmpty()) {
             bids.with(PaperBids.Effect.MISTAKE).forEach(line -> notice(line.sentence()));
             throw CliException.usage("nothing was recorded; correct " + SystemText.name(paper) + " and try again");
         }
         bids.lines().forEach(line -> notice(line.sentence()));
-        confirm(bids.lines().stream().flatMap(line -> line.doubts().stream()).toList());
+        confirm(bids.doubts());
         reason = reason.isBlank() ? PaperBids.REASON : reason;
-        Ledger after = ledger;
-        for (Change change : bids.changes()) {
+        Ledger after = await(house.ledger());
+        // Another desk may have entered a higher bid while the question was open.
+        for (Change change : PaperBids.read(sheets, after, sale).changes()) {
             after = recordAndShow(house, change);
         }
         return after;
@@ -144,7 +146,9 @@ public final class CorrectCommand extends EntryCommand {
 
     private Change change(AuctionHouse house, Ledger ledger, ResultRow row) {
         if (voided) {
-            return ledger.changes().voidSale(row.saleId(), row.lot());
+            Change voiding = ledger.changes().voidSale(row.saleId(), row.lot());
+            confirm(CorrectionDoubts.beforeVoid(ledger, row));
+            return voiding;
         }
         if (runnerUp) {
             Change sale = ledger.changes().sellToRunnerUp(row.saleId(), row.lot());
@@ -176,6 +180,10 @@ public final class CorrectCommand extends EntryCommand {
             throw new CliException(
                     ExitCode.REFUSED,
                     row.saleId() + " has ended; void the lot with --void, and offer it in a new sale");
+        }
+        if (ledger.hasFixedPrice(row)) {
+            throw new CliException(
+                    ExitCode.REFUSED, row.address() + " has a fixed price; the clerk's undo offers a purchase again");
         }
         SaleInfo sale = await(house.sale(row.saleId()));
         if (!sale.clerks().contains(sale.you())) {

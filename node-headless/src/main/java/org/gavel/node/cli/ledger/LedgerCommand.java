@@ -3,6 +3,7 @@ package org.gavel.node.cli.ledger;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -54,6 +55,7 @@ public final class LedgerCommand extends EntryCommand {
         Ledger ledger = await(house.ledger());
         if (actions == 1) {
             warnOfChanges(ledger, recordAndShow(house, change(ledger.changes())));
+            Optional.ofNullable(reverse).flatMap(ledger::reversalAdvice).ifPresent(this::notice);
         } else if (ledger.entries().isEmpty() && !json()) {
             out("the ledger has no entries yet; 'results' shows what was sold");
         } else {

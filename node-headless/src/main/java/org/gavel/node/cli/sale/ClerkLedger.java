@@ -70,7 +70,7 @@ final class ClerkLedger {
     /** Names a paddle of a sale that has finished, and returns what was recorded. */
     Recorded name(SaleInfo sale, int paddle, String name) {
         Ledger ledger = await(house.ledger());
-        Change change = holder(ledger, sale, paddle)
+        Change change = holder(ledger.unmerged(), sale, paddle)
                 .map(guest -> ledger.changes().rename(guest, name))
                 .orElseGet(() -> ledger.changes().name(paddle, name));
         return record(change, "");

@@ -16,7 +16,7 @@ public final class CorrectionDoubts {
     public static final String QUESTION = "Correct the lot anyway?";
 
     /** An extra zero multiplies a price by exactly this much. */
-    private static final int EXTRA_ZERO = 10;
+    static final int EXTRA_ZERO = 10;
 
     private CorrectionDoubts() {}
 
@@ -31,6 +31,9 @@ public final class CorrectionDoubts {
         if (paddle != null && ledger.guests(paddle).isEmpty()) {
             doubts.add("Paddle " + paddle + " has neither a name nor a bid so far.");
         }
+        if (paddle != null) {
+            doubts.addAll(beforeVoid(ledger, row));
+        }
         long hammerCents = row.hammer() == null ? 0 : row.hammer().priceCents();
         long presentCents = row.isSold() ? row.priceCents() : hammerCents;
         if (priceCents != null && presentCents > 0 && priceCents >= EXTRA_ZERO * presentCents) {
@@ -39,6 +42,17 @@ public final class CorrectionDoubts {
                     + Amount.format(presentCents, row.currency()) + ".");
         }
         return List.copyOf(doubts);
+    }
+
+    /** Returns the doubt about taking a purchase from its buyer while its sale still counts it as theirs. */
+    public static List<String> beforeVoid(Ledger ledger, ResultRow row) {
+        if (!ledger.hasFixedPrice(row)
+                || row.hammer() == null
+                || ledger.sale(row.saleId()).finished()) {
+            return List.of();
+        }
+        return List.of("The running sale would still count this purchase for "
+                + row.hammerBuyer().label() + ", and not offer it again. The clerk's undo takes it back there too.");
     }
 
     /**

@@ -28,7 +28,10 @@ public record PaperBids(List<Line> lines) {
 
     public static final int LINES_MAX = 5_000;
 
-    private static final Pattern LINE = Pattern.compile("#?([^\\s,;]+)[\\s,;]+(\\d{1,9})[\\s,;]+\"?([^\"]+)\"?");
+    private static final Pattern LINE = Pattern.compile("#?([^\\s,;]+)[\\s,;]+(\\d{1,9})([\\s,;]+)(\"?)([^\"]+)\"?");
+
+    /** A space or a semicolon between digits may separate two amounts, as a sheet lists them. */
+    private static final Pattern TWO_AMOUNTS = Pattern.compile("\\d[ \\t;]+\\d");
 
     /** What a line comes to. */
     public enum Effect {
@@ -107,7 +110,16 @@ public record PaperBids(List<Line> lines) {
         }
         ResultRow row = ledger.row(sale.saleId(), lot.lot());
         int paddle = Integer.parseInt(parts.group(2));
-        long cents = Money.parse(parts.group(3), row.currency());
+        if (row.status() == ResultRow.Status.VOIDED) {
+            throw new IllegalArgumentException(
+                    "the sale of lot " + lot.lot() + " was voided; correct that lot by itself");
+        }
+        String amount = parts.group(5);
+        boolean isQuoted = !parts.group(4).isEmpty();
+        if (!isQuoted && (TWO_AMOUNTS.matcher(amount).find() || parts.group(3).contains(",") && amount.contains(","))) {
+            throw new IllegalArgumentException("'" + amount + "' may be two amounts; give one, such as 1250 or 12.50");
+        }
+        long cents = Money.parse(amount, row.currency());
         return new Offer(
                 number,
                 row,
@@ -125,7 +137,7 @@ public record PaperBids(List<Line> lines) {
                     + row.buyer().label();
         } else if (best != offer) {
             loss = "does not beat line " + best.number;
-        } else if (row.hammer() == null && !row.isSold() && offer.lot.priceCents() > offer.cents) {
+        } else if (!row.isSold() && offer.lot.priceCents() > offer.cents) {
             loss = "is below " + (offer.lot.bids() == 0 ? "the start price" : "the highest bid") + " of "
                     + Amount.format(offer.lot.priceCents(), row.currency());
         }
@@ -133,6 +145,11 @@ public record PaperBids(List<Line> lines) {
             return new Line(offer.number, Effect.LOSES, offer.words() + " " + loss, List.of(), null);
         }
         List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.paddle, offer.cents));
+        if (!row.isSold()
+                && offer.cents >= CorrectionDoubts.EXTRA_ZERO * offer.lot.priceCents()
+                && offer.lot.priceCents() > 0) {
+            doubts.add("That is at least ten times the price at which lot " + row.lot() + " closed.");
+        }
         if (Boolean.FALSE.equals(offer.lot.reserveMet())) {
             doubts.add("Lot " + row.lot() + " has a reserve, which is in your list of lots.");
         }
@@ -147,6 +164,11 @@ public record PaperBids(List<Line> lines) {
     /** Returns the lines with this effect. */
     public List<Line> with(Effect effect) {
         return lines.stream().filter(line -> line.effect == effect).toList();
+    }
+
+    /** Returns the reasons to ask before the corrections are recorded. */
+    public List<String> doubts() {
+        return lines.stream().flatMap(line -> line.doubts().stream()).toList();
     }
 
     /** Returns the corrections to record. */

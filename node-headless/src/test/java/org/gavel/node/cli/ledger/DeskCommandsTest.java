@@ -30,7 +30,6 @@ class DeskCommandsTest {
         Files.writeString(
                 folder.resolve("lots.csv"),
                 "lot,title,start price,reserve,seller,value\n1,Lamp,40,,Miller,75\n2,Sofa,100,300,,\n3,Cake,5,,Miller,\n");
-        desk.run("event set --currency EUR");
         desk.run("sell @lots.csv --way silent --each 1h --name fair --currency EUR --prepare");
     }
 
@@ -115,9 +114,10 @@ class DeskCommandsTest {
         clerk("#1 4 60", "close all");
         desk.world.run(5_000);
 
-        Files.writeString(folder.resolve("paper.csv"), "1 5 70\n9 5 10\n3 five\n");
+        Files.writeString(folder.resolve("paper.csv"), "1 5 70\n9 5 10\n3 five\n3 5 130 150\n3,5,130,150\n");
         assertThat(desk.run(ExitCode.USAGE, "correct fair-1 --paper @paper.csv"))
-                .contains("line 2: the sale has no lot 9", "line 3: give the lot", "nothing was recorded");
+                .contains("line 2: the sale has no lot 9", "line 3: give the lot", "nothing was recorded")
+                .contains("line 4: '130 150' may be two", "line 5: '130,150' may be two");
         assertThat(desk.run("ledger")).contains("no entries");
 
         Files.writeString(folder.resolve("paper.csv"), "#1 5 65\n1\t6\t70 €\n1,7,70\n\n3 5 4\n2 5 \"120,50\"\n");
@@ -130,6 +130,36 @@ class DeskCommandsTest {
                         "Lot 2 has a reserve");
         assertThat(desk.run("correct fair-1 --paper @paper.csv")).doesNotContain("entry", "wins");
         assertThat(desk.run("results --totals")).startsWith("Raised 190.50 EUR");
+
+        desk.run("correct fair-1/1 --void");
+        assertThat(desk.run(ExitCode.USAGE, "correct fair-1 --paper @paper.csv"))
+                .contains("lot 1 was voided");
+    }
+
+    private void sellATicket() throws IOException {
+        Files.writeString(folder.resolve("more.csv"), "lot,title,fixed price,quantity\n4,Ticket,5,10\n");
+        desk.run("sell @more.csv --into " + SALE);
+        clerk("begin", "#4 7 buy");
+    }
+
+    @Test
+    void shouldLeaveAPurchaseInARunningSaleToTheClerk() throws IOException {
+        sellATicket();
+
+        assertThat(desk.run(ExitCode.REFUSED, "correct fair-1/4/1 --again")).contains("undo");
+        desk.run("results --save @results.csv");
+        assertThat(folder.resolve("results.csv")).content().contains("4 (1)");
+        assertThat(desk.run("correct fair-1/4/1 --void")).contains("would still count this purchase for paddle 7");
+    }
+
+    @Test
+    void shouldCancelASaleInWhichATicketWasSold() throws IOException {
+        sellATicket();
+
+        desk.run("cancel fair-1");
+
+        assertThat(desk.run("sale fair-1 --json")).contains("\"state\":\"finished\"");
+        assertThat(desk.run("checkout")).contains("no bills");
     }
 
     @ParameterizedTest
