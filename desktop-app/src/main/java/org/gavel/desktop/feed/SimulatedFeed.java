@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
@@ -88,7 +89,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
             return links;
         }, new Listener(), false);
         watcherHost.execute(watcher::start);
-        AuctionClient client = world.newClient(bidderName, bidder).client();
+        AuctionClient client = userClient(world, bidderName, bidder);
         renamable = new RenamableClient(new ConfinedClient(this::post, client, ENDED));
         house = renamable.house();
         speaker = bidder;
@@ -144,7 +145,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
             boolean otherBidder = !bidder.equals(speaker);
             speaker = bidder;
             speakerName = name;
-            post(() -> renamable.switchTo(new ConfinedClient(this::post, world.newClient(name, bidder).client(), ENDED), otherBidder));
+            post(() -> renamable.switchTo(new ConfinedClient(this::post, userClient(world, name, bidder), ENDED), otherBidder));
         }
     }
 
@@ -377,5 +378,12 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         public void onLost(NodeRef node, String why) {
             buffer.lost(node.uid().toString(), node.incarnation(), why, watcherHost.wallClockMs());
         }
+    }
+
+    /** The user types a closing time by the real clock, which the user's client therefore has to share. */
+    private static AuctionClient userClient(World world, String name, Uid bidder) {
+        SimulatedClient user = world.newClient(name, bidder);
+        user.host().jumpWallClock(System.currentTimeMillis() - user.host().wallClockMs());
+        return user.client();
     }
 }

@@ -18,6 +18,9 @@ public interface SaleControls {
 
     void showClerk(String saleId);
 
+    /** Asks when a silent sale is to close. */
+    void setClosingTime(String saleId);
+
     /** Publishes a sale's pictures, from one folder or from picture files that lie in the same folder. */
     void addPictures(String saleId, List<Path> paths);
 

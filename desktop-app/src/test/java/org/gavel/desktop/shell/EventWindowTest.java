@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -31,6 +32,7 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.event.Protection;
 import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.wire.ClusterListing;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +106,29 @@ class EventWindowTest {
 
     private List<String> rail() {
         return TestWindow.call(() -> texts(".rail-button"));
+    }
+
+    @Test
+    void shouldMoveTheClosingTimeFromTheOverviewAndHideACancelledSale() {
+        SampleSale silent =
+                SampleSale.waiting("silent", 2, SampleSale.ME).open(1).open(2);
+        event.put("silent-1", "Silent sale", silent);
+        openEvent();
+        await("the closing time", () -> texts("#overview-sales").stream()
+                .anyMatch(text -> text.startsWith("Closes at ")));
+        press("overview-closes-silent-1");
+        await("the dialog", () -> !texts("#sale-closes").isEmpty());
+        TestWindow.run(() -> ((TextField) app.scene().lookup("#sale-closes .text-field"))
+                .setText(LocalDate.now().plusDays(2) + " 21:30"));
+        press(Ids.yes("sale-closes"));
+        await("the command", () -> event.calls.contains("silent-1 CLOSES"));
+
+        event.books.append(new Change.Cancellation("silent-1"), "");
+        event.put(
+                "silent-1",
+                "Silent sale",
+                silent.end(1, "withdrawn").end(2, "withdrawn").state("finished"));
+        await("no sale", () -> !texts("#overview-sales").contains("Silent sale"));
     }
 
     @Test

@@ -47,7 +47,11 @@ public record SaleSummary(String id, String title, BiddingState state, Optional<
                 case FINISHED -> BiddingState.ENDED;
             };
         }
-        return new SaleSummary(auction.auctionId(), PlainText.line(auction.title()), state, Optional.ofNullable(sale));
+        return new SaleSummary(
+                auction.auctionId(),
+                PlainText.line(sale == null ? auction.title() : sale.title()),
+                state,
+                Optional.ofNullable(sale));
     }
 
     public List<LotInfo> lots() {

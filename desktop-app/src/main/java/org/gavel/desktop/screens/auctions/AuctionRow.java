@@ -34,7 +34,7 @@ public record AuctionRow(String auctionId, String title, State state, long price
 
     /** The state that the board shows. */
     public enum State {
-        PENDING, ELECTING, RUNNING, PAUSED, NO_QUORUM, CLOSED, FINISHED;
+        PENDING, ELECTING, PREPARED, RUNNING, PAUSED, NO_QUORUM, CLOSED, FINISHED;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');

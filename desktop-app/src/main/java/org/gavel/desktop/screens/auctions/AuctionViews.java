@@ -41,6 +41,9 @@ final class AuctionViews {
     }
 
     static ItemView.Clock clock(AuctionRow row) {
+        if (row.state() == AuctionRow.State.PREPARED) {
+            return new ItemView.Clock(ItemView.Section.UPCOMING, -1, false);
+        }
         return row.isOver()
                 ? ItemView.Clock.ENDED
                 : new ItemView.Clock(ItemView.Section.OPEN, row.leftMs(), row.paused());

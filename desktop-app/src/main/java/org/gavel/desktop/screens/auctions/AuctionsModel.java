@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.ClusterView;
@@ -68,6 +69,7 @@ final class AuctionsModel {
     private final Map<String, SaleModel> sales = new LinkedHashMap<>();
     /** The user's bids in each auction as they were last read from or written to the preferences. */
     private final Map<String, List<OwnBid>> saved = new HashMap<>();
+    private Predicate<String> cancelled = id -> false;
     private String storedBids = "";
 
     private List<AuctionRow> rows = List.of();
@@ -100,6 +102,7 @@ final class AuctionsModel {
         inboxes.keySet().removeAll(brokenOff.keySet());
         inboxes.keySet().removeIf(id -> books.get(id).isClosed());
         keepEnded(infos);
+        infos.keySet().removeIf(cancelled);
         standstills.clear();
         infos.values().stream().filter(AuctionInfo::standsStill).forEach(info -> standstills.put(info.auctionId(), PlainText.line(info.notice())));
         infos.forEach((id, info) -> itemIds.put(id, info.itemId()));
@@ -110,6 +113,15 @@ final class AuctionsModel {
         rows = List.copyOf(next);
         rows.stream().filter(row -> !infos.get(row.auctionId()).isSale()).forEach(this::compare);
         rows.stream().filter(row -> sales.containsKey(row.auctionId())).forEach(row -> sales.get(row.auctionId()).clockStopped(row.state() != AuctionRow.State.RUNNING || row.paused()));
+    }
+
+    /** Sets which sales are cancelled. They have no row. */
+    void cancelled(Predicate<String> saleIds) {
+        cancelled = saleIds;
+    }
+
+    boolean isCancelled(String saleId) {
+        return cancelled.test(saleId);
     }
 
     /** Keeps an item's details for the time when it is on auction and the catalogue does not list it. */
@@ -273,11 +285,12 @@ final class AuctionsModel {
     String summary() {
         long over = rows.stream().filter(AuctionRow::isOver).count();
         List<AuctionRow> won = rows.stream().filter(row -> row.mine() == Mine.WON && !row.terms().sale()).toList();
-        long things = won.size() + sales().values().stream().mapToLong(sale -> sale.mine().won()).sum();
+        List<SaleModel> billed = sales().values().stream().filter(sale -> !isCancelled(sale.info().saleId())).toList();
+        long things = won.size() + billed.stream().mapToLong(sale -> sale.mine().won()).sum();
         // Amounts in different currencies are not added up.
         Map<MoneyFormat, Long> totals = new LinkedHashMap<>();
         won.forEach(row -> totals.merge(row.terms().money(), row.priceCents(), Long::sum));
-        sales().values().stream().filter(sale -> sale.mine().won() > 0).forEach(sale -> totals.merge(sale.money(), sale.mine().wonCents(), Long::sum));
+        billed.stream().filter(sale -> sale.mine().won() > 0).forEach(sale -> totals.merge(sale.money(), sale.mine().wonCents(), Long::sum));
         String all = (rows.size() - over) + " running, " + over + " ended";
         return things == 0 ? all
             : "You won " + things + " for " + totals.entrySet().stream().map(total -> total.getKey().format(total.getValue())).collect(Collectors.joining(" and ")) + " · " + all;
@@ -295,7 +308,7 @@ final class AuctionsModel {
             case NO_QUORUM -> standstill(row.auctionId());
             case ELECTING -> row.auctionId() + " is electing a new auctioneer. Pending bids are resent in order.";
             case PAUSED -> row.auctionId() + " is paused" + (notice(row.auctionId()).isEmpty() ? "." : ": " + notice(row.auctionId()));
-            case PENDING, RUNNING, CLOSED, FINISHED -> "";
+            case PENDING, PREPARED, RUNNING, CLOSED, FINISHED -> "";
         };
         return new BoardLine(row.auctionId(), row.title(), row.price(), bids(row), row.leader(), row.isOver() ? "" : row.terms().money().format(row.minimumCents()),
             row.remaining(), row.mine().words(), tone, waits, row.paused(), row.terms().money());

@@ -19,6 +19,8 @@ import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BiddingStyles;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
@@ -43,6 +45,7 @@ public final class AuctionsScreen implements Screen {
     private BidForm form;
     private StartController starting;
     private OpenSale openSale;
+    private LedgerModel ledger;
     private VBox root;
     private AuctionHouse house;
     private Uid me;
@@ -107,6 +110,8 @@ public final class AuctionsScreen implements Screen {
         house = desk.house();
         me = desk.settings().bidder();
         model = new AuctionsModel(me.toString(), desk.settings().name(), house::watch);
+        ledger = new LedgerModel(desk::house, desk.ui(), () -> { });
+        model.cancelled(id -> ledger.ledger().isCancelled(id));
         syncOwnBids();
         bidding.begin(desk, model);
         panel.begin(model, starting);
@@ -125,6 +130,9 @@ public final class AuctionsScreen implements Screen {
                 openSale.forget();
                 starting.forget();
             }
+        }
+        if (model.sales().values().stream().anyMatch(SaleModel::isOver)) {
+            ledger.poll(tick.view().nowMs()); // A sale that is cancelled ends, and only the ledger says why.
         }
         model.tick(tick.view());
         syncOwnBids();
@@ -332,8 +340,9 @@ public final class AuctionsScreen implements Screen {
         @Override
         public List<SaleSummary> sales() {
             Map<String, SaleInfo> details = new HashMap<>();
-            model.sales().forEach((id, sale) -> details.put(id, sale.info()));
-            return SaleSummary.of(desk.view().get().market(), details, desk.event().filter(EventStatus::isPaused).isPresent());
+            model.sales().forEach((id, sale) -> details.put(id, sale.infoAt(desk.view().get().nowMs())));
+            return SaleSummary.of(desk.view().get().market(), details, desk.event().filter(EventStatus::isPaused).isPresent()).stream()
+                    .filter(sale -> !model.isCancelled(sale.id())).toList();
         }
 
         @Override
@@ -357,6 +366,11 @@ public final class AuctionsScreen implements Screen {
         public void showClerk(String saleId) {
             openSale.page().openClerkTab();
             showSale(saleId);
+        }
+
+        @Override
+        public void setClosingTime(String saleId) {
+            Optional.ofNullable(model.sales().get(saleId)).ifPresent(openSale.page()::setClosingTime);
         }
 
         @Override

@@ -14,6 +14,7 @@ import org.gavel.desktop.screens.sale.LotRow;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ItemInfo;
@@ -122,10 +123,14 @@ final class BoardRows {
                             ? Mine.LEADING
                             : sale.isClerk() && !over ? Mine.SELLING : own.won() > 0 ? Mine.WON : Mine.NOTHING;
         }
+        State state = state(info, over, view);
+        boolean prepared = sale != null
+                && sale.info().phase() == SalePhase.PREPARED
+                && (state == State.RUNNING || state == State.PENDING);
         return new AuctionRow(
                 info.auctionId(),
-                PlainText.line(info.title()),
-                state(info, over, view),
+                PlainText.line(sale == null ? info.title() : sale.info().title()),
+                prepared ? State.PREPARED : state,
                 sale == null ? -1 : sale.boardPriceCents(),
                 "",
                 sale == null ? info.bids() : sale.bids(),

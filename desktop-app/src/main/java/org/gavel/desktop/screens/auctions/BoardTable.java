@@ -112,7 +112,7 @@ final class BoardTable extends TableView<AuctionRow> {
             }
             if (row.isOver()) {
                 getStyleClass().add("over");
-            } else if (row.state() != AuctionRow.State.RUNNING) {
+            } else if (row.state() != AuctionRow.State.RUNNING && row.state() != AuctionRow.State.PREPARED) {
                 getStyleClass().add("electing");
             }
             if (row.mine() == AuctionRow.Mine.LEADING || row.mine() == AuctionRow.Mine.WON) {

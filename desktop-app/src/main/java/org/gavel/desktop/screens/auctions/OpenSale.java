@@ -167,11 +167,11 @@ final class OpenSale {
     }
 
     boolean isOpen() {
-        return auctions.sales().containsKey(opened);
+        return isSale(opened);
     }
 
     boolean isSale(String auctionId) {
-        return auctions.sales().containsKey(auctionId);
+        return auctions.sales().containsKey(auctionId) && !auctions.isCancelled(auctionId);
     }
 
     void show(String selected) {

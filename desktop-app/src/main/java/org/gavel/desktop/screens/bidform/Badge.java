@@ -9,6 +9,8 @@ public enum Badge {
     OUTBID("Outbid", "bad", Feather.ALERT_TRIANGLE),
     BELOW_RESERVE("Below reserve", "warning", Feather.ALERT_CIRCLE),
     WON("Won", "good", Feather.AWARD),
+    BOUGHT("Bought", "good", Feather.CHECK),
+    SOLD_OUT("Sold out", "plain", Feather.SLASH),
     LOST("Not won", "plain", Feather.X),
     SELLING("Yours", "plain", Feather.TAG),
     SOLD("Sold", "plain", Feather.TAG),

@@ -33,13 +33,19 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      * @param caption what the amount is, such as "Current bid"
      * @param bids the number of accepted bids
      * @param buyNow the buy-now price while it is offered, or empty
+     * @param stock how many are sold and left at a fixed price, or empty if the item takes bids
      */
-    public record Price(String caption, String amount, long bids, String buyNow) {
+    public record Price(String caption, String amount, long bids, String buyNow, String stock) {
         /** Stands for a price of which nothing is known, not even whether there are bids. */
         public static final Price UNKNOWN = new Price("", "", -1, "");
 
+        /** Creates the price of an item that takes bids. */
+        public Price(String caption, String amount, long bids, String buyNow) {
+            this(caption, amount, bids, buyNow, "");
+        }
+
         String bidsText() {
-            return bids == 0 ? "No bids" : bids + (bids == 1 ? " bid" : " bids");
+            return !stock.isEmpty() ? stock : bids == 0 ? "No bids" : bids + (bids == 1 ? " bid" : " bids");
         }
     }
 

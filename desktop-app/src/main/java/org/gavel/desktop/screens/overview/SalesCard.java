@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.overview;
 
+import java.time.ZonedDateTime;
 import java.util.List;
+import javafx.geometry.Pos;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -23,6 +25,11 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.SaleControls;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.text.ClosingSentences;
+import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.web.WebDirectory;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -32,18 +39,31 @@ final class SalesCard extends VBox {
     private static final int THUMBNAILS = 3;
     private static final double THUMBNAIL_PX = 48;
     private static final double CORNER_PX = 10;
+    private static final double GAP_PX = 6;
 
     private final SaleControls controls;
     private final PublishedPhotos photos;
+    private final boolean readOnly;
     private final VBox rows = new VBox();
     private List<Line> shown;
 
-    /** What a row shows. Unlike the sale itself, it does not change with every bid. */
+    /**
+     * What a row shows. Unlike the sale itself, it does not change with every bid.
+     *
+     * @param closing when a silent sale closes, or an empty string
+     */
     private record Line(
-            String id, String title, String detail, BiddingState state, boolean known, List<Photo> photos) {}
+            String id,
+            String title,
+            String detail,
+            String closing,
+            BiddingState state,
+            boolean known,
+            List<Photo> photos) {}
 
     SalesCard(Desk desk, SaleControls controls) {
         this.controls = controls;
+        readOnly = desk.readOnly();
         photos = new PublishedPhotos(desk);
         getStyleClass().addAll("card", "sales-card");
         Label title = Labels.of("Sales", "title");
@@ -94,7 +114,34 @@ final class SalesCard extends VBox {
                 .map(lot -> photos.of(sale.id(), lot))
                 .toList();
         return new Line(
-                sale.id(), sale.title(), detail, sale.state(), sale.details().isPresent(), first);
+                sale.id(),
+                sale.title(),
+                detail,
+                sale.details().map(SalesCard::closing).orElse(""),
+                sale.state(),
+                sale.details().isPresent(),
+                first);
+    }
+
+    private static String closing(SaleInfo sale) {
+        boolean lasts = sale.saleWay() == SaleWay.SILENT && sale.phase() == SalePhase.PREPARED && sale.terms() != null;
+        return ClosingSentences.of(sale, ZonedDateTime.now())
+                .map(phrase -> Character.toUpperCase(phrase.charAt(0)) + phrase.substring(1))
+                .orElse(lasts ? "Closes " + Durations.clock(sale.terms().eachMs()) + " after the start" : "");
+    }
+
+    private Node closing(Line line) {
+        Button change = new Button("Change");
+        change.setId("overview-closes-" + line.id());
+        change.getStyleClass().add("link");
+        change.setAccessibleText("Change the closing time of " + line.title());
+        change.setMinWidth(USE_PREF_SIZE);
+        change.setOnAction(pressed -> controls.setClosingTime(line.id()));
+        Visibility.show(!readOnly, change);
+        HBox closing = new HBox(GAP_PX, Labels.of(line.closing()), change);
+        closing.setAlignment(Pos.CENTER_LEFT);
+        Visibility.show(!line.closing().isEmpty(), closing);
+        return closing;
     }
 
     private Node row(Line line) {
@@ -119,6 +166,7 @@ final class SalesCard extends VBox {
         HBox row = new HBox(
                 thumbnails,
                 words,
+                closing(line),
                 Labels.untruncated(line.state().words(), "chip", line.state().tone()),
                 view);
         row.getStyleClass().addAll("sale-row", "divided");

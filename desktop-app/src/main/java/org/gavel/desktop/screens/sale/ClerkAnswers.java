@@ -1,8 +1,10 @@
 package org.gavel.desktop.screens.sale;
 
+import java.time.ZonedDateTime;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.SaleAction;
@@ -25,7 +27,14 @@ final class ClerkAnswers {
 
     private static String rejection(SaleModel sale, SaleWord command, BidResult result) {
         LotRow row = sale.row(command.lot());
-        if (command.action() == SaleAction.UNDO && row != null && row.lot().isSold()) {
+        if (command.action() == SaleAction.BUY_NOW && row != null && row.lot().hasFixedPrice()) {
+            return paddleLabel(sale, command.paddle()) + ": "
+                    + result.outcome().why().sentence(sale.money()::format) + ".";
+        }
+        if (command.action() == SaleAction.UNDO
+                && row != null
+                && row.lot().isSold()
+                && !row.lot().hasFixedPrice()) {
             return "It is too late to undo lot " + row.number() + ". Correct or void it under Results, or type #"
                     + row.number() + " reoffer to put it up again.";
         }
@@ -46,10 +55,16 @@ final class ClerkAnswers {
     private static String bid(SaleModel sale, SaleWord bid, BidResult result) {
         String who = paddleLabel(sale, bid.paddle());
         String amount = sale.money().format(bid.amountCents());
+        if (result.outcome().purchased() > 0) {
+            return who + " bought lot " + result.outcome().lot() + ".";
+        }
+        // The screen names the current lot, and a silent sale has none.
+        LotRow row = sale.row(bid.lot());
+        String lot = row == null || sale.currentLot() != null ? "" : LotText.capitalised(row.name()) + " · ";
         return switch (bid.bidKind()) {
-            case BID -> who + ": " + amount + outbid(sale, result);
+            case BID -> lot + who + ": " + amount + outbid(sale, result);
             // The amount is left out, because others may be able to see the clerk's screen.
-            case MAXIMUM -> who + ": maximum recorded" + outbid(sale, result);
+            case MAXIMUM -> lot + who + ": maximum recorded" + outbid(sale, result);
             case BUY_NOW -> "Lot " + result.outcome().lot() + " sold to " + who + " for " + amount + ".";
         };
     }
@@ -57,7 +72,11 @@ final class ClerkAnswers {
     /** Returns what only the clerk needs to know after a command, with a space before it, or an empty string. */
     private static String hint(SaleModel sale, SaleWord command, BidResult result) {
         SaleAction action = command.action();
-        if (action == SaleAction.UNDO) {
+        LotRow row = sale.row(result.outcome().lot());
+        if (action == SaleAction.CLOSES) {
+            return " The sale closes at " + ClosingSentences.time(command.atMs(), ZonedDateTime.now()) + ".";
+        }
+        if (action == SaleAction.UNDO && (row == null || !row.lot().hasFixedPrice())) {
             return " Min bid is " + sale.money().format(Math.max(0, result.minimumCents())) + ".";
         }
         if (action == SaleAction.WITHDRAW) {

@@ -1,5 +1,8 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,9 +41,20 @@ final class ClerkController {
     /** Says how the line of that command was read if it was ambiguous, and is otherwise empty. */
     private String doubt = "";
 
+    /** The purchases of the same line that follow the held one. */
+    private final Deque<SaleWord> following = new ArrayDeque<>();
+
+    /** The answers to the commands of the latest line, which are shown together. */
+    private Replies replies = new Replies();
+
     private String answer = "";
     private boolean failed;
     private int inFlight;
+
+    private static final class Replies {
+        private final List<String> sentences = new ArrayList<>();
+        private boolean failed;
+    }
 
     /**
      * @param house sends a command to the sale with the given ID
@@ -115,7 +129,7 @@ final class ClerkController {
         try {
             if (!text.isEmpty()) {
                 ClerkInput.Reading line = ClerkLine.read(typed, sale, askingPrice.intended(clockMs.getAsLong()));
-                submit(line.command(), line.doubt());
+                submit(line.commands(), line.doubt());
             }
             return true;
         } catch (IllegalArgumentException e) {
@@ -140,43 +154,69 @@ final class ClerkController {
             if (yes) {
                 send(question.confirmed());
             } else {
-                answered("Cancelled. Nothing was sent.", true);
+                boolean alone = following.isEmpty() && replies.sentences.isEmpty() && inFlight == 0;
+                replied(
+                        replies,
+                        alone
+                                ? "Cancelled. Nothing was sent."
+                                : "Paddle " + question.confirmed().paddle() + " was left out.",
+                        true);
             }
+            proceed();
         });
     }
 
     /** Sends a command, or holds it back with a question. It replaces a command that was held back. */
     void submit(SaleWord command) {
-        submit(command, "");
+        submit(List.of(command), "");
     }
 
-    private void submit(SaleWord command, String doubtAboutLine) {
-        held = command;
+    private void submit(List<SaleWord> commands, String doubtAboutLine) {
+        held = null;
         doubt = doubtAboutLine;
-        if (question().isPresent()) {
-            answered("", false);
-        } else {
-            held = null;
-            send(command);
+        following.clear();
+        following.addAll(commands);
+        replies = new Replies();
+        answer = "";
+        failed = false;
+        proceed();
+    }
+
+    /** Sends the line's remaining commands, up to one that has a question. */
+    private void proceed() {
+        while (held == null && !following.isEmpty()) {
+            held = following.poll();
+            if (question().isEmpty()) {
+                SaleWord command = held;
+                held = null;
+                send(command);
+            }
         }
+        changed.run();
     }
 
     private void send(SaleWord command) {
         inFlight++;
         last = command;
-        answered("", false);
         SaleModel target = sale;
+        Replies line = replies;
         house.apply(sale.info().saleId(), command)
                 .whenCompleteAsync(
                         (result, failure) -> {
                             inFlight--;
                             if (failure != null) {
-                                answered(Failures.message(failure), true);
+                                replied(line, Failures.message(failure), true);
                             } else {
-                                answered(ClerkAnswers.of(target, command, result), !result.accepted());
+                                replied(line, ClerkAnswers.of(target, command, result), !result.accepted());
                             }
                         },
                         ui);
+    }
+
+    private void replied(Replies line, String sentence, boolean isError) {
+        line.sentences.add(sentence);
+        line.failed |= isError;
+        answered(String.join(" ", line.sentences), line.failed);
     }
 
     private void answered(String sentence, boolean isError) {

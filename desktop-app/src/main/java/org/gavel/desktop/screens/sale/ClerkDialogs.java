@@ -1,24 +1,33 @@
 package org.gavel.desktop.screens.sale;
 
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextField;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Dialogs.Question;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.node.client.ClerkCommands;
 import org.gavel.node.client.prompts.ClerkQuestion;
+import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidderInfo;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
 
@@ -70,6 +79,91 @@ final class ClerkDialogs {
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
+    }
+
+    /** Staff reach this from the Overview too, where they need not be clerks yet. */
+    void setClosingTime() {
+        SaleInfo info = sale.get().infoAt(desk.view().get().nowMs());
+        TextField time = new TextField(info.closing(System.currentTimeMillis())
+                .map(closing -> ClosingSentences.time(closing.firstAtMs(), ZonedDateTime.now()))
+                .orElse(""));
+        time.setAccessibleText("Closing time");
+        String text =
+                "Type a time such as 21:30 or 9:30pm, after a day such as 14 March unless it is today. A break or an outage postpones it by its length.";
+        Dialogs.askForText(
+                desk,
+                new Question("sale-closes", "When does the sale close?", text, "Set the time", CANCEL),
+                time,
+                ClerkDialogs::closingError,
+                typed -> typed.strip().length() > 2,
+                typed -> desk.feeds()
+                        .withClerkName(() -> desk.notifyFailure(
+                                CompletableFuture.completedFuture(typed)
+                                        .thenApply(
+                                                at -> SaleWord.closes(ClosingSentences.parse(at, ZonedDateTime.now())))
+                                        .thenCompose(command -> ClerkCommands.send(desk.house(), info, command)),
+                                "The closing time was not changed")));
+    }
+
+    private static String closingError(String typed) {
+        try {
+            ClosingSentences.parse(typed, ZonedDateTime.now());
+            return "";
+        } catch (IllegalArgumentException e) {
+            return LedgerModel.sentence(e.getMessage());
+        }
+    }
+
+    void changeTitle() {
+        ask(
+                new Question(
+                        "sale-rename",
+                        "Change the title",
+                        "Guests see it on their phones.",
+                        "Change the title",
+                        CANCEL),
+                sale.get().info().title(),
+                typed -> typed.isEmpty() || typed.length() > Item.TITLE_CHARS_MAX
+                        ? "Enter 1 to " + Item.TITLE_CHARS_MAX + " characters."
+                        : "",
+                SaleWord::title);
+    }
+
+    void changeCurrency() {
+        ask(
+                new Question(
+                        "sale-currency",
+                        "Change the currency",
+                        "The amounts stay as they are.",
+                        "Change the currency",
+                        CANCEL),
+                sale.get().info().currency(),
+                typed -> SaleTerms.isCurrency(typed) ? "" : "Enter a symbol or a short code, such as EUR.",
+                SaleWord::currency);
+    }
+
+    private void ask(
+            Question question, String present, UnaryOperator<String> complaint, Function<String, SaleWord> command) {
+        TextField field = new TextField(present);
+        field.setAccessibleText(question.header());
+        Dialogs.askForText(
+                desk,
+                question,
+                field,
+                typed -> complaint.apply(typed.strip()),
+                typed -> true,
+                typed -> send(command.apply(typed.strip())));
+    }
+
+    void cancel() {
+        SaleInfo info = sale.get().info();
+        String text = "“" + PlainText.line(info.title())
+                + "” ends, and disappears from the phones and the projector. Nobody is billed for its lots.";
+        Dialogs.confirm(
+                desk,
+                new Question("sale-cancel", "Cancel the sale?", text, "Cancel the sale", "Keep the sale"),
+                () -> desk.notifyFailure(
+                        desk.house().cancelSale(info.saleId(), ""), "The cancellation was not completed"));
     }
 
     List<LotRow> withdrawnLots() {

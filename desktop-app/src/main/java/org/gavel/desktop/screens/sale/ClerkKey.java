@@ -55,7 +55,10 @@ enum ClerkKey {
             case GOING -> front != null && front.lot().isOpen() && front.lot().calls() > 0 ? "Going twice" : title;
             case NEXT -> sale.info().phase() == SalePhase.PREPARED ? "Start" : title;
             case BREAK -> sale.info().phase() == SalePhase.PAUSED ? "Resume" : title;
-            case UNDO -> front != null && front.lot().phase().isOver() ? "Reopen lot" : "Undo bid";
+            case UNDO ->
+                front != null && front.lot().phase().isOver()
+                        ? "Reopen lot"
+                        : front != null && front.lot().hasFixedPrice() ? "Undo purchase" : "Undo bid";
             default -> title;
         };
     }

@@ -12,14 +12,21 @@ final class ClerkLine {
     private static final String HELP = "17: paddle 17 bids the asking price · 17 130: bids 130 · 17 Anna: names the"
             + " paddle · #12: opens lot 12 · #12 withdraw, restore, reoffer · /help";
     private static final String SILENT_HELP = "#12 17 130: paddle 17 bids 130 on lot 12 · #12 17 max 200 · #12 17 buy"
-            + " · 17 Anna: names the paddle · #12 undo, close, withdraw, restore · /extend all 10m · /help";
+            + " · 17 Anna: names the paddle · #12 undo, close, withdraw, restore · /closes 21:30 · /help";
     private static final String TIMED_HELP = HELP.replace(" · 17 Anna", " · 17 max 200 · 17 buy · 17 Anna");
 
     private ClerkLine() {}
 
     /** Returns one line of help on what can be typed. */
     static String help(SaleModel sale) {
-        return isSilent(sale) ? SILENT_HELP : sale.info().takesMaximums() ? TIMED_HELP : HELP;
+        String usual = isSilent(sale) ? SILENT_HELP : sale.info().takesMaximums() ? TIMED_HELP : HELP;
+        return sale.rows().stream()
+                .filter(row -> row.lot().isOpen() && row.lot().hasFixedPrice())
+                .findFirst()
+                .map(row -> isSilent(sale) ? "#" + row.number() + " " : "")
+                .map(lot -> lot + "5 8 13 buy: sells one to each paddle · " + lot + "8 undo · "
+                        + (isSilent(sale) ? usual : "/help"))
+                .orElse(usual);
     }
 
     /** Returns the prompt of the empty line. */

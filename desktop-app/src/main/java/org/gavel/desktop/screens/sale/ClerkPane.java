@@ -1,8 +1,10 @@
 package org.gavel.desktop.screens.sale;
 
+import java.time.ZonedDateTime;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -25,11 +27,14 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.ClerkNaming;
 import org.gavel.node.text.ClerkSyntax;
+import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
 
 /**
  * The clerk's view: the current lot, the asking price and one input line for all commands.
@@ -219,12 +224,19 @@ final class ClerkPane extends HBox implements SaleTab {
                 front == null
                         ? headline()
                         : "Lot " + front.number() + " · " + front.lot().title()));
-        price.setText(front == null ? "" : sale.money().format(front.lot().priceCents()));
-        highBidder.setText(front == null ? "" : ReadingOrder.leftToRight(highBidder(front)));
+        if (front == null) {
+            showClosing();
+        } else {
+            price.setText(sale.money().format(front.lot().priceCents()));
+            highBidder.setText(ReadingOrder.leftToRight(highBidder(front)));
+        }
         long leftMs =
                 front == null ? -1 : sale.leftMs(front.lot(), desk.view().get().nowMs());
         clock.setText(leftMs < 0 ? "" : Durations.clock(leftMs));
-        askingPrice.setText(open ? sale.money().format(front.lot().minimumCents()) + " for" : "");
+        askingPrice.setText(
+                open && !front.lot().hasFixedPrice()
+                        ? sale.money().format(front.lot().minimumCents()) + " for"
+                        : "");
         answer.setText(controller.answer());
         answer.getStyleClass().setAll("label", "clerk-answer", controller.isError() ? "trouble" : "good-text");
         Visibility.show(!sale.isOver(), entry);
@@ -249,7 +261,7 @@ final class ClerkPane extends HBox implements SaleTab {
         List<LotRow> next = sale.upcomingLots();
         toCome.setText(
                 next.isEmpty()
-                        ? "No lots remaining."
+                        ? noneWaiting()
                         : next.size() + " remaining\n"
                                 + String.join(
                                         "\n",
@@ -264,6 +276,31 @@ final class ClerkPane extends HBox implements SaleTab {
         if (!lines.equals(eventLog.getItems())) {
             eventLog.getItems().setAll(lines);
         }
+    }
+
+    /** A silent sale has no current lot, so the time left takes the place of the price. */
+    private void showClosing() {
+        SaleInfo now = sale.infoAt(desk.view().get().nowMs());
+        String closing = ClosingSentences.of(now, ZonedDateTime.now()).orElse("");
+        OptionalLong leftMs = now.lots().stream()
+                .filter(LotInfo::isOpen)
+                .mapToLong(now::leftMs)
+                .min();
+        price.setText(leftMs.isPresent() ? Durations.clock(leftMs.getAsLong()) : "");
+        highBidder.setText(
+                leftMs.isEmpty()
+                        ? LotText.capitalised(closing)
+                        : now.phase() == SalePhase.PAUSED ? "left after the break" : "left · " + closing);
+    }
+
+    private String noneWaiting() {
+        long open = sale.rows().stream().filter(row -> row.lot().isOpen()).count();
+        if (open == 0) {
+            return "No lots remaining.";
+        }
+        return sale.currentLot() != null
+                ? "This is the last lot."
+                : open == 1 ? "1 lot is open." : open + " lots are open.";
     }
 
     private String whyNoClerk() {
@@ -285,9 +322,11 @@ final class ClerkPane extends HBox implements SaleTab {
 
     private String highBidder(LotRow front) {
         String calls = LotText.calls(front.lot());
-        String who = front.lot().bids() == 0
-                ? "no bids yet"
-                : (front.lot().isSold() ? "sold to " : "") + sale.highBidderWithPaddle(front.lot());
+        String who = front.lot().hasFixedPrice()
+                ? "each · " + front.lot().fixedPrice().describe() + (front.lot().isSold() ? " · closed" : "")
+                : front.lot().bids() == 0
+                        ? "no bids yet"
+                        : (front.lot().isSold() ? "sold to " : "") + sale.highBidderWithPaddle(front.lot());
         String reserve =
                 Boolean.FALSE.equals(front.lot().reserveMet()) && front.lot().isOpen() ? " · reserve not met" : "";
         return (front.lot().isOpen() || front.lot().isSold() ? who : front.lot().state())
@@ -304,7 +343,7 @@ final class ClerkPane extends HBox implements SaleTab {
                         ? ClerkKey.NEXT
                         : !running || front.lot().calls() < 2
                                 ? ClerkKey.GOING
-                                : front.lot().bids() == 0
+                                : front.lot().bids() == 0 && front.lot().soldCents() == 0
                                                 || Boolean.FALSE.equals(
                                                         front.lot().reserveMet())
                                         ? ClerkKey.PASSED

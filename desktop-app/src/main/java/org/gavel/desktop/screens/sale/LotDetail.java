@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidFormModel;
@@ -25,6 +26,7 @@ final class LotDetail extends VBox {
     private final LotBids bids;
     private final ItemSummary summary = new ItemSummary("lot");
     private final BidForm form;
+    private final PurchaseForm purchase;
 
     @FXML
     private VBox body;
@@ -50,7 +52,9 @@ final class LotDetail extends VBox {
         this.bids = bids;
         Fxml.loadInto(this, "lot-detail.fxml");
         form = new BidForm(new BidFormModel(), () -> bids.submit(row), yes -> bids.answerQuestion(row, yes));
-        body.getChildren().addAll(0, desk.readOnly() ? List.of(summary) : List.of(summary, form));
+        purchase = new PurchaseForm(desk);
+        VBox.setVgrow(purchase, Priority.ALWAYS);
+        body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, purchase) : List.of(summary, form, purchase));
         star.setOnAction(event -> onStar.accept(row.number()));
         enlarge.setOnAction(event -> PhotoDialog.open(desk, about.title(), about.photo()));
         summary.setOnPhotoClicked(enlarge::fire);
@@ -71,20 +75,36 @@ final class LotDetail extends VBox {
                 LotViews.history(sale, now),
                 total,
                 total == 0 ? "No bids yet" : total + (total == 1 ? " earlier bid" : " earlier bids"));
-        int permille = sale.info().premiumPermille();
+        boolean fixed = now.lot().hasFixedPrice();
+        Visibility.show(fixed, purchase);
+        Visibility.show(!fixed, history);
+        if (fixed) {
+            purchase.show(sale, now);
+        }
+        int permille = fixed ? 0 : sale.info().premiumPermille();
         premium.setText(
                 permille == 0
                         ? ""
                         : "A " + permille / 10 + (permille % 10 == 0 ? "" : "." + permille % 10)
                                 + "% buyer's premium is added to the winning bid.");
         star.setText(now.starred() ? "Remove star" : "Star");
-        Visibility.show(!sale.isOver(), form, star);
+        Visibility.show(!sale.isOver(), star);
+        Visibility.show(!sale.isOver() && !fixed, form);
         form.showBidder(desk.settings().name(), sale.myPaddle());
         form.show(bids.form(now));
     }
 
     /** Moves the focus to the amount when the user presses B. */
     void focusBid() {
-        form.focusAmount();
+        if (purchase.isVisible()) {
+            purchase.focus();
+        } else {
+            form.focusAmount();
+        }
+    }
+
+    /** Asks whether to buy the lot, which has a fixed price. */
+    void askToBuy() {
+        purchase.ask();
     }
 }

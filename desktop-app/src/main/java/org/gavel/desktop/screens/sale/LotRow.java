@@ -19,7 +19,9 @@ public record LotRow(LotInfo lot, Mine mine, boolean starred) {
         TOO_LOW("too low"),
         OUTBID("outbid"),
         WON("won"),
-        LOST("lost");
+        LOST("lost"),
+        /** The user has bought at the fixed price. */
+        BOUGHT("bought");
 
         private final String label;
 

@@ -30,9 +30,20 @@ final class LotText {
      * @param leftMs the remaining time, or -1 if the lot has no closing time
      */
     static String state(LotRow row, long leftMs) {
-        return leftMs >= 0
-                ? Durations.clock(leftMs)
-                : row.lot().phase() == LotPhase.WAITING ? "" : row.lot().state();
+        return isSoldOut(row.lot())
+                ? "sold out"
+                : leftMs >= 0
+                        ? Durations.clock(leftMs)
+                        : row.lot().phase() == LotPhase.WAITING ? "" : row.lot().state();
+    }
+
+    static boolean isSoldOut(LotInfo lot) {
+        return lot.hasFixedPrice() && lot.fixedPrice().isSoldOut();
+    }
+
+    /** Returns the title, followed by how many are sold and left if the lot has a fixed price. */
+    static String titleWithStock(LotInfo lot) {
+        return lot.title() + (lot.hasFixedPrice() ? " · " + lot.fixedPrice().describe() : "");
     }
 
     /** Returns "going once" or "going twice", or an empty string before the clerk's first call. */

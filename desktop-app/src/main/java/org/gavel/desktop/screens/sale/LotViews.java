@@ -31,11 +31,18 @@ final class LotViews {
                         Objects.requireNonNullElse(lot.description(), ""),
                         photo,
                         sample),
-                new ItemView.Price(
-                        priceCaption(lot),
-                        sale.money().format(lot.priceCents()),
-                        lot.bids(),
-                        lot.buyNowCents() == null ? "" : sale.money().format(lot.buyNowCents())),
+                lot.hasFixedPrice()
+                        ? new ItemView.Price(
+                                "Fixed price",
+                                sale.money().format(lot.priceCents()),
+                                0,
+                                "",
+                                lot.fixedPrice().describe())
+                        : new ItemView.Price(
+                                priceCaption(lot),
+                                sale.money().format(lot.priceCents()),
+                                lot.bids(),
+                                lot.buyNowCents() == null ? "" : sale.money().format(lot.buyNowCents())),
                 clock(sale, row, nowMs),
                 badge(row),
                 status(sale, row));
@@ -69,10 +76,13 @@ final class LotViews {
             case OUTBID -> Badge.OUTBID;
             case WON -> Badge.WON;
             case LOST -> Badge.LOST;
+            case BOUGHT -> Badge.BOUGHT;
             case NOTHING ->
-                row.lot().isOpen() || isWaiting(row.lot())
-                        ? row.starred() ? Badge.STARRED : Badge.NONE
-                        : row.lot().isSold() ? Badge.SOLD : Badge.NOT_SOLD;
+                LotText.isSoldOut(row.lot())
+                        ? Badge.SOLD_OUT
+                        : row.lot().isOpen() || isWaiting(row.lot())
+                                ? row.starred() ? Badge.STARRED : Badge.NONE
+                                : row.lot().isSold() ? Badge.SOLD : Badge.NOT_SOLD;
         };
     }
 
@@ -89,12 +99,20 @@ final class LotViews {
                     case WON ->
                         "You won it. To pay, before any correction: "
                                 + sale.money().format(sale.toPay(lot));
+                    case BOUGHT -> "You have " + sale.purchases(lot).size() + " on your bill.";
                     default -> othersStatus(sale, lot);
                 };
         return calls.isEmpty() ? standing : "G" + calls.substring(1) + "! " + standing;
     }
 
     private static String othersStatus(SaleModel sale, LotInfo lot) {
+        if (lot.hasFixedPrice()) {
+            return isWaiting(lot)
+                    ? "Not open yet."
+                    : LotText.isSoldOut(lot)
+                            ? "Sold out."
+                            : lot.isOpen() ? "Buy it at the fixed price." : "No longer on sale.";
+        }
         if (lot.isOpen()) {
             return lot.bids() == 0 ? "No bids yet." : "High bidder: " + sale.highBidder(lot);
         }

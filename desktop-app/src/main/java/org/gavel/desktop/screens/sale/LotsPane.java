@@ -134,7 +134,11 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
                 && !desk.readOnly()
                 && sale.row(chosen) != null) {
             event.consume();
-            bids.submit(sale.row(chosen));
+            if (sale.row(chosen).lot().hasFixedPrice()) {
+                card.askToBuy();
+            } else {
+                bids.submit(sale.row(chosen));
+            }
         }
     }
 

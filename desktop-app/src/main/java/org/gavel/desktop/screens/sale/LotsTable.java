@@ -91,7 +91,7 @@ final class LotsTable extends TableView<LotRow> {
         setId(Ids.Sale.LOTS);
         add("", 2, StarCell::new);
         add("Lot", 3.1, () -> new TextCell("number", LotRow::number));
-        add("Title", 8, () -> new TextCell("", row -> row.lot().title()));
+        add("Title", 8, () -> new TextCell("", row -> LotText.titleWithStock(row.lot())));
         add("Price", PRICE_EM, () -> new TextCell("number", actions::price));
         add("State", 4.4, () -> new TextCell("state", row -> LotText.state(row, actions.leftMs(row))));
         add("You", 5.6, () -> new TextCell("mine", row -> row.mine().label()));
@@ -219,7 +219,9 @@ final class LotsTable extends TableView<LotRow> {
             }
             getStyleClass()
                     .add(row.lot().isOpen() ? "open" : row.lot().phase() == LotPhase.WAITING ? "to-come" : "over");
-            if (row.mine() == LotRow.Mine.LEADING || row.mine() == LotRow.Mine.WON) {
+            if (row.mine() == LotRow.Mine.LEADING
+                    || row.mine() == LotRow.Mine.WON
+                    || row.mine() == LotRow.Mine.BOUGHT) {
                 getStyleClass().add("leading");
             } else if (row.mine() == LotRow.Mine.OUTBID || row.mine() == LotRow.Mine.TOO_LOW) {
                 getStyleClass().add("outbid");

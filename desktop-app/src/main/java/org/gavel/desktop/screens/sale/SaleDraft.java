@@ -3,30 +3,39 @@ package org.gavel.desktop.screens.sale;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.text.ClockTimes;
 
 /** A sale in preparation: its lot list, its terms as typed, and any remaining error. It uses no controls. */
 final class SaleDraft {
     private static final int SHORT_NAME_CHARS = 20;
     private static final int PERMILLE = 10;
 
+    /** A closing time overrides it. It is constant, so that a repeated request has the same terms. */
+    private static final long LENGTH_WITH_CLOSING_MS = 60_000;
+
     private Path file;
     private LotList list;
     private String title = "";
     private SaleWay way = SaleWay.LIVE;
     private String each = "";
+    private String closes = "";
     private String stagger = "30s";
     private String softClose = "30s";
     private String premium = "";
@@ -78,6 +87,31 @@ final class SaleDraft {
 
     void each(String text) {
         each = text.strip();
+    }
+
+    void closes(String text) {
+        closes = text.strip();
+    }
+
+    /** Returns true if a closing time takes the place of the length of the bidding. */
+    boolean hasClosingTime() {
+        return way == SaleWay.SILENT && !closes.isEmpty();
+    }
+
+    /** Returns the command that sets the closing time. A length such as 'until 21:00' is one too. */
+    Optional<SaleWord> closing() {
+        ZonedDateTime now = ZonedDateTime.now();
+        if (hasClosingTime()) {
+            try {
+                return Optional.of(SaleWord.closes(ClosingSentences.parse(closes, now)));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("Closes at: " + e.getMessage(), e);
+            }
+        }
+        OptionalLong untilMs = way == SaleWay.SILENT ? ClockTimes.untilMs(each, now) : OptionalLong.empty();
+        return untilMs.isPresent()
+                ? Optional.of(SaleWord.closes(now.toInstant().toEpochMilli() + untilMs.getAsLong()))
+                : Optional.empty();
     }
 
     void stagger(String text) {
@@ -134,7 +168,11 @@ final class SaleDraft {
         boolean live = way == SaleWay.LIVE;
         return new SaleTerms(
                 way,
-                live ? 0 : time(way == SaleWay.SILENT ? "First lot ends in" : "Time per lot", each),
+                live
+                        ? 0
+                        : closing().isPresent()
+                                ? LENGTH_WITH_CLOSING_MS
+                                : time(way == SaleWay.SILENT ? "Bidding lasts" : "Time per lot", each),
                 way == SaleWay.SILENT ? time("Gap between lots", stagger) : 0,
                 live ? 0 : time("Soft close", softClose),
                 permille(),

@@ -74,6 +74,9 @@ public final class SaleForm extends VBox {
     private TextField each;
 
     @FXML
+    private TextField closes;
+
+    @FXML
     private TextField stagger;
 
     @FXML
@@ -113,6 +116,7 @@ public final class SaleForm extends VBox {
         bind(currency, draft::currency);
         bind(premium, draft::premium);
         bind(each, draft::each);
+        bind(closes, draft::closes);
         bind(stagger, draft::stagger);
         bind(softClose, draft::softClose);
         addColumns();
@@ -141,18 +145,23 @@ public final class SaleForm extends VBox {
     private void addColumns() {
         lots.setId(Ids.Sale.FORM_LOTS);
         ImportPreview.addColumn(lots, "Lot", 60, Lot::lot);
-        ImportPreview.addColumn(lots, "Title", 340, Lot::title);
+        ImportPreview.addColumn(lots, "Title", 260, Lot::title);
         addAmounts("Start price", Lot::startPriceCents);
         addAmounts("Step", Lot::incrementCents);
         addAmounts("Reserve", Lot::reserveCents);
         addAmounts("Buy now", Lot::buyNowCents);
+        addAmounts("Fixed price", Lot::fixedPriceCents);
+        ImportPreview.addColumn(lots, "Quantity", 90, Lot::quantityText)
+                .getStyleClass()
+                .add("number");
+        addAmounts("Value", Lot::valueCents);
         ImportPreview.addColumn(lots, "Seller", 160, lot -> Objects.requireNonNullElse(lot.seller(), ""));
     }
 
     private void addAmounts(String name, Function<Lot, Long> cents) {
         Function<Lot, String> text =
                 cents.andThen(amount -> amount == null ? "" : draft.money().format(amount));
-        ImportPreview.addColumn(lots, name, 100, text).getStyleClass().add("number");
+        ImportPreview.addColumn(lots, name, 90, text).getStyleClass().add("number");
     }
 
     private void addWays() {
@@ -160,7 +169,11 @@ public final class SaleForm extends VBox {
         addWay(group, SaleWay.LIVE, "Live", "An auctioneer calls one lot after another.")
                 .fire();
         addWay(group, SaleWay.TIMED, "Timed", "Lots open one at a time, on a timer. It runs once you start bidding.");
-        addWay(group, SaleWay.SILENT, "Silent", "All lots are open at once. The time runs once you start bidding.");
+        addWay(
+                group,
+                SaleWay.SILENT,
+                "Silent",
+                "All lots are open at once, from the start of the bidding to its close.");
     }
 
     private ToggleButton addWay(ToggleGroup group, SaleWay way, String name, String help) {
@@ -184,9 +197,9 @@ public final class SaleForm extends VBox {
             draft.way(way);
             each.setText(SaleDraft.usualTime(way).orElse(""));
         }
-        eachLabel.setText(way == SaleWay.SILENT ? "Bidding lasts" : "Time per lot");
+        eachLabel.setText(way == SaleWay.SILENT ? "Or bidding lasts" : "Time per lot");
         Visibility.show(way != SaleWay.LIVE, each.getParent(), softClose.getParent());
-        Visibility.show(way == SaleWay.SILENT, stagger.getParent());
+        Visibility.show(way == SaleWay.SILENT, closes.getParent(), stagger.getParent());
         refresh();
     }
 
@@ -221,6 +234,7 @@ public final class SaleForm extends VBox {
     private void refresh() {
         LotList list = model.list().orElse(null);
         draft.setList(model.file(), list);
+        each.setDisable(draft.hasClosingTime());
         title.setPromptText(draft.titleOrFile());
         lots.getItems().setAll(list == null ? List.of() : list.lots());
         lots.refresh(); // The currency may have changed.

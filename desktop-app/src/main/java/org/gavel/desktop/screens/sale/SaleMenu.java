@@ -14,6 +14,7 @@ import javafx.stage.DirectoryChooser;
 import org.gavel.desktop.screens.phones.PhoneDialogs;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.protocol.auction.SaleWay;
 
 /** The menu of a sale's occasional actions: pictures, updates to the lot list, and the clerk's rarer commands. */
 final class SaleMenu extends MenuButton {
@@ -37,13 +38,19 @@ final class SaleMenu extends MenuButton {
         getItems().add(new SeparatorMenuItem());
         clerkItem("Add or correct lots from a list…", () -> true, () -> ListReader.choose(desk, this::updateLots));
         clerkItem("Restore a withdrawn lot…", () -> !clerk.withdrawnLots().isEmpty(), clerk::restore);
+        clerkItem("Change the title…", () -> sale.get().bids() == 0, clerk::changeTitle);
+        clerkItem("Change the currency…", () -> sale.get().bids() == 0, clerk::changeCurrency);
+        clerkItem("Set the closing time…", () -> sale.get().info().saleWay() == SaleWay.SILENT, clerk::setClosingTime);
         clerkItem("Move the end…", this::hasRunningClock, clerk::moveEnd);
         clerkItem("Close all lots now…", this::hasRunningClock, clerk::closeAll);
         getItems().add(new SeparatorMenuItem());
         MenuItem admit = clerkItem("Admit a clerk…", () -> true, clerk::admit);
         MenuItem closeDesk = clerkItem("", () -> true, clerk::closeOrOpenDesk);
         clerkItem("End the sale…", () -> true, clerk::end);
+        MenuItem cancel = item("Cancel the sale…", clerk::cancel);
         setOnShowing(event -> {
+            cancel.setDisable(
+                    desk.readOnly() || !sale.get().isClerk() && desk.event().isEmpty());
             // All staff of an event may be clerks. Only a desk that was closed from a terminal needs these two.
             boolean guarded = desk.event().isEmpty() || sale.get().info().deskClosed();
             admit.setVisible(guarded);

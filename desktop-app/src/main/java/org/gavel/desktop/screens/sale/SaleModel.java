@@ -25,6 +25,7 @@ import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SaleInfo;
@@ -65,7 +66,7 @@ public final class SaleModel {
     private boolean clockStopped;
     private long version;
 
-    /** The user's totals across all lots. */
+    /** The user's totals across all lots. Each purchase at a fixed price counts as won. */
     public record MyLots(int leading, long leadingCents, int outbid, int won, long wonCents, long toPayCents) {
         /** Returns a summary such as "Winning 2 for 45.00 · outbid on 1", or an empty string. */
         String summary(MoneyFormat money) {
@@ -188,7 +189,15 @@ public final class SaleModel {
         return number.strip().toLowerCase(Locale.ROOT);
     }
 
+    /** Returns the user's purchases of a lot with a fixed price. */
+    List<FixedPriceInfo.Purchase> purchases(LotInfo lot) {
+        return lot.hasFixedPrice() ? lot.fixedPrice().purchasesOf(me) : List.of();
+    }
+
     private Mine mine(LotInfo lot) {
+        if (lot.hasFixedPrice()) {
+            return purchases(lot).isEmpty() ? Mine.NOTHING : Mine.BOUGHT;
+        }
         boolean lead = me.equals(lot.leader());
         if (lead) {
             bidOn.add(key(lot));
@@ -259,7 +268,13 @@ public final class SaleModel {
             if (was == row || was == null) {
                 continue;
             }
-            if (was.mine() == Mine.WON
+            if (purchases(row.lot()).size() < purchases(was.lot()).size()) {
+                notifications.add(new SaleNotification(
+                        row.number(),
+                        "Your purchase was undone: " + row.name(),
+                        "A clerk has taken it off your bill.",
+                        false));
+            } else if (was.mine() == Mine.WON
                     || was.isHighBidder()
                             && row.lot().isOpen()
                             && row.lot().priceCents() < was.lot().priceCents()) {
@@ -472,10 +487,17 @@ public final class SaleModel {
 
     /** Returns a lot's remaining time, or -1 if it has no closing time. */
     long leftMs(LotInfo lot, long nowMs) {
-        boolean runs = info.phase() == SalePhase.RUNNING && !clockStopped;
-        return !lot.isOpen() || lot.endsAtMs() == 0
-                ? -1
-                : Math.max(0, info.leftMs(lot) - (runs ? Math.max(0, nowMs - receivedMs) : 0));
+        return !lot.isOpen() || lot.endsAtMs() == 0 ? -1 : Math.max(0, info.leftMs(lot) - passedMs(nowMs));
+    }
+
+    /** Returns how far the sale's clock has run since its state arrived. */
+    private long passedMs(long nowMs) {
+        return isClockStopped() ? 0 : Math.max(0, nowMs - receivedMs);
+    }
+
+    /** Returns the sale with its clock at this time of the feed. */
+    public SaleInfo infoAt(long nowMs) {
+        return info.at(info.timeMs() + passedMs(nowMs));
     }
 
     long toPay(LotInfo lot) {
@@ -485,18 +507,24 @@ public final class SaleModel {
     public MyLots mine() {
         List<LotRow> leading = rows.stream().filter(LotRow::isHighBidder).toList();
         List<LotRow> won = rows.stream().filter(row -> row.mine() == Mine.WON).toList();
+        List<FixedPriceInfo.Purchase> bought =
+                rows.stream().flatMap(row -> purchases(row.lot()).stream()).toList();
+        long boughtCents =
+                bought.stream().mapToLong(FixedPriceInfo.Purchase::priceCents).sum();
         return new MyLots(
                 leading.size(),
                 leading.stream().mapToLong(row -> row.lot().priceCents()).sum(),
                 (int) rows.stream().filter(row -> row.mine() == Mine.OUTBID).count(),
-                won.size(),
-                won.stream().mapToLong(row -> row.lot().priceCents()).sum(),
-                won.stream().mapToLong(row -> toPay(row.lot())).sum());
+                won.size() + bought.size(),
+                won.stream().mapToLong(row -> row.lot().priceCents()).sum() + boughtCents,
+                won.stream().mapToLong(row -> toPay(row.lot())).sum() + boughtCents);
     }
 
     /** Returns a summary such as "12 of 48 lots sold for 560.00 at the hammer", which leaves out corrections. */
     public String soldSummary() {
-        long sold = info.lots().stream().filter(LotInfo::isSold).count();
+        long sold = info.lots().stream()
+                .filter(lot -> lot.isSold() || lot.soldCents() > 0)
+                .count();
         return sold + " of " + info.lots().size() + (info.lots().size() == 1 ? " lot" : " lots") + " sold"
                 + (sold == 0 ? "" : " for " + money().format(soldCents()) + " at the hammer");
     }
@@ -519,23 +547,22 @@ public final class SaleModel {
         return clockStopped || info.phase() != SalePhase.RUNNING;
     }
 
-    /** Returns the number of bids on lots that are open or sold. */
+    /** Returns the number of purchases, and of bids on lots that are open or sold. */
     public long bids() {
         return info.lots().stream()
-                .filter(lot -> lot.isOpen() || lot.isSold())
-                .mapToLong(LotInfo::bids)
+                .mapToLong(lot ->
+                        lot.hasFixedPrice() ? lot.fixedPrice().sold() : lot.isOpen() || lot.isSold() ? lot.bids() : 0)
                 .sum();
     }
 
     /**
-     * Returns the total of the high bids on open and sold lots. Without such bids, it returns the lowest start price of
-     * the remaining lots, or -1 if none has one.
+     * Returns the total of the purchases and the high bids on open and sold lots. Without any, it returns the lowest
+     * start price of the remaining lots, or -1 if none has one.
      */
     public long boardPriceCents() {
         if (bids() > 0) {
             return info.lots().stream()
-                    .filter(lot -> lot.bids() > 0 && (lot.isOpen() || lot.isSold()))
-                    .mapToLong(LotInfo::priceCents)
+                    .mapToLong(lot -> lot.bids() > 0 && lot.isOpen() ? lot.priceCents() : lot.soldCents())
                     .sum();
         }
         return info.lots().stream()
@@ -546,12 +573,9 @@ public final class SaleModel {
                 .orElse(-1);
     }
 
-    /** Returns the total price of all sold lots, without premiums. */
+    /** Returns the total price of all sold lots and purchases, without premiums. */
     public long soldCents() {
-        return info.lots().stream()
-                .filter(LotInfo::isSold)
-                .mapToLong(LotInfo::priceCents)
-                .sum();
+        return info.lots().stream().mapToLong(LotInfo::soldCents).sum();
     }
 
     /** Returns the high bidder's name, or "paddle 17" for a bidder without a name. */

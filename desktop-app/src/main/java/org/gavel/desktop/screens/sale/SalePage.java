@@ -163,6 +163,11 @@ public final class SalePage extends VBox {
         new PictureLoader(desk, pictures, of).load(paths);
     }
 
+    /** Asks for the closing time of any silent sale. */
+    public void setClosingTime(SaleModel of) {
+        new ClerkDialogs(desk, () -> of).setClosingTime();
+    }
+
     /** Opens the tab with the lots. */
     public void openLotsTab() {
         open(Tab.LOTS);

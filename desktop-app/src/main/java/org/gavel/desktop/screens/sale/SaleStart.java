@@ -1,11 +1,14 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.Collection;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.node.catalogue.merge.SaleOpening;
+import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.NoAnswerException;
@@ -25,7 +28,7 @@ public final class SaleStart {
     private Attempt unanswered;
 
     /** What the form showed when the user submitted it. */
-    private record Attempt(SaleForm form, SaleRequest request, SaleWord lots) {}
+    private record Attempt(SaleForm form, SaleRequest request, Optional<SaleWord> closing, SaleWord lots) {}
 
     /** @param onStarted receives the sale's ID once the lot list has been sent */
     public SaleStart(Desk desk, Consumer<String> onStarted) {
@@ -40,10 +43,15 @@ public final class SaleStart {
 
     public void start(SaleForm form) {
         desk.feeds().withName(() -> {
+            String complaint = form.draft().firstError();
+            if (!complaint.isEmpty()) { // The closing time may have passed while the form was open.
+                form.failed(complaint);
+                return;
+            }
             SaleWord lots = SaleWord.lots(form.draft().lots());
             SaleRequest request = form.draft().request();
             form.showProgress("Creating the sale…");
-            Attempt attempt = new Attempt(form, request, lots);
+            Attempt attempt = new Attempt(form, request, form.draft().closing(), lots);
             unanswered = null;
             SaleOpening.start(desk.house(), request, lots.lots())
                     .whenCompleteAsync(
@@ -81,10 +89,15 @@ public final class SaleStart {
         }
     }
 
-    /** Sends the list. A sale that refuses it is ended, but one that did not answer may still receive it. */
+    /** Sends the closing time and the list. A sale that refuses them is ended; one that did not answer is not. */
     private void sendLots(Attempt attempt, String saleId) {
-        desk.house()
-                .say(saleId, attempt.lots())
+        AuctionHouse house = desk.house();
+        attempt.closing()
+                .map(closing -> house.say(saleId, closing)
+                        .thenCompose(result -> result.accepted()
+                                ? house.say(saleId, attempt.lots())
+                                : CompletableFuture.completedFuture(result)))
+                .orElseGet(() -> house.say(saleId, attempt.lots()))
                 .whenCompleteAsync(
                         (result, failure) -> {
                             if (failure == null && result.accepted()) {

@@ -3,12 +3,15 @@ package org.gavel.desktop.screens.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +45,28 @@ class SaleDraftTest {
         SaleTerms terms = draft.request().terms();
         assertThat(List.of(terms.eachMs(), terms.staggerMs(), terms.softCloseMs(), (long) terms.premiumPermille()))
                 .containsExactly(7_200_000L, 30_000L, 0L, 125L);
+    }
+
+    @Test
+    void shouldGiveOnlyASilentSaleItsClosingTime() {
+        LocalDate day = LocalDate.now().plusDays(3);
+        draft.closes(day + " 9:30pm");
+        assertThat(draft.closing()).isEmpty();
+        draft.way(SaleWay.SILENT);
+        assertThat(draft.firstError()).isEmpty();
+        assertThat(draft.closing())
+                .contains(SaleWord.closes(day.atTime(21, 30)
+                        .atZone(ZoneId.systemDefault())
+                        .toInstant()
+                        .toEpochMilli()));
+
+        draft.closes("2020-01-01 21:30");
+        assertThat(draft.firstError()).startsWith("Closes at:").contains("has passed");
+        draft.closes("");
+        draft.each("until 21:00");
+        assertThat(draft.closing())
+                .as("a length would count from the start of the bidding")
+                .isPresent();
     }
 
     @Test

@@ -1,0 +1,185 @@
+package org.gavel.desktop.pictures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import javafx.scene.Parent;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.ledger.Bill;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.testfx.api.FxRobot;
+
+/** Runs a silent sale with tickets as its clerk and as a buyer, in the window and on a simulated cluster. */
+@Tag("full")
+class RoomTest {
+    private final FxRobot robot = new FxRobot();
+    private final Studio studio = new Studio(1_200, 780);
+    private final AuctionHouse house = studio.app().house();
+    private String sale;
+
+    @BeforeEach
+    void prepare() {
+        SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 100, "€", Steps.USUAL);
+        sale = studio.answer(house.startSale(SaleRequest.of("fair", "Fair", terms)))
+                .auctionId();
+        say(SaleWord.lots(List.of(
+                new SaleLot("1", "Quilt", "", 40_00, 5_00, 0, "", ""),
+                SaleLot.atFixedPrice("2", LotTexts.of("Dinner ticket", null), 10_00, 4))));
+        studio.open(ScreenId.AUCTIONS);
+        studio.press(Ids.Sale.part("clerk"));
+    }
+
+    @AfterEach
+    void close() {
+        studio.close();
+    }
+
+    private void say(SaleWord command) {
+        assertThat(studio.answer(house.say(sale, command)).accepted()).isTrue();
+    }
+
+    private void begin() {
+        say(SaleWord.begin());
+        awaitText("#" + Ids.Sale.CLERK_LOT, "Fair");
+    }
+
+    /** Returns the texts on show within the nodes that match. It must be called on the JavaFX thread. */
+    private List<String> texts(String selector) {
+        Parent root = studio.app().scene().getRoot();
+        root.applyCss();
+        root.layout();
+        return root.lookupAll(selector).stream()
+                .flatMap(node -> node.lookupAll("*").stream())
+                .filter(node -> node instanceof Labeled && Visibility.isVisible(node))
+                .map(node -> Objects.toString(((Labeled) node).getText(), "").replaceAll("\\p{Cf}", ""))
+                .toList();
+    }
+
+    private void awaitText(String selector, String part) {
+        studio.passUntil(part, () -> texts(selector).stream().anyMatch(text -> text.contains(part)));
+    }
+
+    private void fill(String selector, String text) {
+        TestWindow.run(() -> {
+            studio.app().scene().getRoot().applyCss();
+            TextField field = (TextField) studio.app().scene().lookup(selector);
+            field.requestFocus();
+            field.setText(text);
+        });
+    }
+
+    private void type(String line) {
+        fill("#" + Ids.Sale.CLERK_LINE, line);
+        robot.push(KeyCode.ENTER);
+    }
+
+    private void choose(String item) {
+        TestWindow.run(() -> ((MenuButton) studio.app().scene().lookup("#" + Ids.Sale.MORE))
+                .getItems().stream()
+                        .filter(one -> item.equals(one.getText()))
+                        .findFirst()
+                        .orElseThrow()
+                        .fire());
+    }
+
+    private void answer(String dialog, String text) {
+        fill("#" + dialog + " .text-field", text);
+        studio.press(Ids.yes(dialog));
+    }
+
+    @Test
+    void shouldShowTheClerkTheOpenLotsAndTheTimeLeft() {
+        begin();
+        awaitText(".clerk-side", "2 lots are open");
+        awaitText("#" + Ids.Sale.CLERK_PRICE, "59:");
+        awaitText(".clerk-leader", "closes at");
+    }
+
+    @Test
+    void shouldConfirmAPaperBidWithItsLot() {
+        begin();
+        type("#1 17 45");
+        awaitText("#" + Ids.Sale.CLERK_ANSWER, "Lot 1, Quilt · Paddle 17: €45");
+    }
+
+    @Test
+    void shouldNotCallAPreparedSaleOpen() {
+        studio.press(Ids.Sale.BACK);
+        awaitText(".item-time", "Upcoming");
+        say(SaleWord.begin());
+        awaitText(".item-time", "Open");
+    }
+
+    @Test
+    void shouldSellTicketsToSeveralPaddlesAndToTheUser() {
+        begin();
+        studio.press(Ids.Sale.part("lots"));
+        fill("#" + Ids.Sale.PAGE + " .text-field", "Dinner");
+        robot.push(KeyCode.ENTER);
+        studio.press("purchase-more");
+        studio.press("purchase-buy");
+        awaitText("#purchase-question", "Buy 2 for €20?");
+        studio.press(Ids.yes("purchase-question"));
+        awaitText("#purchase", "You bought 2 for €20.");
+        awaitText("#" + Ids.Sale.MINE, "to pay €20");
+        awaitText("#" + Ids.Sale.PAGE, "2 sold, 2 left");
+
+        studio.press(Ids.Sale.part("clerk"));
+        type("#2 5 8 13 buy");
+        awaitText(
+                "#" + Ids.Sale.CLERK_ANSWER,
+                "Paddle 5 bought lot 2. Paddle 8 bought lot 2. Paddle 13: lot 2 is sold out.");
+        assertThat(studio.answer(house.ledger()).bills())
+                .extracting(Bill::totalCents)
+                .containsExactlyInAnyOrder(20_00L, 10_00L, 10_00L);
+    }
+
+    @Test
+    void shouldChangeTheClosingTimeTheTitleAndTheCurrency() {
+        choose("Set the closing time…");
+        answer("sale-closes", LocalDate.now().plusDays(2) + " 9:30pm");
+        awaitText(".clerk-leader", "21:30");
+        choose("Change the currency…");
+        answer("sale-currency", "$");
+        choose("Change the title…");
+        answer("sale-rename", "Winter fair");
+        awaitText("#" + Ids.Sale.TITLE, "Winter fair");
+
+        assertThat(studio.answer(house.sale(sale)).currency()).isEqualTo("$");
+        studio.press(Ids.Sale.BACK);
+        awaitText(".item-card", "Winter fair");
+    }
+
+    @Test
+    void shouldTakeACancelledSaleOffTheBoard() {
+        begin();
+        say(SaleWord.buyNow("2", 10_00, 5));
+        choose("Cancel the sale…");
+        studio.press(Ids.yes("sale-cancel"));
+
+        studio.passUntil(
+                "the sale is gone",
+                () -> !studio.shows(Ids.Sale.PAGE) && studio.app().board().get().isEmpty());
+        assertThat(studio.answer(house.ledger()).bills()).isEmpty();
+    }
+}

@@ -1,0 +1,49 @@
+package org.gavel.desktop.pictures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import javafx.scene.control.TextField;
+import org.gavel.desktop.screens.sale.SaleForm;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.ScreenId;
+import org.gavel.protocol.client.SaleInfo;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Prepares a sale from a list, in the window and on a simulated cluster. */
+@Tag("full")
+class SaleFormTest {
+    @Test
+    void shouldPrepareASilentSaleWithTicketsAndAClosingTime(@TempDir Path folder) throws IOException {
+        Path list = Files.writeString(
+                folder.resolve("fair.csv"),
+                "Lot,Item,Start,Fixed price,Qty,Value\n1,Quilt,40,,,90\n2,Dinner ticket,,10,4,\n3,Appeal,,50,,\n");
+        LocalDate day = LocalDate.now().plusDays(2);
+        try (Studio studio = new Studio(1_200, 780)) {
+            studio.open(ScreenId.AUCTIONS);
+            TestWindow.run(() -> studio.app().newAuction());
+            studio.press(Ids.Sale.NEW);
+            TestWindow.run(() -> ((SaleForm) studio.app().scene().lookup("#" + Ids.Sale.FORM)).read(list));
+            studio.press(Ids.Sale.way("silent"));
+            TestWindow.run(
+                    () -> ((TextField) studio.app().scene().lookup("#sale-form-closes")).setText(day + " 21:30"));
+            studio.press(Ids.Sale.FORM_OPEN);
+            studio.passUntil("the clerk's screen", () -> studio.shows(Ids.Sale.CLERK_LINE));
+
+            SaleInfo sale = studio.answer(studio.app().house().sale("fair-1"));
+            assertThat(sale.plannedCloseMs())
+                    .isEqualTo(day.atTime(21, 30)
+                            .atZone(ZoneId.systemDefault())
+                            .toInstant()
+                            .toEpochMilli());
+            assertThat(sale.lot("2").fixedPrice().left()).isEqualTo(4);
+        }
+    }
+}
