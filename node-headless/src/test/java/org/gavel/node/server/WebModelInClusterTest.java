@@ -130,16 +130,16 @@ class WebModelInClusterTest {
         assertThat(lot("2").status().reserveMet()).isFalse();
         assertThat(lot("2").recentBids()).extracting(LotView.Bid::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
         for (WebModel node : List.of(web, late)) {
-            assertThat(node.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47));
-            assertThat(node.account(ben).lots()).containsExactly(new Account.OwnLot(SALE, "2", 0));
+            assertThat(node.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47, 0));
+            assertThat(node.account(ben).lots()).containsExactly(new Account.OwnLot(SALE, "2", 0, 0));
             assertThat("" + node.sales() + node.account(ben).lots() + outbid).doesNotContain("=6147", "=7731");
         }
 
         evening.bid(web, ben, "2", 70_00, "c");
-        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 0));
+        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 0, 0));
         evening.say(SaleWord.undo("2", "a slip"));
         cluster.run(100);
-        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47));
+        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47, 0));
         assertThat(lot("2").recentBids()).extracting(LotView.Bid::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
     }
 
@@ -179,7 +179,7 @@ class WebModelInClusterTest {
             assertThat(sale.lots()).extracting(lot -> lot.status().state()).containsExactly("sold", "passed", "passed");
             assertThat(node.account(anna).bills()).singleElement().satisfies(bill -> {
                 assertThat(bill.purchases())
-                        .containsExactly(new Account.Purchase(SALE, "1", "Lot 1", 50_00, 5_00, null));
+                        .containsExactly(new Account.Purchase(SALE, "1", "Lot 1", 50_00, 5_00, null, null));
                 assertThat(bill.balanceCents()).isEqualTo(55_00);
             });
             assertThat(node.account(ben).bills()).isEmpty();
@@ -212,7 +212,7 @@ class WebModelInClusterTest {
         assertThat(running.lots().get(0).recentBids())
                 .extracting(LotView.Bid::name, LotView.Bid::paddle)
                 .containsExactly(tuple("Anna", anna.paddle()), tuple("mika", 0), tuple("Anna", anna.paddle()));
-        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(lamp, "1", 61_47));
+        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(lamp, "1", 61_47, 0));
 
         cluster.run(90_000);
         for (WebModel node : List.of(web, evening.webNode())) {
@@ -232,7 +232,7 @@ class WebModelInClusterTest {
         evening.say(SaleWord.bid("1", 20_00, 13));
         evening.await(evening.clerk.client.web().addTokens(List.of(13), () -> WebEvening.token("card")));
         GuestView card = evening.await(web.guest(WebEvening.token("card"))).orElseThrow();
-        assertThat(web.account(card).lots()).containsExactly(new Account.OwnLot(SALE, "1", 0));
+        assertThat(web.account(card).lots()).containsExactly(new Account.OwnLot(SALE, "1", 0, 0));
         SaleLot vase = new SaleLot("2", "Vase", "", 10_00, 0, 0, "", "", 40_00);
         evening.say(SaleWord.lots(List.of(vase)));
         cluster.run(100);

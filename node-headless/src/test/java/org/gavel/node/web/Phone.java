@@ -72,6 +72,10 @@ public final class Phone {
         this.openApi = openApi;
     }
 
+    public String url() {
+        return url;
+    }
+
     /** Returns a phone that also sends this header. */
     public Phone with(String header, String value) {
         Map<String, String> more = new HashMap<>(headers);

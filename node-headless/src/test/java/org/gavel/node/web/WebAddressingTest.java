@@ -53,7 +53,7 @@ class WebAddressingTest {
             sent.add(new CompletableFuture<>());
             return sent.get(sent.size() - 1);
         });
-        EventView without = new EventView("a", true, List.of(), List.of(), Set.of());
+        EventView without = new EventView("a", true, List.of(), List.of(), Set.of(), EventView.Welcome.PLAIN);
 
         announcer.check(EventView.UNKNOWN, 0);
         assertThat(sent).isEmpty();
@@ -61,7 +61,9 @@ class WebAddressingTest {
         announcer.check(without, Announcer.RETRY_MS);
         sent.get(0).completeExceptionally(new IOException("no manager"));
         announcer.check(without, Announcer.RETRY_MS - 1);
-        announcer.check(new EventView("a", true, List.of(URL), List.of(), Set.of()), Announcer.RETRY_MS);
+        announcer.check(
+                new EventView("a", true, List.of(URL), List.of(), Set.of(), EventView.Welcome.PLAIN),
+                Announcer.RETRY_MS);
         assertThat(sent).hasSize(1);
         announcer.check(without, Announcer.RETRY_MS);
         assertThat(sent).hasSize(2);
@@ -70,7 +72,7 @@ class WebAddressingTest {
     @Test
     void shouldWarnOnceWhenTheRingKeepsRefusingTheAddress() {
         Announcer announcer = new Announcer(URL, () -> CompletableFuture.failedFuture(new RefusedException("full")));
-        EventView without = new EventView("a", true, List.of(), List.of(), Set.of());
+        EventView without = new EventView("a", true, List.of(), List.of(), Set.of(), EventView.Welcome.PLAIN);
         List<String> warnings = new ArrayList<>();
         for (int i = 0; i < 3 * Announcer.REFUSALS_BEFORE_WARNING; i++) {
             announcer.check(without, i * Announcer.RETRY_MS).ifPresent(warnings::add);

@@ -8,8 +8,11 @@ import static org.gavel.node.web.WebCluster.until;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.gavel.node.client.web.NewTokens;
+import org.gavel.node.web.http.Limits;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.ItemInfo;
@@ -36,17 +39,19 @@ class WebApiTest {
     @BeforeAll
     void startSale() throws Exception {
         cluster = new WebCluster(WebCluster.NODES_FOR_ONE_SALE, 2);
-        sale = cluster.startSale(IntStream.rangeClosed(1, 12)
-                .mapToObj(n -> new SaleLot(
-                        "" + n,
-                        "Lot <b>" + n,
-                        "",
-                        10_00,
-                        1_00,
-                        n == 4 ? RESERVE_CENTS : 0,
-                        "",
-                        "",
-                        n == 4 ? 0 : 500_00))
+        sale = cluster.startSale(IntStream.rangeClosed(1, 13)
+                .mapToObj(n -> n == 13
+                        ? SaleLot.atFixedPrice("T", LotTexts.of("Ticket", ""), 20_00, 3)
+                        : new SaleLot(
+                                "" + n,
+                                "Lot <b>" + n,
+                                "",
+                                10_00,
+                                1_00,
+                                n == 4 ? RESERVE_CENTS : 0,
+                                "",
+                                "",
+                                n == 4 ? 0 : 500_00))
                 .toList());
         first = cluster.phone(0);
         second = cluster.phone(1);
@@ -111,6 +116,57 @@ class WebApiTest {
         assertThat(repeat.get("repeated").getAsBoolean()).isTrue();
         assertThat(lot(second, 1).get("bids").getAsInt()).isOne();
         assertThat(moved.bid(sale, "1", "amountCents", 20_00).problem()).isEqualTo("422 key-reused");
+    }
+
+    private static Phone.Answer signIn(Phone phone, int paddle, String code) throws Exception {
+        return phone.post(
+                API + "/sign-ins",
+                Json.object("paddle", paddle, "shortCode", code).toString());
+    }
+
+    @Test
+    void shouldLimitGuessesForOnePaddleWithoutLockingOthersOut() throws Exception {
+        Phone target = first.checkIn("Target");
+        Phone neighbour = first.checkIn("Neighbour");
+        String code = target.get(API + "/me/short-code").ok().get("shortCode").getAsString();
+        String otherCode =
+                neighbour.get(API + "/me/short-code").ok().get("shortCode").getAsString();
+        int paddle = target.paddle();
+
+        for (int i = 0; i < Limits.WRONG_SHORT_CODES.burst(); i++) {
+            assertThat(signIn(first, neighbour.paddle(), otherCode).status()).isEqualTo(201);
+            assertThat(signIn(first, paddle, otherCode).problem()).isEqualTo("401 wrong-short-code");
+        }
+        until(
+                "guesses are refused",
+                () -> signIn(first, paddle, otherCode).problem().equals("429 too-many-attempts"));
+
+        assertThat(signIn(first, neighbour.paddle(), otherCode).status()).isEqualTo(201);
+        assertThat(target.paddle()).isEqualTo(paddle);
+        String token = signIn(second, paddle, " " + code.toLowerCase(Locale.ROOT))
+                .ok()
+                .get("token")
+                .getAsString();
+        assertThat(first.withToken(token).paddle()).isEqualTo(paddle);
+    }
+
+    @Test
+    void shouldSellSeveralAtAFixedPriceOnceAndNeverMoreThanAreLeft() throws Exception {
+        String path = API + "/sales/" + sale + "/lots/T";
+        Phone buyer = first.checkIn("Buyer");
+        Phone keyed = buyer.with("Idempotency-Key", "two");
+        String two = "{\"buyNowCents\":2000,\"count\":2}";
+
+        assertThat(keyed.bid(sale, "T", two).text()).contains("\"accepted\"");
+        assertThat(keyed.at(second.url()).bid(sale, "T", two).text()).contains("\"accepted\"", "\"repeated\":true");
+        assertThat(keyed.bid(sale, "T", "buyNowCents", 20_00).problem()).isEqualTo("422 key-reused");
+        assertThat(buyer.bid(sale, "T", two).text()).contains("too-few-left");
+        assertThat(buyer.bid(sale, "T", two.replace("buyNow", "amount")).problem())
+                .isEqualTo("400 bad-request");
+
+        assertThat(first.get(path).text()).contains("\"fixedPrice\":{\"priceCents\":2000,\"sold\":2,\"left\":1}");
+        assertThat(buyer.me().toString()).contains("\"bought\":2");
+        until("the bill has both", () -> buyer.me().toString().contains("\"totalCents\":4000"));
     }
 
     @Test
@@ -192,7 +248,7 @@ class WebApiTest {
         String path = API + "/sales/" + sale + "/events";
         long seq;
         try (EventStream stream = second.with("Accept-Encoding", "gzip").events(path)) {
-            assertThat(stream.await("sale").getAsJsonArray("lots")).hasSize(12);
+            assertThat(stream.await("sale").getAsJsonArray("lots")).hasSize(13);
             guest.bid(sale, "5", "amountCents", 15_00).ok();
             seq = stream.await("sale", event -> hasLot(event, "5", 15_00))
                     .get("seq")

@@ -74,6 +74,8 @@ final class Cluster {
             case BLOCKED -> Problem.ofMessage(403, "blocked", detail);
             case KEY_REUSED -> Problem.ofMessage(422, "key-reused", detail);
             case CHECK_IN_REFUSED -> Problem.ofMessage(409, "check-in-refused", detail);
+            case CHECK_IN_CLOSED -> Problem.ofMessage(409, "check-in-closed", detail);
+            case SIGN_IN_REFUSED -> Problem.ofMessage(409, "sign-in-refused", detail);
         };
     }
 }

@@ -46,15 +46,17 @@ final class Credentials {
     /** Returns the guest whose token the call carries. A valid token is never slowed down by others' mistakes. */
     CompletableFuture<GuestView> guest(Call call) {
         return cluster.await(call, model.guest(token(call)))
-                .thenApply(guest -> guest.orElseThrow(() -> {
-                    mistakes.take(call.address());
-                    return unauthorized(
-                            "unknown-token", "This token was revoked or is from another event. Ask at the desk.");
-                }))
+                .thenApply(guest -> guest.orElseThrow(() -> unknownToken(call)))
                 .thenApply(guest -> {
                     onAdmitted.accept(call.address());
                     return guest;
                 });
+    }
+
+    /** Counts the mistake, and returns its problem. */
+    Problem unknownToken(Call call) {
+        mistakes.take(call.address());
+        return unauthorized("unknown-token", "This token was revoked or is from another event. Ask at the desk.");
     }
 
     /** Returns a check that fails once the call's token has been revoked, for a stream that outlasts the token. */
@@ -66,7 +68,7 @@ final class Credentials {
                 .isPresent();
     }
 
-    private static String token(Call call) {
+    static String token(Call call) {
         String header = call.header(AUTHORIZATION);
         Matcher bearer = BEARER.matcher(header == null ? "" : header);
         if (!bearer.matches()) {
@@ -111,7 +113,7 @@ final class Credentials {
         onAdmitted.accept(call.address());
     }
 
-    private static Problem unauthorized(String code, String detail) {
+    static Problem unauthorized(String code, String detail) {
         return new Problem(401, code, detail).header("WWW-Authenticate", "Bearer");
     }
 }

@@ -85,6 +85,19 @@ final class RequestFields {
         return has(name) && Boolean.parseBoolean(values.get(name).text());
     }
 
+    /** Returns a whole number from 1 to {@code max}. */
+    int positive(String name, int max) {
+        Value value = values.get(name);
+        if (!has(name)
+                || value.type() != JsonToken.NUMBER
+                || !value.text().matches("[1-9][0-9]{0,8}")
+                || Integer.parseInt(value.text()) > max) {
+            throw Problem.badRequest(
+                    "The field " + name + " must be a whole number from 1 to " + max + ", without quotes.");
+        }
+        return Integer.parseInt(value.text());
+    }
+
     /** Returns an amount from a field that is present. */
     long cents(String name) {
         Value value = values.get(name);

@@ -6,14 +6,28 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.BidAnswer;
+import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.web.PaymentNote;
 import org.gavel.protocol.wire.Json;
 
 /** Builds the JSON that guests receive. */
 final class Responses {
     private Responses() {}
+
+    /** Adds what an arriving guest is told and asked. */
+    static JsonObject addWelcome(JsonObject json, EventView.Welcome welcome, boolean withTitle) {
+        return Json.add(
+                json,
+                "title",
+                withTitle && !welcome.title().isEmpty() ? welcome.title() : null,
+                "contact",
+                welcome.contact().word(),
+                "checkInClosed",
+                welcome.checkInClosed());
+    }
 
     /** Returns the fields of a sale that a beat repeats. */
     static JsonObject saleClock(SaleView sale, long timeMs) {
@@ -36,7 +50,7 @@ final class Responses {
         json.addProperty("decimals", sale.decimals());
         json.addProperty("takesMaximums", sale.takesMaximums());
         json.addProperty("lotCount", sale.lotCount());
-        return json;
+        return Json.add(json, "plannedCloseMs", sale.plannedCloseMs());
     }
 
     static JsonObject saleWithLots(SaleView sale, long timeMs) {
@@ -89,7 +103,15 @@ final class Responses {
                 "leaderName",
                 status.leaderName(),
                 "buyNowCents",
-                unlessZero(status.buyNowCents()));
+                unlessZero(status.buyNowCents()),
+                "fixedPrice",
+                fixedPrice(status.fixedPrice()));
+    }
+
+    private static JsonObject fixedPrice(LotView.FixedPrice offer) {
+        return offer == null
+                ? null
+                : Json.object("priceCents", offer.priceCents(), "sold", offer.sold(), "left", offer.left());
     }
 
     static JsonObject bids(LotView lot) {
@@ -124,17 +146,41 @@ final class Responses {
         JsonArray lots = Json.array(
                 account.lots(),
                 own -> Json.object(
-                        "saleId", own.saleId(), "lot", own.lot(), "maximumCents", unlessZero(own.maximumCents())));
+                        "saleId",
+                        own.saleId(),
+                        "lot",
+                        own.lot(),
+                        "maximumCents",
+                        unlessZero(own.maximumCents()),
+                        "bought",
+                        unlessZero(own.bought())));
         JsonArray cancelled =
                 Json.array(account.cancelled(), lot -> Json.object("saleId", lot.saleId(), "lot", lot.lot()));
         return Json.object(
-                "paddle", account.paddle(),
-                "name", account.name(),
-                "blocked", account.blocked(),
-                "lots", lots,
-                "bills", Json.array(account.bills(), Responses::bill),
-                "cancelledLots", cancelled,
-                "billsKnown", account.billsKnown());
+                "paddle",
+                account.paddle(),
+                "name",
+                account.name(),
+                "blocked",
+                account.blocked(),
+                "lots",
+                lots,
+                "bills",
+                Json.array(account.bills(), Responses::bill),
+                "cancelledLots",
+                cancelled,
+                "billsKnown",
+                account.billsKnown(),
+                "paymentNote",
+                account.paymentNote() == null ? null : note(account.paymentNote()));
+    }
+
+    private static JsonObject note(PaymentNote note) {
+        return Json.object(
+                "parts",
+                Json.array(note.parts(), part -> Json.object("text", part.text(), "link", part.isLink())),
+                "reference",
+                note.reference());
     }
 
     private static JsonObject bill(Account.OwnBill bill) {
@@ -155,15 +201,23 @@ final class Responses {
 
     private static JsonObject purchase(Account.Purchase purchase) {
         return Json.object(
-                "saleId", purchase.saleId(),
-                "lot", purchase.lot(),
-                "title", purchase.title(),
-                "priceCents", purchase.priceCents(),
-                "premiumCents", purchase.premiumCents(),
-                "picture", purchase.picture());
+                "saleId",
+                purchase.saleId(),
+                "lot",
+                purchase.lot(),
+                "title",
+                purchase.title(),
+                "priceCents",
+                purchase.priceCents(),
+                "premiumCents",
+                purchase.premiumCents(),
+                "picture",
+                purchase.picture(),
+                "listedLot",
+                purchase.listedLot());
     }
 
-    private static Long unlessZero(long cents) {
-        return cents == 0 ? null : cents;
+    private static Long unlessZero(long number) {
+        return number == 0 ? null : number;
     }
 }

@@ -100,7 +100,10 @@ final class Round {
                     "connected", event.connected(),
                     "servers", Json.array(event.servers(), Function.identity()),
                     "sales", Json.array(sales, sale -> Responses.saleClock(sale, model.timeMs(sale))));
-            beat = new Event("beat", null, json.toString());
+            beat = new Event(
+                    "beat",
+                    null,
+                    Responses.addWelcome(json, event.welcome(), true).toString());
         }
         return beat;
     }

@@ -2,6 +2,7 @@ package org.gavel.node.web.api;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.gson.JsonObject;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,6 +27,7 @@ public final class WebApi {
     private final Body openApi = new Body(PageFiles.resource("openapi.json"));
     private final Credentials credentials;
     private final SaleRoutes sales;
+    private final ArrivalRoutes arrivals;
     private final GuestRoutes guests;
     private final StreamRoutes events;
 
@@ -50,6 +52,7 @@ public final class WebApi {
         Cluster cluster = new Cluster(model, limits.answerMs());
         credentials = new Credentials(model, cluster, joinCode, limits, onAdmitted);
         sales = new SaleRoutes(model, cluster, credentials);
+        arrivals = new ArrivalRoutes(model, cluster, credentials, limits);
         guests = new GuestRoutes(model, cluster, credentials, limits);
         Streams streams = new Streams(model, limits, streamThread, isPaused);
         events = new StreamRoutes(cluster, credentials, streams);
@@ -67,11 +70,13 @@ public final class WebApi {
                 new HttpRoute("GET", API + "/event", call -> completedFuture(event())),
                 new HttpRoute("GET", API + "/events", events::ofAll),
                 new HttpRoute("GET", API + "/me", guests::me),
-                new HttpRoute("POST", API + "/bidders", guests::checkIn),
+                new HttpRoute("GET", API + "/me/short-code", arrivals::shortCode),
+                new HttpRoute("POST", API + "/sign-ins", arrivals::signIn),
+                new HttpRoute("POST", API + "/bidders", arrivals::checkIn),
                 new HttpRoute("GET", API + "/sales", sales::list),
                 new HttpRoute("GET", API + "/sales/{saleId}", sales::sale),
                 new HttpRoute("GET", API + "/sales/{saleId}/events", events::ofSale),
-                new HttpRoute("POST", API + "/sales/{saleId}/bidders", guests::checkIn),
+                new HttpRoute("POST", API + "/sales/{saleId}/bidders", arrivals::checkIn),
                 new HttpRoute("GET", API + "/sales/{saleId}/lots/{lot}", sales::lot),
                 new HttpRoute("GET", API + "/sales/{saleId}/lots/{lot}/bids", sales::bids),
                 new HttpRoute("POST", API + "/sales/{saleId}/lots/{lot}/bids", guests::bid));
@@ -79,15 +84,15 @@ public final class WebApi {
 
     private Reply event() {
         EventView event = model.event();
-        return Reply.json(
-                200,
-                Json.object(
-                        "version", page.version(),
-                        "cluster", clusterName,
-                        "instance", event.instance(),
-                        "secured", credentials.isSecured(),
-                        "connected", event.connected(),
-                        "servers", Json.array(event.servers(), Function.identity()),
-                        "earlierServers", Json.array(event.earlierServers(), Function.identity())));
+        JsonObject json = Json.object(
+                "version", page.version(),
+                "cluster", clusterName,
+                "instance", event.instance(),
+                "secured", credentials.isSecured(),
+                "connected", event.connected(),
+                "servers", Json.array(event.servers(), Function.identity()),
+                "earlierServers", Json.array(event.earlierServers(), Function.identity()));
+        // Anybody may ask, so a secured cluster keeps its title for the stream.
+        return Reply.json(200, Responses.addWelcome(json, event.welcome(), !credentials.isSecured()));
     }
 }

@@ -11,7 +11,7 @@ package org.gavel.node.web.http;
  * @param requests the requests of one address; a first visit makes about 50, with pictures
  * @param bids the bids of one guest
  * @param checkIns the check-ins of one address
- * @param wrongCredentials the unknown tokens and wrong join codes of one address
+ * @param wrongCredentials the unknown tokens and wrong join codes of one address, and again its wrong short codes
  * @param requestMs the time in which a request's head must arrive, and then its body
  * @param responseMs the time in which a client must take a response or an event
  * @param answerMs the time for which a request waits for the cluster
@@ -42,6 +42,12 @@ public record Limits(
             30_000,
             5_000);
 
+    /**
+     * Limits the wrong short codes that one address sends for one paddle. It is not for the paddle alone, or anybody
+     * could lock a guest out, nor for the address alone, because a whole room may share one.
+     */
+    public static final Rate WRONG_SHORT_CODES = new Rate(10, 1, 30);
+
     /** Limits the request line and the headers together. A browser sends less than 1 kB. */
     public static final int HEAD_BYTES = 4_096;
     /** Limits the number of a request's headers. A browser sends fewer than 20. */
@@ -61,6 +67,10 @@ public record Limits(
     /** Limits the addresses or guests that a rate limit remembers, at about 150 bytes each. */
     static final int RATE_KEYS = 4_096;
 
-    /** Allows a burst at once, and a steady rate after it. */
-    public record Rate(int burst, int perSecond) {}
+    /** Allows a burst at once, and after it {@code count} in every period of {@code seconds}. */
+    public record Rate(int burst, int count, int seconds) {
+        public Rate(int burst, int perSecond) {
+            this(burst, perSecond, 1);
+        }
+    }
 }

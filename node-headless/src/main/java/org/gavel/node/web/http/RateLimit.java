@@ -32,7 +32,7 @@ public final class RateLimit {
     }
 
     RateLimit(Limits.Rate rate, String code, String cause, LongSupplier nowNs) {
-        costNs = NS_PER_SECOND / rate.perSecond();
+        costNs = NS_PER_SECOND * rate.seconds() / rate.count();
         burstNs = costNs * rate.burst();
         this.code = code;
         this.cause = cause;
@@ -42,6 +42,11 @@ public final class RateLimit {
     /** Counts one use, or throws a 429 {@link Problem} if none is left. */
     public synchronized void take(Object key) {
         fullAtNs.put(key, fullAfterOneMore(key));
+    }
+
+    /** Takes back one use that {@link #take} has counted. */
+    public synchronized void giveBack(Object key) {
+        fullAtNs.computeIfPresent(key, (same, ns) -> ns - costNs);
     }
 
     /** Throws like {@link #take}, but counts nothing. */

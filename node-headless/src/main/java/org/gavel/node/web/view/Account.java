@@ -1,6 +1,7 @@
 package org.gavel.node.web.view;
 
 import java.util.List;
+import org.gavel.protocol.web.PaymentNote;
 
 /**
  * What only one guest may see: the lots that they have bid on, their maximums and their bills.
@@ -8,6 +9,7 @@ import java.util.List;
  * @param bills one for each currency
  * @param cancelled the lots that were knocked down to the guest, and that a clerk has taken off their bill
  * @param billsKnown false if the ledger has not been read
+ * @param paymentNote how to pay, or null
  */
 public record Account(
         int paddle,
@@ -16,16 +18,28 @@ public record Account(
         List<OwnLot> lots,
         List<OwnBill> bills,
         List<LotId> cancelled,
-        boolean billsKnown) {
+        boolean billsKnown,
+        PaymentNote paymentNote) {
     /** Names a lot. */
     public record LotId(String saleId, String lot) {}
 
-    /** A lot that the guest has bid on, with their standing maximum or 0. */
-    public record OwnLot(String saleId, String lot, long maximumCents) {}
+    /** A lot that the guest has bid on, with their standing maximum and their purchases at a fixed price, or 0. */
+    public record OwnLot(String saleId, String lot, long maximumCents, int bought) {}
 
-    /** A lot that the guest has bought; the picture's ID may be null. */
+    /**
+     * A lot that the guest has bought.
+     *
+     * @param picture the picture's ID, or null
+     * @param listedLot the lot with a fixed price of which this is one unit, or null
+     */
     public record Purchase(
-            String saleId, String lot, String title, long priceCents, long premiumCents, String picture) {}
+            String saleId,
+            String lot,
+            String title,
+            long priceCents,
+            long premiumCents,
+            String picture,
+            String listedLot) {}
 
     /** A charge other than a lot. */
     public record Extra(String title, long amountCents) {}

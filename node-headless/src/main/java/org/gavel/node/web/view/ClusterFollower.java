@@ -12,6 +12,7 @@ import org.gavel.protocol.client.RecentAuctions;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.WebDirectory;
 
 /**
@@ -59,6 +60,7 @@ final class ClusterFollower {
     private volatile WebDirectory directory = WebDirectory.EMPTY;
     private volatile EventView event = EventView.UNKNOWN;
     private volatile GuestBills bills = GuestBills.UNKNOWN;
+    private volatile ListedNames listedNames = new ListedNames(Ledger.EMPTY);
 
     ClusterFollower(AuctionClient client, List<WebModel.Listener> listeners) {
         this.client = client;
@@ -95,6 +97,10 @@ final class ClusterFollower {
 
     GuestBills bills() {
         return bills;
+    }
+
+    ListedNames listedNames() {
+        return listedNames;
     }
 
     List<FollowedSale> sales() {
@@ -158,8 +164,11 @@ final class ClusterFollower {
         if (latest.position().supersedes(before.position())) {
             directory = latest;
             sales.setDirectory(latest);
+            boolean hasNewNote = !latest.event()
+                    .get(EventField.PAYMENT_NOTE)
+                    .equals(before.event().get(EventField.PAYMENT_NOTE));
             latest.guests().stream()
-                    .filter(guest -> !before.guest(guest.uid()).equals(Optional.of(guest)))
+                    .filter(guest -> hasNewNote || !before.guest(guest.uid()).equals(Optional.of(guest)))
                     .forEach(guest -> changedAccounts.add(guest.uid()));
         }
         if (!started) {
@@ -180,6 +189,8 @@ final class ClusterFollower {
         }
         ledger = latest;
         billedDirectory = directory;
+        listedNames = new ListedNames(latest);
+        sales.setCancelled(latest::isCancelled);
         GuestBills before = bills;
         bills = before.next(latest, directory);
         changedAccounts.addAll(bills.changedSince(before));
@@ -216,9 +227,15 @@ final class ClusterFollower {
     }
 
     private void publishEvent() {
-        loaded |= listed && !sales.isLoading();
+        // Until the ledger has been read, a cancelled sale cannot be told from the others.
+        loaded |= listed && ledger != null && !sales.isLoading();
+        EventView.Welcome welcome = new EventView.Welcome(
+                ledger == null ? "" : ledger.title(),
+                directory.event().contactRequest(),
+                directory.event().isCheckInClosed());
         boolean connected = silence != null;
         if (announced == directory
+                && event.welcome().equals(welcome)
                 && event.connected() == connected
                 && event.instance().isEmpty() != loaded) {
             return;
@@ -230,7 +247,8 @@ final class ClusterFollower {
                 connected,
                 directory.urls(),
                 directory.earlierUrls(),
-                directory.pictureIds());
+                directory.pictureIds(),
+                welcome);
         if (!event.equals(before)) {
             listeners.forEach(WebModel.Listener::onEvent);
         }

@@ -1,6 +1,7 @@
 package org.gavel.node.web.view;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -8,6 +9,7 @@ import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionClient;
@@ -39,6 +41,10 @@ final class FollowedSale implements RelayListener {
     private boolean known;
 
     private long listSeq;
+    /** The closing time of a sale that has not begun, or null, and the seq for which it was last requested. */
+    private Long plannedCloseMs;
+
+    private long plannedSeq = -1;
     private WebDirectory directory = WebDirectory.EMPTY;
     private volatile SaleView view;
 
@@ -101,13 +107,13 @@ final class FollowedSale implements RelayListener {
         // A stored result has no seq, so a reader who has reached this node's seq may still be missing the end.
         listSeq = restored && relay.isOver() ? relay.seq() + 1 : relay.seq();
         relay.lotsOfGuests().forEach((guest, numbers) -> numbers.forEach(lot -> ownLots.add(guest, lot)));
-        lots.forEach(this::noteHighBidder);
+        lots.forEach(this::noteOwners);
     }
 
     @Override
     public void onLot(LotInfo lot) {
         table.update(complete(lot), relay.seq());
-        noteHighBidder(lot);
+        noteOwners(lot);
     }
 
     @Override
@@ -127,7 +133,8 @@ final class FollowedSale implements RelayListener {
         onChange.accept(this);
     }
 
-    private void noteHighBidder(LotInfo lot) {
+    private void noteOwners(LotInfo lot) {
+        ownLots.setPurchases(lot.lot(), lot.hasFixedPrice() ? lot.fixedPrice().purchases() : List.of());
         Uid bidder = lot.leader() == null ? null : Uid.parseHex(lot.leader());
         ownLots.setHighBidder(
                 lot.lot(), bidder, lot.isOpen() && bidder != null ? relay.maximumOf(bidder, lot.lot()) : 0);
@@ -169,6 +176,7 @@ final class FollowedSale implements RelayListener {
         if (!known) {
             return false;
         }
+        followPlannedClose();
         SaleView.Clock clock = clock(before, nowMs);
         boolean connected = relay.isConnected() || relay.isOver();
         if (before != null
@@ -176,6 +184,7 @@ final class FollowedSale implements RelayListener {
                 && before.lots() == table.lots()
                 && before.clock() == clock
                 && before.connected() == connected
+                && Objects.equals(before.plannedCloseMs(), plannedCloseMs)
                 && before.state().equals(relay.state())) {
             return false;
         }
@@ -183,7 +192,7 @@ final class FollowedSale implements RelayListener {
         String currency = terms.map(SaleTerms::currency).orElse("");
         view = new SaleView(
                 listed.auctionId(),
-                listed.title(),
+                listed.isSale() ? relay.title().orElse(listed.title()) : listed.title(),
                 terms.map(sale -> sale.way().word()).orElse("single"),
                 relay.state(),
                 relay.seq(),
@@ -193,9 +202,23 @@ final class FollowedSale implements RelayListener {
                 currency,
                 Amount.decimals(currency),
                 terms.map(sale -> sale.way() != SaleWay.LIVE).orElse(true),
+                plannedCloseMs,
                 listSeq,
                 table.lots());
         return true;
+    }
+
+    /** The client's own view of the sale has the closing time, and it follows the same replica as the relay. */
+    private void followPlannedClose() {
+        if (!relay.state().equals(SalePhase.PREPARED.word())) {
+            plannedCloseMs = null;
+        } else if (plannedSeq != relay.seq()) {
+            plannedSeq = relay.seq();
+            client.sale(listed.auctionId()).thenAccept(sale -> client.host().atEndOfPass(() -> {
+                plannedCloseMs = sale.plannedCloseMs();
+                onChange.accept(this);
+            }));
+        }
     }
 
     private SaleView.Clock clock(SaleView before, long nowMs) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.RecentAuctions;
@@ -15,7 +16,8 @@ import org.gavel.protocol.web.WebDirectory;
 
 /**
  * Decides which sales a web node follows: those that the cluster lists as running or as the latest to have ended, so
- * that all web nodes show the same. Only {@link #shown} may be called from another thread than the client's.
+ * that all web nodes show the same, except cancelled ones. Only {@link #shown} may be called from another thread than
+ * the client's.
  */
 final class FollowedSales {
     /** A sale stays for so long after it was last listed, because a node whose replica lags may have answered. */
@@ -27,6 +29,7 @@ final class FollowedSales {
     private final Map<String, Long> listedAtMs = new HashMap<>();
     private WebDirectory directory = WebDirectory.EMPTY;
     private String erasure = "";
+    private Predicate<String> isCancelled = saleId -> false;
     private volatile List<FollowedSale> shown = List.of();
 
     FollowedSales(AuctionClient client, Consumer<FollowedSale> onChange) {
@@ -41,6 +44,9 @@ final class FollowedSales {
             byId.values().removeIf(sale -> sale.view() != null && sale.view().isFinished());
         }
         for (AuctionInfo auction : recent.auctions()) {
+            if (isCancelled.test(auction.auctionId())) {
+                continue;
+            }
             FollowedSale sale = byId.get(auction.auctionId());
             if (sale == null || sale.listed().group() != auction.group()) {
                 sale = new FollowedSale(client, auction, onChange);
@@ -52,6 +58,12 @@ final class FollowedSales {
         }
         byId.keySet().removeIf(saleId -> nowMs - listedAtMs.get(saleId) > UNLISTED_MS);
         listedAtMs.keySet().retainAll(byId.keySet());
+    }
+
+    /** Drops the cancelled sales, and keeps them out. */
+    void setCancelled(Predicate<String> bySaleId) {
+        isCancelled = bySaleId;
+        byId.keySet().removeIf(bySaleId);
     }
 
     void setDirectory(WebDirectory latest) {

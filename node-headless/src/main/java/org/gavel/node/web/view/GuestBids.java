@@ -26,7 +26,8 @@ final class GuestBids {
                 RelayedBid.hashOf(key),
                 kind(offer),
                 known.lot(),
-                offer.cents());
+                offer.cents(),
+                offer.count());
         if (guest.blocked() && !sale.isRepeat(bid)) {
             throw new GuestRefusal(
                     GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());

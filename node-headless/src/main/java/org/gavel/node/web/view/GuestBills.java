@@ -53,7 +53,7 @@ final class GuestBills {
         Map<String, Map<Uid, List<Account.LotId>>> bySale = new LinkedHashMap<>();
         for (SaleResult sale : latest.sales()) {
             String id = sale.saleId();
-            // All lots of a sale that is left out are cancelled, whatever entries follow.
+            // No later entry changes the cancelled lots of a sale that is left out.
             bySale.put(id, hasSameSales && latest.isExcluded(id) ? cancelled.get(id) : cancelled(latest, sale));
         }
         return new GuestBills(latest, latestDirectory, bySale, latest.gaps().isEmpty());
@@ -62,7 +62,7 @@ final class GuestBills {
     private static Map<Uid, List<Account.LotId>> cancelled(Ledger ledger, SaleResult sale) {
         Map<Uid, List<Account.LotId>> byBidder = new HashMap<>();
         boolean isExcluded = ledger.isExcluded(sale.saleId());
-        for (ResultRow row : ledger.rows(sale.saleId())) {
+        for (ResultRow row : ledger.isCancelled(sale.saleId()) ? List.<ResultRow>of() : ledger.rows(sale.saleId())) {
             Guest winner = row.hammerBuyer();
             if (winner != null && (isExcluded || !winner.equals(row.buyer()))) {
                 Account.LotId lot = new Account.LotId(row.saleId(), lot(row, sale.single()));
@@ -152,7 +152,15 @@ final class GuestBills {
     private Account.Purchase purchase(ResultRow row) {
         boolean single = singles.contains(row.saleId());
         String lot = lot(row, single);
-        String picture = directory.pictures(single ? row.lot() : row.saleId()).get(lot);
-        return new Account.Purchase(row.saleId(), lot, row.title(), row.priceCents(), row.premiumCents(), picture);
+        String listed = ledger.hasFixedPrice(row) ? lot.split("/")[0] : lot;
+        String picture = directory.pictures(single ? row.lot() : row.saleId()).get(listed);
+        return new Account.Purchase(
+                row.saleId(),
+                lot,
+                row.title(),
+                row.priceCents(),
+                row.premiumCents(),
+                picture,
+                listed.equals(lot) ? null : listed);
     }
 }

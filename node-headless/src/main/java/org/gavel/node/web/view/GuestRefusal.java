@@ -14,7 +14,10 @@ public final class GuestRefusal extends RuntimeException {
         /** The guest has used this key for another request. */
         KEY_REUSED,
         /** The cluster refused a check-in, for example because of the name. */
-        CHECK_IN_REFUSED
+        CHECK_IN_REFUSED,
+        CHECK_IN_CLOSED,
+        /** The short code was right, but the paddle cannot get this token. */
+        SIGN_IN_REFUSED
     }
 
     private final Kind kind;

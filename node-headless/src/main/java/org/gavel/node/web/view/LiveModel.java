@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 
@@ -93,21 +95,54 @@ public final class LiveModel implements WebModel {
     public boolean isNameInUse(String name, String token) {
         WebDirectory directory = follower.directory();
         return directory.guestOfToken(token).isEmpty()
-                && directory.guests().stream()
-                        .anyMatch(guest ->
-                                !guest.tokenHashes().isEmpty() && guest.name().equalsIgnoreCase(name));
+                && (follower.listedNames().mayInclude(name)
+                        || directory.guests().stream()
+                                .anyMatch(guest -> !guest.tokenHashes().isEmpty()
+                                        && guest.name().equalsIgnoreCase(name)));
     }
 
     @Override
-    public CompletableFuture<GuestView> checkIn(String name, String token) {
-        return call(() -> client.web().checkIn(name, token).handle((guest, failure) -> {
-            if (failure == null) {
-                return view(guest);
+    public CompletableFuture<GuestView> checkIn(String name, String token, GuestContact contact) {
+        return call(() -> client.web()
+                .checkIn(name, token, contact)
+                .thenApply(LiveModel::view)
+                .exceptionallyCompose(this::explainCheckIn));
+    }
+
+    /** Check-in may have closed since this node last read the directory. */
+    private CompletableFuture<GuestView> explainCheckIn(Throwable failure) {
+        if (!(cause(failure) instanceof RefusedException)) {
+            return CompletableFuture.failedFuture(cause(failure));
+        }
+        return follower.refreshDirectory().thenApply(directory -> {
+            throw refusal(
+                    directory.event().isCheckInClosed()
+                            ? GuestRefusal.Kind.CHECK_IN_CLOSED
+                            : GuestRefusal.Kind.CHECK_IN_REFUSED,
+                    failure);
+        });
+    }
+
+    @Override
+    public CompletableFuture<Optional<GuestView>> signIn(int paddle, ShortCode code, String token) {
+        return call(() -> client.web().signIn(paddle, code, token).handle((guest, failure) -> {
+            if (failure != null) {
+                throw refusal(GuestRefusal.Kind.SIGN_IN_REFUSED, failure);
             }
-            throw cause(failure) instanceof RefusedException refusal
-                    ? new GuestRefusal(GuestRefusal.Kind.CHECK_IN_REFUSED, refusal.getMessage())
-                    : new CompletionException(cause(failure));
+            return guest.map(LiveModel::view);
         }));
+    }
+
+    /** Makes a refusal by the cluster one for the guest, and passes any other failure on. */
+    private static RuntimeException refusal(GuestRefusal.Kind kind, Throwable failure) {
+        return cause(failure) instanceof RefusedException refusal
+                ? new GuestRefusal(kind, refusal.getMessage())
+                : new CompletionException(cause(failure));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ShortCode>> shortCode(String token, ShortCode proposed) {
+        return call(() -> client.web().ownShortCode(token, proposed));
     }
 
     @Override
@@ -136,7 +171,8 @@ public final class LiveModel implements WebModel {
                         .toList(),
                 bills.of(guest.uid()),
                 bills.cancelledOf(guest.uid()),
-                bills.known());
+                bills.known(),
+                follower.directory().event().paymentNote(latest.paddle()).orElse(null));
     }
 
     /** Does some work on the client's thread, and answers when the views show what it has changed. */

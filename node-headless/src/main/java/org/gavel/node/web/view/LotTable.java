@@ -89,7 +89,13 @@ final class LotTable {
                 lot.endsAtMs(),
                 lot.soldAtMs(),
                 lot.buyNowCents() == null ? 0 : lot.buyNowCents(),
-                lot.isOpen() ? BidConfirmation.confirmAboveCents(lot.minimumCents()) : 0);
+                lot.isOpen() ? BidConfirmation.confirmAboveCents(lot.minimumCents()) : 0,
+                lot.hasFixedPrice()
+                        ? new LotView.FixedPrice(
+                                lot.fixedPrice().priceCents(),
+                                lot.fixedPrice().sold(),
+                                lot.fixedPrice().left())
+                        : null);
     }
 
     /**

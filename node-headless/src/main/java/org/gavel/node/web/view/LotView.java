@@ -36,6 +36,7 @@ public record LotView(String lot, Text text, Status status, long stateSeq, long 
      * @param endsAtMs by the sale's clock; 0 if no clock ends the lot
      * @param buyNowCents 0 unless buy now is on offer
      * @param confirmAboveCents a bid above this amount is probably a slip; 0 while the lot is not open
+     * @param fixedPrice null unless many can buy the lot
      */
     public record Status(
             String state,
@@ -49,7 +50,15 @@ public record LotView(String lot, Text text, Status status, long stateSeq, long 
             long endsAtMs,
             long soldAtMs,
             long buyNowCents,
-            long confirmAboveCents) {}
+            long confirmAboveCents,
+            FixedPrice fixedPrice) {}
+
+    /**
+     * The offer of a lot that many can buy, without its buyers.
+     *
+     * @param left null if there is no limit
+     */
+    public record FixedPrice(long priceCents, int sold, Integer left) {}
 
     /** An accepted bid, with its time by the sale's clock, or 0 if it was placed before this node listened. */
     public record Bid(String name, int paddle, long amountCents, long timeMs) {}

@@ -8,16 +8,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * Keeps the lots of one sale on which each bidder has bid, with that bidder's standing maximums. Only {@link #of} may
- * be called from another thread than the client's.
+ * Keeps the lots of one sale on which each bidder has bid, with that bidder's standing maximums and purchases. Only
+ * {@link #of} may be called from another thread than the client's.
  */
 final class OwnLots {
     private final String saleId;
     private final Map<Uid, Map<String, Long>> maximums = new HashMap<>();
     private final Map<String, Uid> highBidders = new HashMap<>();
+    /** How many each buyer has of each lot with a fixed price. */
+    private final Map<String, Map<Uid, Integer>> bought = new HashMap<>();
+
     private final Set<Uid> changed = new LinkedHashSet<>();
     private final Map<Uid, List<Account.OwnLot>> published = new ConcurrentHashMap<>();
 
@@ -46,6 +51,16 @@ final class OwnLots {
         }
     }
 
+    void setPurchases(String lot, List<FixedPriceInfo.Purchase> purchases) {
+        Map<Uid, Integer> counts = new LinkedHashMap<>();
+        purchases.forEach(one -> counts.merge(Uid.parseHex(one.bidder()), 1, Integer::sum));
+        Map<Uid, Integer> before = Objects.requireNonNullElse(bought.put(lot, counts), Map.of());
+        counts.keySet().forEach(buyer -> add(buyer, lot));
+        Stream.concat(before.keySet().stream(), counts.keySet().stream())
+                .filter(buyer -> !Objects.equals(before.get(buyer), counts.get(buyer)))
+                .forEach(changed::add);
+    }
+
     private void setMaximum(Uid bidder, String lot, long cents) {
         if (!Objects.equals(lotsOf(bidder).put(lot, cents), cents)) {
             changed.add(bidder);
@@ -72,7 +87,11 @@ final class OwnLots {
             published.put(
                     bidder,
                     maximums.get(bidder).entrySet().stream()
-                            .map(lot -> new Account.OwnLot(saleId, lot.getKey(), lot.getValue()))
+                            .map(lot -> new Account.OwnLot(
+                                    saleId,
+                                    lot.getKey(),
+                                    lot.getValue(),
+                                    bought.getOrDefault(lot.getKey(), Map.of()).getOrDefault(bidder, 0)))
                             .toList());
         }
         return bidders;

@@ -11,6 +11,7 @@ import org.gavel.protocol.auction.SalePhase;
  *     this node has read from its stored result
  * @param clock the sale's clock, which {@link WebModel#timeMs} reads
  * @param connected whether this node hears the auctioneer, or the sale is finished
+ * @param plannedCloseMs the closing time of a sale that has not begun, in ms since 1970; or null
  * @param listSeq the seq at which lots were last added, removed or reordered, or a later one if this node cannot tell;
  *     a reader with an earlier seq needs all lots
  */
@@ -26,6 +27,7 @@ public record SaleView(
         String currency,
         int decimals,
         boolean takesMaximums,
+        Long plannedCloseMs,
         long listSeq,
         LotVersions lots) {
     /** The state of a sale that has ended. */

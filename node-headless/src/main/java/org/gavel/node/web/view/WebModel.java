@@ -3,6 +3,8 @@ package org.gavel.node.web.view;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.ShortCode;
 
 /**
  * What a web node knows about its cluster, and what it does there for guests. Every method may be called from any
@@ -46,11 +48,26 @@ public interface WebModel {
     /** Returns the guest who owns this token. An unknown token makes the node read the directory again first. */
     CompletableFuture<Optional<GuestView>> guest(String token);
 
-    /** Returns true if this token is new, and a guest with a token has this name, in capitals or not. */
+    /** Returns true if this token is new, and a guest with a token has this name, or it may be on the guest list. */
     boolean isNameInUse(String name, String token);
 
     /** Checks a guest in. A repeat with the same token returns the same guest. */
-    CompletableFuture<GuestView> checkIn(String name, String token);
+    CompletableFuture<GuestView> checkIn(String name, String token, GuestContact contact);
+
+    /** Checks a guest in without contact details. */
+    default CompletableFuture<GuestView> checkIn(String name, String token) {
+        return checkIn(name, token, GuestContact.NONE);
+    }
+
+    /** Makes a token sign a paddle in, and returns its guest, or nothing if the short code is not that paddle's. */
+    CompletableFuture<Optional<GuestView>> signIn(int paddle, ShortCode code, String token);
+
+    /**
+     * Returns the short code of a token's paddle, or nothing if the token has been revoked.
+     *
+     * @param proposed becomes the code if the paddle has none
+     */
+    CompletableFuture<Optional<ShortCode>> shortCode(String token, ShortCode proposed);
 
     /**
      * Places a bid for a guest, exactly once for each key. While the auction has no auctioneer, the future waits for

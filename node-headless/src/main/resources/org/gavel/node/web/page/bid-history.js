@@ -49,7 +49,7 @@ export class BidHistory {
     const shown = this.#showsAll ? bids : bids.slice(0, FIRST_ROWS);
     const more = this.#showsAll ? "Show fewer bids" : `Show ${count(bids.length - FIRST_ROWS, "earlier bid")}`;
     setText(byId("history-more"), bids.length > FIRST_ROWS && more);
-    setText(byId("history-empty"), !lot.bids && lot.state === "open" && "No bids yet.");
+    setText(byId("history-empty"), !lot.bids && !lot.fixedPrice && lot.state === "open" && "No bids yet.");
 
     const paddle = this.#page.session.guest?.paddle;
     const hasWon = this.#page.sales.standing(lot) === "won";

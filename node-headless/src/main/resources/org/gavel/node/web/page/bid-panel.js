@@ -1,9 +1,9 @@
-import { buyNow, chooseAmount, confirmAndPlace } from "./bidding.js";
+import { buyNow, buyOne, buySeveral, chooseAmount, confirmAndPlace } from "./bidding.js";
 import { byId, setAttribute, setText, show } from "./dom.js";
 import { formatMoney } from "./money.js";
 import { isStale } from "./outbox.js";
 import { linkTo } from "./router.js";
-import { isOver } from "./sales.js";
+import { isOver, isSoldOut } from "./sales.js";
 import { lotName, saleNote } from "./wording.js";
 
 /** Nobody reads a new amount and stops a finger in less time. */
@@ -22,6 +22,7 @@ export class BidPanel {
     /** @type {Record<string, (lot: Lot) => Promise<unknown>>} */
     const actions = {
       bid: (lot) => {
+        if (lot.fixedPrice) return buyOne(page, lot);
         const hasMoved = Math.min(page.touch.pressedAtMs, performance.now()) - this.#changedAtMs < REACTION_MS;
         return confirmAndPlace(
           page,
@@ -31,7 +32,7 @@ export class BidPanel {
           hasMoved ? "The price has just changed." : "",
         );
       },
-      "bid-other": (lot) => chooseAmount(page, lot, "amountCents"),
+      "bid-other": (lot) => (lot.fixedPrice ? buySeveral(page, lot) : chooseAmount(page, lot, "amountCents")),
       "bid-maximum": (lot) => chooseAmount(page, lot, "maximumCents"),
       "bid-buy": (lot) => buyNow(page, lot),
     };
@@ -49,32 +50,26 @@ export class BidPanel {
   render(lot) {
     const { sales, session, outbox, touch, router } = this.#page;
     const { sale } = lot;
-    const money = (/** @type {number} */ cents) => formatMoney(cents, sale);
     if (lot.key !== this.#lot?.key) this.#changedAtMs = -Infinity;
     else if (lot.minimumCents !== this.#lot.minimumCents) this.#changedAtMs = performance.now();
     this.#lot = lot;
 
     const isOpen = lot.state === "open" && sale.state === "running";
-    const canBid = isOpen && session.guest && !sales.me?.blocked;
+    const canBid = isOpen && !isSoldOut(lot) && session.guest && !sales.me?.blocked;
     const pending = outbox.pendingOn(lot);
-    const maximum = sales.maximumCents(lot);
-    const closed = isOver(lot)
-      ? "Bidding on this lot has ended."
-      : saleNote(sale) || (!isOpen && "This lot is not open yet.");
+    const labels = lot.fixedPrice ? purchaseLabels(lot) : bidLabels(sales, lot);
+    const closed = isSoldOut(lot)
+      ? "This lot is sold out."
+      : isOver(lot)
+        ? lot.fixedPrice
+          ? "This lot is no longer on sale."
+          : "Bidding on this lot has ended."
+        : saleNote(sale) || (!isOpen && "This lot is not open yet.");
     setText(byId("panel-note"), closed);
     show(byId("bid-buttons"), canBid);
-    const shortfall = sales.standing(lot) === "reserve" ? ", below the reserve" : "";
-    setText(
-      byId("bid-minimum"),
-      maximum ? `Your maximum is ${money(maximum)}${shortfall}` : `Min bid ${money(lot.minimumCents)}`,
-    );
-    setText(
-      byId("bid"),
-      pending ? (isStale(pending) ? "Not confirmed" : "Sending…") : `Bid ${money(lot.minimumCents)}`,
-    );
+    if (pending) labels.bid = isStale(pending) ? "Not confirmed" : "Sending…";
+    for (const id in labels) setText(byId(id), labels[id]);
     setAttribute(byId("bid"), "class", pending ? "large busy" : sales.isHighBidder(lot) ? "large" : "large primary");
-    setText(byId("bid-maximum"), sale.takesMaximums && (maximum ? "Change maximum" : "Set a maximum"));
-    setText(byId("bid-buy"), !!lot.buyNowCents && `Buy now ${money(lot.buyNowCents)}`);
     for (const button of byId("bid-buttons").querySelectorAll("button")) {
       setAttribute(button, "aria-disabled", !!pending || touch.isHeld);
     }
@@ -84,9 +79,42 @@ export class BidPanel {
     const goesOn = next && next !== lot;
     const action = goesOn
       ? `${lotName(next)} is open: ${next.title}`
-      : !session.guest && !isOver(lot) && "Check in to bid";
+      : !session.guest && !isOver(lot) && !isSoldOut(lot) && `Check in to ${lot.fixedPrice ? "buy" : "bid"}`;
     setText(byId("panel-action"), action);
     byId("panel-action").onclick = () => router.go(goesOn ? linkTo(next) : { ...linkTo(lot), view: "check-in" });
     show(byId("panel"), closed || canBid || action);
   }
+}
+
+/**
+ * @param {import("./sales.js").Sales} sales
+ * @param {Lot} lot
+ * @returns {Record<string, string | false | undefined>} the texts by the IDs of their elements
+ */
+function bidLabels(sales, lot) {
+  const money = (/** @type {number} */ cents) => formatMoney(cents, lot.sale);
+  const maximum = sales.maximumCents(lot);
+  const shortfall = sales.standing(lot) === "reserve" ? ", below the reserve" : "";
+  return {
+    "bid-minimum": maximum ? `Your maximum is ${money(maximum)}${shortfall}` : `Min bid ${money(lot.minimumCents)}`,
+    "bid-other": "Other amount",
+    bid: `Bid ${money(lot.minimumCents)}`,
+    "bid-maximum": lot.sale.takesMaximums && (maximum ? "Change maximum" : "Set a maximum"),
+    "bid-buy": !!lot.buyNowCents && `Buy now ${money(lot.buyNowCents)}`,
+  };
+}
+
+/**
+ * @param {Lot} lot
+ * @returns {ReturnType<typeof bidLabels>}
+ */
+function purchaseLabels(lot) {
+  const price = formatMoney(lot.priceCents, lot.sale);
+  return {
+    "bid-minimum": `${price} each`,
+    "bid-other": lot.fixedPrice?.left !== 1 && "Buy several",
+    bid: `Buy one for ${price}`,
+    "bid-maximum": false,
+    "bid-buy": false,
+  };
 }

@@ -2,6 +2,9 @@
 import { formatMoney, parseMoney } from "./money.js";
 import { risks } from "./wording.js";
 
+/** The most that a sale sells to one request. */
+const UNITS_MAX = 100;
+
 /**
  * Places a bid, after a question if it looks like a slip. It returns false if the guest cancels.
  * @param {Page} page
@@ -69,11 +72,57 @@ export async function chooseAmount(page, opened, kind) {
 export async function buyNow({ dialog, outbox }, lot) {
   const cents = lot.buyNowCents ?? 0;
   const price = formatMoney(cents, lot.sale);
-  const premium = lot.sale.premiumPermille ? `, plus the buyer’s premium of ${lot.sale.premiumPermille / 10}%` : "";
-  const text = `This ends the bidding at once. You pay ${price}${premium}. A purchase is binding.`;
+  const text = `This ends the bidding at once. ${terms(lot, price)}`;
   if (await dialog.ask({ title: `Buy ${lot.title} now?`, text, yes: `Buy for ${price}` })) {
     outbox.place(lot, "buyNowCents", cents);
   }
+}
+
+/**
+ * Buys one of a lot with a fixed price.
+ * @param {Page} page
+ * @param {Lot} lot
+ */
+export async function buyOne({ sales, dialog, outbox }, lot) {
+  const price = formatMoney(lot.priceCents, lot.sale);
+  const text = alreadyBought(sales.units(lot)) + terms(lot, price);
+  if (await dialog.ask({ title: `Buy ${lot.title}?`, text, yes: `Buy for ${price}` })) {
+    outbox.place(lot, "buyNowCents", lot.priceCents, 1);
+  }
+}
+
+/**
+ * Asks how many to buy of a lot with a fixed price. The button that confirms shows the total.
+ * @param {Page} page
+ * @param {Lot} lot
+ */
+export async function buySeveral({ sales, dialog, outbox }, lot) {
+  const most = Math.min(lot.fixedPrice?.left ?? Infinity, UNITS_MAX);
+  const read = (/** @type {string} */ typed) => Number(typed.normalize("NFKC").match(/^\s*(\d+)\s*$/)?.[1]);
+  const check = (/** @type {string} */ typed) =>
+    read(typed) >= 1 && read(typed) <= most
+      ? { yes: `Buy ${read(typed)} for ${formatMoney(read(typed) * lot.priceCents, lot.sale)}` }
+      : { error: `Enter a whole number from 1 to ${most}.` };
+  const text = alreadyBought(sales.units(lot)) + terms(lot, `${formatMoney(lot.priceCents, lot.sale)} each`);
+  const field = { label: `How many (1 to ${most})`, check };
+  if (await dialog.ask({ title: `Buy ${lot.title}?`, text, yes: "Buy", field })) {
+    outbox.place(lot, "buyNowCents", lot.priceCents, read(dialog.text));
+  }
+}
+
+/** @param {number} units */
+const alreadyBought = (units) => (units ? `You already have ${units}. ` : "");
+
+/**
+ * @param {Lot} lot
+ * @param {string} price
+ */
+function terms(lot, price) {
+  const premium =
+    !lot.fixedPrice && lot.sale.premiumPermille
+      ? `, plus the buyer’s premium of ${lot.sale.premiumPermille / 10}%`
+      : "";
+  return `You pay ${price}${premium}. A purchase is binding.`;
 }
 
 /**

@@ -4,12 +4,17 @@ import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
 import { isOver } from "./sales.js";
 import { count } from "./text.js";
-import { lotName } from "./wording.js";
+import { lotName, times } from "./wording.js";
+
+/** The desk may renew the short code while the bill is open. */
+const CODE_REFRESH_MS = 30_000;
+const CODE_RETRY_MS = 8000;
 
 /** Shows the guest's paddle, what they have won and owe, and their lots that are still open. */
 export class BillView {
   element = byId("bill");
   #drawn = "";
+  #codeAskedAtMs = -Infinity;
   /** @type {[Picture, string | undefined][]} */
   #pictures = [];
   #rows;
@@ -20,7 +25,7 @@ export class BillView {
     this.#page = page;
     this.#rows = new LotRows(page);
     byId("sign-out").onclick = async () => {
-      const text = "Your bids and your bill stay. To use this paddle again, you need its card or help from the desk.";
+      const text = "Your bids and your bill stay. To use this paddle again, you need its short code or its card.";
       if (await page.dialog.ask({ title: "Sign out?", text, yes: "Sign out" })) {
         page.session.setGuest(undefined);
         page.router.go({}, true);
@@ -28,12 +33,13 @@ export class BillView {
     };
   }
 
-  render() {
+  /** @param {boolean} hasMoved whether the guest has just opened the bill */
+  render(hasMoved) {
     const { sales, session, servers } = this.#page;
     const { me } = sales;
     const bills = me?.bills ?? [];
     const isFinal = [...sales.byId.values()].every((sale) => sale.state === "finished");
-    const open = sales.lots.filter((lot) => !isOver(lot) && sales.standing(lot));
+    const open = sales.lots.filter((lot) => !isOver(lot) && !lot.fixedPrice && sales.standing(lot));
     const unknown = "Your bill cannot be read at the moment. It will appear here by itself.";
     const note = bills.length ? "Show this page at the desk to pay and collect." : "You have not won anything yet.";
     const isSettled = bills.length > 0 && bills.every((bill) => bill.balanceCents === 0);
@@ -41,20 +47,41 @@ export class BillView {
     setText(byId("bill-name"), session.guest?.name);
     setText(byId("bill-note"), !me || me.billsKnown === false ? unknown : isSettled ? "Nothing is left to pay." : note);
     show(byId("bill-forgetful"), !session.isDurable);
+    show(byId("payment"), me?.paymentNote && bills.some((bill) => bill.balanceCents > 0));
+    this.#renderShortCode(hasMoved);
     show(byId("bill-open"), open.length);
     setChildren(
       byId("bill-open-lots"),
       open.map((lot) => this.#rows.render(lot)),
     );
-    const drawn = JSON.stringify([bills, isFinal]);
+    const drawn = JSON.stringify([bills, isFinal, me?.paymentNote]);
     if (drawn !== this.#drawn) {
       this.#drawn = drawn;
       this.#pictures = [];
+      byId("payment-note").replaceChildren(...(me?.paymentNote?.parts ?? []).map(createNotePart));
+      setText(byId("payment-reference"), me?.paymentNote?.reference);
       byId("bill-due").replaceChildren(...bills.map((bill) => createDue(bill, isFinal)));
       byId("bills").replaceChildren(...bills.map((bill) => this.#createBill(bill, isFinal)));
     }
     for (const [picture, id] of this.#pictures) picture.render(servers.current, id);
     return "My bill";
+  }
+
+  /** @param {boolean} hasMoved */
+  #renderShortCode(hasMoved) {
+    const { session } = this.#page;
+    const code = session.guest?.shortCode;
+    if (hasMoved || performance.now() - this.#codeAskedAtMs > (code ? CODE_REFRESH_MS : CODE_RETRY_MS)) {
+      this.#codeAskedAtMs = performance.now();
+      session.loadShortCode();
+    }
+    setText(byId("short-code"), code);
+    setText(
+      byId("short-code-note"),
+      code
+        ? `With this code, you can sign in as paddle ${session.guest?.paddle} again, on any phone. Take a screenshot, and keep it to yourself.`
+        : "Your short code will appear here by itself.",
+    );
   }
 
   /**
@@ -64,17 +91,19 @@ export class BillView {
   #createBill(bill, isFinal) {
     const { byId: sales } = this.#page.sales;
     const money = (/** @type {number} */ cents) => formatMoney(cents, bill, true);
-    const rows = bill.purchases.map((purchase) => {
+    const rows = groupUnits(bill.purchases).map(({ purchase, units }) => {
       const picture = new Picture("small");
       this.#pictures.push([picture, purchase.picture]);
       const number =
-        sales.get(purchase.saleId)?.way === "single" ? "" : element("span", "muted small", lotName(purchase));
-      const name = element("span", "lines", element("span", "title", purchase.title), " ", number);
+        sales.get(purchase.saleId)?.way === "single"
+          ? ""
+          : element("span", "muted small", lotName({ lot: purchase.listedLot ?? purchase.lot }));
+      const name = element("span", "lines", element("span", "title", times(units, purchase.title)), " ", number);
       return element(
         "li",
         "row",
         picture.element,
-        element("span", "line", name, " ", element("span", "", money(purchase.priceCents))),
+        element("span", "line", name, " ", element("span", "", money(units * purchase.priceCents))),
       );
     });
     const rates = new Set(bill.purchases.map(({ saleId }) => sales.get(saleId)?.premiumPermille));
@@ -91,7 +120,12 @@ export class BillView {
       add("Paid", bill.paidCents);
       add(bill.balanceCents < 0 ? "To be refunded" : "Left to pay", Math.abs(bill.balanceCents), "total");
     }
-    const heading = element("h2", "", rows.length ? `You won ${count(rows.length, "lot")}` : "Your account");
+    const hasUnits = bill.purchases.some((purchase) => purchase.listedLot);
+    const heading = element(
+      "h2",
+      "",
+      rows.length && !hasUnits ? `You won ${count(rows.length, "lot")}` : "Your account",
+    );
     return element("section", "", heading, element("ul", "rows", ...rows), sums);
   }
 }
@@ -105,4 +139,27 @@ function createDue(bill, isFinal) {
   const owed = bill.paidCents ? "Left to pay" : isFinal ? "To pay" : "To pay so far";
   const label = element("span", "muted", bill.balanceCents < 0 ? "To be refunded" : owed);
   return element("p", "", label, " ", element("strong", "", formatMoney(Math.abs(bill.balanceCents), bill, true)));
+}
+
+/**
+ * Makes one line of the units that were bought of one lot at one price.
+ * @param {Purchase[]} purchases
+ */
+function groupUnits(purchases) {
+  /** @type {Map<string, {purchase: Purchase, units: number}>} */
+  const lines = new Map();
+  for (const purchase of purchases) {
+    const key = JSON.stringify([purchase.saleId, purchase.listedLot ?? purchase.lot, purchase.priceCents]);
+    lines.set(key, { purchase, units: (lines.get(key)?.units ?? 0) + 1 });
+  }
+  return [...lines.values()];
+}
+
+/**
+ * A link shows its own address, and opens beside the page, which may be unable to load again.
+ * @param {{text: string, link: boolean}} part
+ */
+function createNotePart({ text, link }) {
+  if (!link || !/^https:\/\//i.test(text)) return text;
+  return Object.assign(element("a", "link", text), { href: text, target: "_blank", rel: "noopener noreferrer" });
 }

@@ -1,10 +1,18 @@
 import { byId, inputById, setAttribute, setText, show } from "./dom.js";
 import { isUnanswered } from "./http.js";
-import { searchEarlierAddress, searchForPaddle } from "./sign-in.js";
+import { searchForPaddle } from "./sign-in.js";
+import { SignInForm } from "./sign-in-form.js";
 import { isolate } from "./text.js";
-import { sentence } from "./wording.js";
+import { NOT_ANSWERING, sentence } from "./wording.js";
 
-/** Asks a new guest for their name. */
+/** @type {Record<string, {noun: string, kind: string, keys: string} | undefined>} What the organiser can ask for. */
+const CONTACTS = {
+  phone: { noun: "phone number", kind: "tel", keys: "tel" },
+  email: { noun: "e-mail address", kind: "email", keys: "email" },
+  either: { noun: "phone number or e-mail address", kind: "on", keys: "email" },
+};
+
+/** Asks a new guest for their name, and one who has a paddle for its short code. */
 export class CheckInView {
   element = byId("check-in");
   /** Whether the guest has chosen to look at the lots without a paddle. */
@@ -13,27 +21,32 @@ export class CheckInView {
   #busy = "";
   /** Whether somebody else wants to check in on a phone whose paddle was signed out. */
   #isOtherGuest = false;
+  /** The name in use that the guest has confirmed to be theirs too. */
+  #namesake = "";
+  #signIn;
   #page;
 
   /** @param {Page} page */
   constructor(page) {
     this.#page = page;
+    this.#signIn = new SignInForm(page, () => this.#arrive());
     byId("check-in-form").onsubmit = (event) => {
       event.preventDefault();
-      if (!this.#busy) this.#submit(true);
-    };
-    byId("check-in-namesake").onclick = () => {
-      inputById("name").value = page.session.failedSearch?.name ?? "";
-      if (!this.#busy) this.#submit(false);
+      if (!this.#busy) this.#submit();
     };
     byId("check-in-search").onclick = () => {
       if (!this.#busy) this.#search("");
     };
-    byId("check-in-earlier-look").onclick = () => searchEarlierAddress(page);
     byId("check-in-other").onclick = () => {
+      this.#namesake = page.session.failedSearch?.name ?? "";
       this.#isOtherGuest = true;
+      page.session.failedSearch = undefined;
       page.render();
-      byId("name").focus();
+      if (!this.#namesake) return byId("name").focus();
+      // The search for the paddle may have loaded the page again.
+      inputById("name").value = this.#namesake;
+      inputById("contact").value = page.session.proposedContact;
+      this.#submit();
     };
     byId("check-in-later").onclick = () => {
       this.isPostponed = true;
@@ -42,22 +55,31 @@ export class CheckInView {
   }
 
   render() {
-    const { sales, session, router } = this.#page;
+    const { sales, session, router, connection } = this.#page;
+    const { title, contact, checkInClosed } = connection.welcome;
     const running = [...sales.byId.values()].filter((sale) => sale.state !== "finished");
     const sale = sales.byId.get(router.route.sale ?? "") ?? (running.length === 1 ? running[0] : undefined);
-    setText(byId("check-in-title"), sale?.title ?? "Welcome to the auction");
+    setText(byId("check-in-title"), title ?? sale?.title ?? "Welcome to the auction");
     const search = session.failedSearch;
     const taken = isolate(search?.name ?? "");
     const refused = this.#isOtherGuest ? undefined : session.refused;
-    const hasEarlier = !!search?.earlier[search.tried];
-    const mustAsk = refused?.isRevoked && !search;
-    setText(byId("check-in-problem"), search ? searchAdvice(taken, hasEarlier) : refused && refusalAdvice(refused));
-    show(byId("check-in-earlier"), search?.earlier.length);
-    setText(byId("check-in-earlier-text"), search && earlierAdvice(search));
-    setText(byId("check-in-earlier-look"), hasEarlier && `Look at ${search?.tried ? "another" : "an"} earlier address`);
-    show(byId("check-in-other"), mustAsk);
-    for (const part of ["intro", "form", "known"]) show(byId("check-in-" + part), !mustAsk);
-    setText(byId("check-in-namesake"), taken && `I am another ${taken}`);
+    const signsIn = checkInClosed || search || refused?.isRevoked;
+    const other = taken ? `I am another ${taken}` : search ? "I am a new guest" : "I am a different guest";
+    setText(byId("check-in-problem"), advice(!!checkInClosed, taken, refused));
+    setText(byId("check-in-other"), signsIn && !checkInClosed && other);
+    setText(
+      byId("check-in-intro"),
+      signsIn
+        ? "Scan your paddle card, or type your paddle and its short code."
+        : "Type your name to get a paddle and start bidding.",
+    );
+    for (const part of ["form", "known"]) show(byId("check-in-" + part), !signsIn);
+    this.#signIn.render(!!signsIn);
+    const wanted = CONTACTS[contact ?? ""];
+    show(byId("contact-field"), wanted);
+    setText(byId("contact-label"), wanted && `Your ${wanted.noun}`);
+    setAttribute(byId("contact"), "autocomplete", wanted?.kind ?? "off");
+    setAttribute(byId("contact"), "inputmode", wanted?.keys ?? "text");
     setText(byId("check-in-submit"), this.#busy || "Check in");
     setAttribute(byId("check-in-submit"), "aria-disabled", !!this.#busy);
     show(byId("code-field"), session.needsJoinCode);
@@ -65,39 +87,40 @@ export class CheckInView {
     return "Check in";
   }
 
-  /** @param {boolean} onlyNewName */
-  async #submit(onlyNewName) {
-    const { session, messages, router, render } = this.#page;
-    const [name, code] = [inputById("name"), inputById("code")];
-    if (!name.value.trim()) return this.#refuse("Please type your name.", name);
+  async #submit() {
+    const { session, messages, connection, render } = this.#page;
+    const [nameField, contact, code] = ["name", "contact", "code"].map(inputById);
+    const name = nameField.value.trim();
+    const wanted = CONTACTS[connection.welcome.contact ?? ""];
+    if (!name) return this.#refuse("Please type your name.", nameField);
+    if (wanted && !contact.value.trim()) return this.#refuse(`Please type your ${wanted.noun}.`, contact);
     if (session.needsJoinCode && !code.value.trim()) return this.#refuse("Please type the join code.", code);
     this.#refuse("");
     this.#busy = "Checking in…";
     render();
     const { status, body } = await session.checkIn(
-      name.value.trim(),
+      { name, contact: wanted && contact.value, onlyNewName: name !== this.#namesake },
       session.needsJoinCode ? code.value : "",
-      onlyNewName,
     );
     this.#busy = "";
     render();
     if (session.guest) {
-      name.value = code.value = "";
-      this.#isOtherGuest = false;
       messages.add({
         tone: "good",
         title: `Welcome, ${session.guest.name}`,
-        text: `Your paddle is ${session.guest.paddle}.`,
+        text: `Your paddle is ${session.guest.paddle}. Note its short code, under “My bill”.`,
       });
-      if (router.route.view === "check-in") this.#leave();
+      this.#arrive();
     } else if (body.code === "name-in-use") {
-      await this.#search(name.value.trim());
+      await this.#search(name);
+    } else if (body.code === "bad-contact" || body.code === "contact-required") {
+      this.#refuse(`Please type your whole ${wanted?.noun ?? "contact details"}.`, contact);
     } else if (status === 401) {
       this.#refuse("The join code is not right. Scan the event’s QR code, or ask at the desk.", code);
     } else if (isUnanswered(status)) {
-      this.#refuse("The auction is not answering. Please try again in a moment.");
+      this.#refuse(NOT_ANSWERING);
     } else {
-      this.#refuse(sentence(body.detail ?? "please ask at the desk"), name);
+      this.#refuse(sentence(body.detail ?? "please ask at the desk"), nameField);
     }
   }
 
@@ -109,6 +132,14 @@ export class CheckInView {
     this.#busy = "";
     this.#page.render();
     scrollTo(0, 0);
+  }
+
+  /** Leaves nothing for the next person who checks in on this phone. */
+  #arrive() {
+    for (const input of this.element.querySelectorAll("input")) input.value = "";
+    this.#isOtherGuest = false;
+    this.#namesake = "";
+    if (this.#page.router.route.view === "check-in") this.#leave();
   }
 
   #leave() {
@@ -123,39 +154,24 @@ export class CheckInView {
    */
   #refuse(error, field) {
     setText(byId("check-in-error"), error);
-    for (const id of ["name", "code"]) setAttribute(byId(id), "aria-invalid", byId(id) === field);
+    for (const id of ["name", "contact", "code"]) setAttribute(byId(id), "aria-invalid", byId(id) === field);
     field?.focus();
   }
 }
 
 /**
+ * Says why the guest cannot simply check in, or returns "".
+ * @param {boolean} isClosed
  * @param {string} taken the name in use, or ""
- * @param {boolean} hasEarlier
+ * @param {{paddle: number, isRevoked: boolean}} [refused]
  */
-function searchAdvice(taken, hasEarlier) {
-  const remedy = `${hasEarlier ? "look at an earlier address, " : ""}scan your paddle card, or ask at the desk for a sign-in code`;
-  return taken
-    ? `Somebody named ${taken} has already checked in. If that is you, ${remedy}.`
-    : `No paddle was found${hasEarlier ? " yet" : " in this browser"}. ${sentence(remedy)}`;
-}
-
-/**
- * Chrome does not give the cached page of a scanned code to a link from another host, but does to a typed address.
- * @param {FailedSearch} search
- */
-function earlierAdvice({ earlier, tried }) {
-  const addresses = earlier
-    .slice(0, tried)
-    .map((server) => new URL(server).host)
-    .join(" or ");
-  return tried
-    ? `Did you get an error page? Then scan the code that you first used, or type ${addresses} into the address bar.`
-    : "Your paddle may be stored under an address that has stopped answering. If your browser shows an error page or keeps loading, go back.";
-}
-
-/** @param {{paddle: number, isRevoked: boolean}} refused */
-function refusalAdvice({ paddle, isRevoked }) {
-  return isRevoked
-    ? `This phone was signed out of paddle ${paddle}. Your bids and your bill stay. Please ask at the desk for a new sign-in code.`
-    : `Paddle ${paddle} was for another event. Please check in again.`;
+function advice(isClosed, taken, refused) {
+  if (refused?.isRevoked && !taken) {
+    return `This phone was signed out of paddle ${refused.paddle}. Your bids and your bill stay. Please ask at the desk for a new sign-in code.`;
+  }
+  if (isClosed) return "Check-in is closed. If you have no paddle yet, please ask at the desk.";
+  if (taken) {
+    return `Somebody named ${taken} is on the guest list or has checked in. If that is you, use your own paddle, so that you get only one bill.`;
+  }
+  return refused ? `Paddle ${refused.paddle} was for another event. Please check in again.` : "";
 }

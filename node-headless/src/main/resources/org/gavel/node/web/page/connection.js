@@ -17,6 +17,8 @@ export class Connection {
   #heardAtMs = -Infinity;
   #failures = 0;
   #instance = "";
+  /** @type {Welcome | undefined} */
+  #welcome;
   #page;
   #onChange;
 
@@ -31,6 +33,15 @@ export class Connection {
 
   get isOutOfDate() {
     return performance.now() > this.#trustedUntilMs && !this.#page.session.needsJoinCode;
+  }
+
+  /**
+   * What an arriving guest is told and asked. The stream is more up to date, but needs the join code.
+   * @returns {Welcome}
+   */
+  get welcome() {
+    const { servers, session } = this.#page;
+    return (session.needsJoinCode ? undefined : this.#welcome) ?? servers.event ?? {};
   }
 
   /** Whether the stream has ended, or its beat is late. */
@@ -128,13 +139,14 @@ export class Connection {
 
   /**
    * Returns whether the server reaches the cluster and every sale.
-   * @param {{connected: boolean, servers: string[], sales: SaleClock[]}} beat
+   * @param {Welcome & {connected: boolean, servers: string[], sales: SaleClock[]}} beat
    */
   #applyBeat(beat) {
     const { servers, sales } = this.#page;
     this.#failures = 0;
     for (const clock of beat.sales) sales.setClock(clock);
     if (!beat.connected) return false;
+    this.#welcome = beat;
     servers.remember(beat.servers);
     sales.keepOnly(beat.sales.map((sale) => sale.saleId));
     return [...sales.byId.values()].every((sale) => sale.connected || sale.state === "finished");

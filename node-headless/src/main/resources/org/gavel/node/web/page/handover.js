@@ -36,7 +36,7 @@ export async function startHandover(
     const own = isHeard ? servers.event : await servers.probe(servers.origin, PROBE_TIMEOUT_MS);
     if (!own) {
       // The page's own server gets a second chance, at a moment when another one proves that the network works.
-      const { living } = await servers.survey(PROBE_TIMEOUT_MS);
+      const living = await servers.survey(PROBE_TIMEOUT_MS);
       if (living.length && !living.includes(servers.origin) && isIdle()) location.replace(`${living[0]}/${link()}`);
     } else if (own.version !== version && history.state?.reloadedFor !== own.version && isIdle()) {
       history.replaceState({ reloadedFor: own.version }, "", session.isDurable ? location.href : link());

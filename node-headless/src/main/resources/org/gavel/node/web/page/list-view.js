@@ -2,13 +2,13 @@ import { byId, element, inputById, setAttribute, setChildren, setText, show } fr
 import { filterLots, searchFor } from "./lot-filter.js";
 import { LotRows } from "./lot-rows.js";
 import { count } from "./text.js";
-import { saleNote } from "./wording.js";
+import { listNote } from "./wording.js";
 
 const PAGE_ROWS = 60;
 /** @type {Record<string, string>} */
 const EMPTY = {
   all: "There are no lots yet. They will appear here by themselves.",
-  mine: "The lots that you bid on will appear here.",
+  mine: "The lots that you bid on or buy will appear here.",
   soon: "No lot ends within the next 5 minutes.",
 };
 
@@ -92,7 +92,7 @@ export class ListView {
     if (rearranges) {
       this.#shown = lists[this.#filter];
       const only = groups.size === 1 && all.find((sale) => inScope(sale) && sale.way !== "single");
-      setText(byId("list-note"), only && saleNote(only));
+      setText(byId("list-note"), only && listNote(sales, only));
     }
     this.#renderRows(groups.size > 1 && this.#filter !== "soon");
     const shift = anchor && anchor.isConnected ? anchor.getBoundingClientRect().top - anchorTop : 0;
@@ -146,7 +146,7 @@ export class ListView {
     const name = groupName(sale);
     const heading = this.#headings.get(name) ?? element("li", "group", element("h2", "", name), element("p", "muted"));
     this.#headings.set(name, heading);
-    setText(/** @type {HTMLElement} */ (heading.lastChild), sale.way !== "single" && saleNote(sale));
+    setText(/** @type {HTMLElement} */ (heading.lastChild), sale.way !== "single" && listNote(this.#page.sales, sale));
     return heading;
   }
 

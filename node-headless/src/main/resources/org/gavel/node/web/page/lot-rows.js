@@ -5,7 +5,7 @@ import { Picture } from "./picture.js";
 import { formatLink, linkTo } from "./router.js";
 import { isOver } from "./sales.js";
 import { count } from "./text.js";
-import { lotName, progress, STANDINGS } from "./wording.js";
+import { lotName, progress, STANDINGS, stock } from "./wording.js";
 
 /** Rows out of sight follow the clock this rarely, which is enough for a screen reader. */
 const UNSEEN_REFRESH_MS = 20_000;
@@ -18,7 +18,8 @@ const UNSEEN_REFRESH_MS = 20_000;
  */
 export function renderBadge(badge, { sales, outbox }, lot, otherwise = "") {
   const [label, tone] = outbox.pendingOn(lot) ? ["Unconfirmed", "plain"] : STANDINGS[sales.standing(lot)];
-  setText(badge, label || otherwise);
+  const hasUnits = label === STANDINGS.bought[0];
+  setText(badge, hasUnits ? `${label} ${sales.units(lot)}` : label || otherwise);
   setAttribute(badge, "class", label ? "badge " + tone : "muted");
 }
 
@@ -60,7 +61,12 @@ export class LotRows {
     setAttribute(row.time, "class", `${leftMs < Infinity ? "clock" : ""} ${isEndingSoon(sales, lot) ? "soon" : ""}`);
     setAttribute(row.item, "class", isOver(lot) ? "over" : lot.state === "open" ? lot.sale.way : "");
     const noBids = lot.state === "waiting" ? "Start price" : isOver(lot) ? "No bids" : "No bids yet";
-    renderBadge(row.badge, this.#page, lot, lot.bids ? count(lot.bids, "bid") : noBids);
+    renderBadge(
+      row.badge,
+      this.#page,
+      lot,
+      lot.fixedPrice ? stock(lot) || "Fixed price" : lot.bids ? count(lot.bids, "bid") : noBids,
+    );
     return row.item;
   }
 }

@@ -5,8 +5,8 @@ import { isEndingSoon } from "./lot-filter.js";
 import { renderBadge } from "./lot-rows.js";
 import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
-import { shorten } from "./text.js";
-import { lotName, progress } from "./wording.js";
+import { formatTime, shorten } from "./text.js";
+import { lotName, progress, stock } from "./wording.js";
 
 /** Shows one lot. */
 export class LotView {
@@ -31,6 +31,7 @@ export class LotView {
     const title = lot?.title ?? (sales.isLoaded ? "This lot is not on sale" : "Loading the lot…");
     setText(byId("lot-title"), title);
     show(byId("lot-picture"), lot?.picture);
+    setAttribute(byId("lot-message"), "class", lot?.picture ? "over-picture" : "");
     show(byId("lot-missing"), !lot && sales.isLoaded);
     for (const part of ["lot-facts", "lot-body", "panel"]) show(byId(part), lot);
     if (!lot) return title;
@@ -39,7 +40,8 @@ export class LotView {
     const leftMs = sales.leftMs(lot);
     const state = progress(lot, leftMs, sales.standing(lot));
     const isTicking = state.endsWith(" left");
-    const premium = sale.premiumPermille && `Plus ${sale.premiumPermille / 10}% buyer’s premium`;
+    const premium = !lot.fixedPrice && sale.premiumPermille && `Plus ${sale.premiumPermille / 10}% buyer’s premium`;
+    const closes = isTicking && sale.way === "silent" && `Closes at ${formatTime(Date.now() + leftMs)}`;
     const isSold = lot.state === "sold" || sales.standing(lot) === "won";
     const reserve = !isSold && lot.reserveMet !== undefined && (lot.reserveMet ? "met" : "not met");
     const price = isSold ? "Sold for" : lot.state === "open" ? "Current bid" : "Highest bid";
@@ -53,7 +55,7 @@ export class LotView {
     this.#page.descriptions.loadOne(lot, this.#page.render);
     setText(byId("lot-description"), lot.description);
     setText(byId("lot-seller"), lot.seller && `From ${lot.seller}`);
-    setText(byId("lot-price-label"), lot.bids || isSold ? price : "Start price");
+    setText(byId("lot-price-label"), lot.fixedPrice ? "Fixed price" : lot.bids || isSold ? price : "Start price");
     setText(byId("lot-price"), formatMoney(sales.priceCents(lot), sale));
     setText(byId("lot-time-label"), isTicking ? "Time left" : "Status");
     setText(byId("lot-time"), state.replace(" left", ""));
@@ -62,7 +64,10 @@ export class LotView {
       "class",
       `${/^\d+:/.test(state) ? "" : "words"} ${isEndingSoon(sales, lot) ? "soon" : ""}`,
     );
-    setText(byId("lot-terms"), [reserve && "Reserve " + reserve, premium].filter(Boolean).join(" · "));
+    setText(
+      byId("lot-terms"),
+      [stock(lot), reserve && "Reserve " + reserve, closes, premium].filter(Boolean).join(" · "),
+    );
     const call = isTicking ? "" : `${title}: ${state}`;
     if (call !== this.#call && call && this.#call.startsWith(title)) messages.announce(call);
     this.#call = call || title;

@@ -11,7 +11,7 @@ const READING_MS = 3000;
 const CATCH_UP_MS = 1500;
 const SLOW_BID_MS = 1500;
 
-/** Tells the guest what has happened, above the bottom bar, where a message moves no row and no button. */
+/** Tells the guest what has happened, at an edge of the screen, where a message moves no row and no button. */
 export class Messages {
   /** @type {Map<string, Message & {untilMs: number}>} The latest message of each lot, oldest first. */
   #messages = new Map();
@@ -86,7 +86,10 @@ export class Messages {
     const { sales, outbox, connection, router } = this.#page;
     const lots = new Map(sales.lots.map((lot) => [lot.key, lot]));
     for (const lot of lots.values()) this.#watch(lot);
-    for (const [key, { untilMs }] of this.#messages) if (performance.now() > untilMs) this.#messages.delete(key);
+    for (const [key, { untilMs, standing }] of this.#messages) {
+      const hasLostItsLot = standing && sales.isLoaded && !lots.has(key);
+      if (hasLostItsLot || performance.now() > untilMs) this.#messages.delete(key);
+    }
 
     const slow = outbox.bids.find((bid) => !isStale(bid) && Date.now() - bid.wantedAtMs > SLOW_BID_MS);
     const lost = sales.byId.size ? "Connection lost. Prices may be out of date." : "The auction cannot be reached.";

@@ -36,13 +36,14 @@ export class Outbox {
    * @param {Lot} target
    * @param {BidKind} kind
    * @param {number} cents
+   * @param {number} [count] how many to buy of a lot with a fixed price
    */
-  place(target, kind, cents) {
+  place(target, kind, cents, count) {
     const token = this.#page.session.guest?.token;
     if (!token || this.pendingOn(target)) return;
     const { saleId, currency, decimals } = target.sale;
     const [lot, title] = [target.lot, shorten(target.title)];
-    this.repeat({ key: randomId(), token, saleId, lot, title, kind, cents, money: { currency, decimals } });
+    this.repeat({ key: randomId(), token, saleId, lot, title, kind, cents, count, money: { currency, decimals } });
   }
 
   /** @param {Omit<PendingBid, "wantedAtMs">} bid */
@@ -85,7 +86,7 @@ export class Outbox {
       await servers.choose();
       const bid = this.bids.find((one) => one.key === key);
       if (!bid || isStale(bid)) break;
-      const request = { token: bid.token, key, body: { [bid.kind]: bid.cents } };
+      const request = { token: bid.token, key, body: { [bid.kind]: bid.cents, count: bid.count } };
       const { status, body, retryMs } = await servers.request(bidsPath(bid), request);
       if (status === 401) {
         session.noteRefusal();

@@ -39,7 +39,7 @@ export class Router {
     addEventListener("popstate", () => this.#read());
     addEventListener("click", (event) => {
       const link = event.target instanceof Element && event.target.closest("a");
-      if (!link || event.ctrlKey || event.metaKey) return;
+      if (!link || link.target || event.ctrlKey || event.metaKey) return;
       event.preventDefault();
       this.go(parseLink(link.hash));
     });

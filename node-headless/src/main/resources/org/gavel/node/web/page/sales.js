@@ -14,6 +14,28 @@ export const lotKey = (saleId, lot) => `${saleId}/${lot}`;
 /** @param {Lot} lot */
 export const isOver = (lot) => lot.sale.state === "finished" || (lot.state !== "open" && lot.state !== "waiting");
 
+/** @param {Lot} lot */
+export const isSoldOut = (lot) => lot.fixedPrice?.left === 0;
+
+/**
+ * The sale knows of a purchase first. The bill has it a moment later, and also has the desk's corrections.
+ * @param {Me} [me]
+ * @returns {Map<string, number>}
+ */
+function countUnits(me) {
+  const units = new Map();
+  for (const { saleId, listedLot } of me?.bills?.flatMap((bill) => bill.purchases) ?? []) {
+    if (listedLot) units.set(lotKey(saleId, listedLot), (units.get(lotKey(saleId, listedLot)) ?? 0) + 1);
+  }
+  for (const { saleId, lot, bought } of me?.lots ?? []) {
+    if (!bought) continue;
+    const cancelled = me?.cancelledLots?.filter((one) => one.saleId === saleId && one.lot.startsWith(lot + "/"));
+    const key = lotKey(saleId, lot);
+    units.set(key, Math.max(units.get(key) ?? 0, bought - (cancelled?.length ?? 0)));
+  }
+  return units;
+}
+
 /** Holds the sales as the event stream describes them, and the guest's part in them. */
 export class Sales {
   /** @type {Map<string, Sale>} */
@@ -28,6 +50,8 @@ export class Sales {
   #bought = new Map();
   /** @type {Set<string>} The lots that a clerk has taken off the guest's bill. */
   #cancelled = new Set();
+  /** @type {Map<string, number>} How many the guest has of each lot with a fixed price. */
+  #units = new Map();
   #now;
 
   /** @param {() => number} now a clock that the phone's owner cannot set */
@@ -59,6 +83,7 @@ export class Sales {
     const known = this.byId.get(terms.saleId);
     if (!known && !complete) return false;
     const sale = Object.assign(known ?? { lots: new Map(), timeMs, readAtMs: this.#now() }, terms);
+    sale.plannedCloseMs = terms.plannedCloseMs;
     this.byId.set(sale.saleId, sale);
     this.setClock({ ...terms, timeMs, clockRunning });
     if (complete) sale.lots = new Map();
@@ -106,6 +131,15 @@ export class Sales {
     const purchases = me?.bills?.flatMap((bill) => bill.purchases);
     this.#bought = new Map(purchases?.map((one) => [lotKey(one.saleId, one.lot), one.priceCents]));
     this.#cancelled = new Set(me?.cancelledLots?.map((one) => lotKey(one.saleId, one.lot)));
+    this.#units = countUnits(me);
+  }
+
+  /**
+   * Returns how many the guest has of a lot with a fixed price.
+   * @param {Lot} lot
+   */
+  units(lot) {
+    return this.#units.get(lot.key) ?? 0;
   }
 
   /**
@@ -122,6 +156,7 @@ export class Sales {
    * @returns {Standing}
    */
   standing(lot) {
+    if (lot.fixedPrice) return this.units(lot) ? "bought" : "";
     if (isOver(lot) && this.#bought.has(lot.key)) return "won";
     const isHigh = !!this.me && lot.paddle === this.me.paddle;
     if (!lot.bids || !(isHigh || this.#mine.has(lot.key))) return "";

@@ -26,7 +26,7 @@ export class Screen {
   }
 
   render() {
-    const { router, session, touch } = this.#page;
+    const { router, session, touch, connection } = this.#page;
     const { checkIn, list, lot, bill } = this.#views;
     const { route } = router;
     const mustCheckIn = !session.guest && (route.view || !checkIn.isPostponed || session.needsJoinCode);
@@ -49,7 +49,13 @@ export class Screen {
     if (document.title !== `${title} – Gavel`) document.title = `${title} – Gavel`;
     show(byId("top"), view !== checkIn);
     show(byId("tabs"), hasTabs);
+    const { title: eventTitle } = connection.welcome;
+    show(byId("titles"), hasTabs);
+    setText(byId("event-title"), eventTitle !== title && eventTitle);
     setText(byId("title"), hasTabs && title);
+    // At the bottom of a lot, a message would cover the bids that it is about.
+    const slot = byId(view === lot ? "lot-message" : "footer");
+    if (byId("message").parentElement !== slot) slot.prepend(byId("message"));
     setText(byId("back"), view === lot && (router.previous?.view === "bill" ? "My bill" : "Lots"));
     setText(byId("paddle"), view !== bill && (session.guest ? `Paddle ${session.guest.paddle}` : "Check in"));
     setAttribute(byId("paddle"), "href", formatLink(session.guest ? { view: "bill" } : { ...route, view: "check-in" }));

@@ -80,16 +80,11 @@ export class Servers extends EventTarget {
     return status === 200 && isOurs ? body : undefined;
   }
 
-  /**
-   * Returns the listed servers that answer and reach the cluster, in the list's order, and the cluster's other present
-   * and earlier addresses. Anybody may have those by now, so they get no secret.
-   */
+  /** Returns the listed servers that answer and reach the cluster, in the list's order. */
   async survey(timeoutMs = PROBE_TIMEOUT_MS) {
     const { listed } = this;
     const events = await Promise.all(listed.map((server) => this.probe(server, timeoutMs)));
-    const living = listed.filter((_, index) => events[index]?.connected);
-    const all = new Set([...listed, ...(events.find((event) => event?.connected)?.earlierServers ?? [])]);
-    return { living, earlier: [...all].filter((server) => !living.includes(server)) };
+    return listed.filter((_, index) => events[index]?.connected);
   }
 
   /**

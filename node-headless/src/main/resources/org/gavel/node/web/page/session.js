@@ -7,7 +7,7 @@ const REFUSAL_PAUSE_MS = 500;
 
 /** Knows who the guest is. All tabs share this through the store. */
 export class Session {
-  /** @type {{guest?: Guest, refused?: Omit<Guest, "token" | "name">, joinCode?: string, proposedToken?: string}} */
+  /** @type {{guest?: Guest, refused?: Omit<Guest, "token" | "name">, joinCode?: string, proposedToken?: string, proposedContact?: string}} */
   #saved;
   #refusals = 0;
   #store;
@@ -49,6 +49,11 @@ export class Session {
     return refused && { paddle: refused.paddle, isRevoked: !isOfOtherEvent };
   }
 
+  /** The contact details of a check-in that has not succeeded yet. */
+  get proposedContact() {
+    return this.#saved.proposedContact ?? "";
+  }
+
   get isDurable() {
     return this.#store.isDurable;
   }
@@ -70,7 +75,7 @@ export class Session {
   /** @param {Guest} [guest] nothing to sign out */
   setGuest(guest) {
     this.failedSearch = undefined;
-    this.#save({ guest, refused: undefined, proposedToken: undefined });
+    this.#save({ guest, refused: undefined, proposedToken: undefined, proposedContact: undefined });
   }
 
   /** @param {Me} me */
@@ -94,25 +99,51 @@ export class Session {
 
   /**
    * Checks in, and returns the server's last answer. The stored token makes a repeat the same guest.
-   * @param {string} name
+   * @param {{name: string, contact?: string, onlyNewName: boolean}} fields
    * @param {string} typedCode
-   * @param {boolean} onlyNewName whether to be refused if another guest has this name
    */
-  async checkIn(name, typedCode, onlyNewName) {
+  async checkIn(fields, typedCode) {
     const token = this.#saved.proposedToken ?? randomId();
     const joinCode = cleanCode(typedCode) || this.#saved.joinCode || undefined;
-    this.#save({ proposedToken: token });
+    this.#save({ proposedToken: token, proposedContact: fields.contact });
+    const answer = await this.#insist("/bidders", { joinCode, body: { ...fields, token, joinCode } });
+    if (answer.status === 401) this.setJoinCode("");
+    else if (!isUnanswered(answer.status)) this.#save({ joinCode });
+    // Another tab may have signed in with a card meanwhile, and that paddle stays.
+    if (answer.body.token && !this.guest) this.setGuest(answer.body);
+    return answer;
+  }
+
+  /**
+   * Asks for a token in return for a paddle's short code, and returns the server's last answer.
+   * @param {number} paddle
+   * @param {string} typedCode
+   */
+  redeem(paddle, typedCode) {
+    return this.#insist("/sign-ins", { body: { paddle, shortCode: cleanCode(typedCode), token: randomId() } });
+  }
+
+  /**
+   * Repeats a request a few times while it gets no answer.
+   * @param {string} path
+   * @param {import("./http.js").Options} options
+   */
+  async #insist(path, options) {
     for (let attempt = 1; ; attempt++) {
-      const answer = await this.#servers.request("/bidders", {
-        joinCode,
-        body: { name, token, joinCode, onlyNewName },
-      });
-      if (answer.status === 401) this.setJoinCode("");
-      else if (!isUnanswered(answer.status)) this.#save({ joinCode });
-      if (answer.body.token) this.setGuest(answer.body);
-      if (!isUnanswered(answer.status) || attempt === CHECK_IN_ATTEMPTS) return answer;
+      const answer = await this.#servers.request(path, options);
+      const isFinal = !isUnanswered(answer.status) || answer.body.code === "too-many-attempts";
+      if (isFinal || attempt === CHECK_IN_ATTEMPTS) return answer;
       await sleep(backOffMs(attempt - 1, answer.retryMs));
     }
+  }
+
+  /** Stores the paddle's present short code, so that the phone can show it while no server answers. */
+  async loadShortCode() {
+    const { token } = this.credentials;
+    const { body } = await this.#servers.request("/me/short-code", { token });
+    const { guest } = this;
+    if (body.shortCode && guest && guest.token === token)
+      this.#save({ guest: { ...guest, shortCode: body.shortCode } });
   }
 
   /**

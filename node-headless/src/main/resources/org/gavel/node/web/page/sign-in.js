@@ -7,20 +7,29 @@ import { formatLink } from "./router.js";
  * @param {Link} link
  */
 export async function signIn(page, link) {
-  const { session, dialog, messages } = page;
+  const { session, messages } = page;
   const { join, token } = link;
   if (join) session.setJoinCode(join);
   if (link.home) return continueSearch(page, link);
-  if (link.missing)
-    session.failedSearch = { ...(await survey(page)), name: link.name ?? "", tried: Number(link.tried) || 0 };
+  if (link.missing) session.failedSearch = { name: link.name ?? "" };
   if (!token || token === session.guest?.token) return;
   const guest = await session.lookUp(token);
   if (!guest) {
     messages.add({ tone: "bad", title: "This paddle card is not valid here", text: "Please ask at the desk." });
     return;
   }
+  await adopt(page, guest, !!link.moved);
+}
+
+/**
+ * Makes the phone this guest's, and asks first if it has another paddle.
+ * @param {Page} page
+ * @param {Guest} guest
+ * @param {boolean} moved whether the link claims that this phone has just used the token at another address
+ */
+export async function adopt({ session, dialog, messages }, guest, moved = false) {
   const before = session.guest;
-  const declined = before && before.paddle !== guest.paddle && !(await dialog.ask(question(before, guest, link)));
+  const declined = before && before.paddle !== guest.paddle && !(await dialog.ask(question(before, guest, moved)));
   if (!declined) session.setGuest(guest);
   messages.add({ tone: "good", title: `You are bidding as ${who(declined ? before : guest)}` });
 }
@@ -32,9 +41,9 @@ const who = ({ paddle, name }) => `paddle ${paddle}${name ? ` (${name})` : ""}`;
  * Anybody can write a link, so even one that claims to come from the guest's own page needs the guest's consent.
  * @param {Guest} stored
  * @param {Guest} arriving
- * @param {Link} link
+ * @param {boolean} moved
  */
-function question(stored, arriving, { moved }) {
+function question(stored, arriving, moved) {
   return moved
     ? {
         title: "This phone has two paddles",
@@ -54,37 +63,13 @@ function question(stored, arriving, { moved }) {
  * @param {string} name the name that the guest has typed, if it is in use
  */
 export async function searchForPaddle(page, name) {
-  const { session, router } = page;
-  const { home, others, earlier } = await survey(page);
-  const [next, ...via] = others;
-  if (next) visit(next, { ...router.route, view: "", join: session.credentials.joinCode, home, via: via.join(), name });
-  else session.failedSearch = { name, home, earlier, tried: 0 };
-}
-
-/**
- * Looks at the next address that has stopped answering. If the guest has used it, the browser may load its page from
- * the cache. Otherwise it shows an error, from which the back button returns to this search.
- * @param {Page} page
- */
-export function searchEarlierAddress({ session, router }) {
-  const search = session.failedSearch;
-  if (!search?.earlier[search.tried]) return;
-  const next = search.earlier[search.tried++];
-  const link = { ...router.route, name: search.name, tried: String(search.tried) };
-  history.replaceState(history.state, "", formatLink({ ...link, missing: "1" }));
-  location.assign(`${next}/${formatLink({ ...link, view: "", home: search.home })}`);
-}
-
-/**
- * Returns where a search can look, and where it ends.
- * @param {Page} page
- */
-async function survey({ servers }) {
+  const { servers, session, router } = page;
   await servers.choose();
-  const { living, earlier } = await servers.survey();
-  const isOther = (/** @type {string} */ server) => server !== servers.origin;
+  const living = await servers.survey();
   const home = living.includes(servers.origin) ? servers.origin : (living[0] ?? servers.origin);
-  return { home, others: living.filter(isOther), earlier: earlier.filter(isOther) };
+  const [next, ...via] = living.filter((server) => server !== servers.origin);
+  if (next) visit(next, { ...router.route, view: "", join: session.credentials.joinCode, home, via: via.join(), name });
+  else session.failedSearch = { name };
 }
 
 /**
@@ -93,7 +78,7 @@ async function survey({ servers }) {
  * @param {Page} page
  * @param {Link} link
  */
-async function continueSearch({ servers, session, router }, { home = "", via = "", name, join, tried }) {
+async function continueSearch({ servers, session, router }, { home = "", via = "", name, join }) {
   await servers.choose();
   if (!servers.listed.includes(home)) return;
   const guest = session.guest && (await session.lookUp(session.guest.token));
@@ -101,7 +86,7 @@ async function continueSearch({ servers, session, router }, { home = "", via = "
   const link = { ...router.route, join };
   if (guest) visit(home, { ...link, token: guest.token });
   else if (next) visit(next, { ...link, home, via: rest.join(), name });
-  else visit(home, { ...link, missing: "1", name, tried });
+  else visit(home, { ...link, missing: "1", name });
 }
 
 /**

@@ -58,3 +58,14 @@ export function formatDuration(ms) {
   if (hours >= 48) return `${Math.floor(hours / 24)} days`;
   return hours ? `${hours} h ${minutes % 60} min` : `${minutes}:${String(seconds % 60).padStart(2, "0")}`;
 }
+
+/**
+ * Shows a moment to the nearest minute by the phone's clock, with its date unless it is today.
+ * @param {number} atMs
+ */
+export function formatTime(atMs, nowMs = Date.now()) {
+  const at = new Date(Math.round(atMs / 60_000) * 60_000);
+  const time = at.toLocaleTimeString([], { hour: "numeric", minute: "2-digit" });
+  const isToday = at.toDateString() === new Date(nowMs).toDateString();
+  return isToday ? time : `${time} on ${at.toLocaleDateString("en-GB", { day: "numeric", month: "long" })}`;
+}

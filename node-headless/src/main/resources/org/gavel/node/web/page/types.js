@@ -1,14 +1,23 @@
 // The types that the page's modules share. Only the type checker reads this file; openapi.json explains the fields.
 
 /**
- * @typedef {object} EventInfo
+ * What an arriving guest is told and asked.
+ * @typedef {object} Welcome
+ * @property {string} [title]
+ * @property {"none" | "phone" | "email" | "either"} [contact]
+ * @property {boolean} [checkInClosed]
+ */
+
+/** @typedef {Welcome & ServerInfo} EventInfo */
+
+/**
+ * @typedef {object} ServerInfo
  * @property {string} version
  * @property {string} cluster
  * @property {string} [instance]
  * @property {boolean} secured
  * @property {boolean} connected
  * @property {string[]} servers
- * @property {string[]} [earlierServers]
  */
 
 /**
@@ -33,6 +42,7 @@
  * @property {"prepared" | "running" | "paused" | "finished"} state
  * @property {number} [premiumPermille]
  * @property {boolean} [takesMaximums]
+ * @property {number} [plannedCloseMs]
  */
 
 /** @typedef {SaleClock & SaleTerms & MoneyStyle & {lots?: LotFields[], complete?: boolean}} SaleEvent */
@@ -59,6 +69,7 @@
  * @property {string} [seller]
  * @property {number} [buyNowCents]
  * @property {number} [confirmAboveCents]
+ * @property {{priceCents: number, sold: number, left?: number}} [fixedPrice]
  * @property {string} [picture]
  */
 
@@ -68,13 +79,14 @@
  */
 
 /**
- * Where the guest stands on a lot. "reserve" is the highest bid below the reserve, and "" is no part in the lot.
- * @typedef {"" | "winning" | "reserve" | "outbid" | "won" | "lost" | "unsold" | "cancelled"} Standing
+ * Where the guest stands on a lot. "reserve" is the highest bid below the reserve, "bought" is for a lot with a fixed
+ * price, and "" is no part in the lot.
+ * @typedef {"" | "winning" | "reserve" | "outbid" | "won" | "lost" | "unsold" | "cancelled" | "bought"} Standing
  */
 
 /** @typedef {{name?: string, paddle?: number, amountCents: number}} PastBid */
 
-/** @typedef {{saleId: string, lot: string, title: string, priceCents: number, picture?: string}} Purchase */
+/** @typedef {{saleId: string, lot: string, title: string, priceCents: number, picture?: string, listedLot?: string}} Purchase */
 
 /**
  * @typedef {object} Bill
@@ -94,24 +106,22 @@
  * @property {number} paddle
  * @property {string} name
  * @property {boolean} [blocked]
- * @property {{saleId: string, lot: string, maximumCents?: number}[]} lots
+ * @property {{saleId: string, lot: string, maximumCents?: number, bought?: number}[]} lots
  * @property {Bill[]} [bills]
  * @property {{saleId: string, lot: string}[]} [cancelledLots]
  * @property {boolean} [billsKnown]
+ * @property {{parts: {text: string, link: boolean}[], reference: string}} [paymentNote]
  */
 
 /**
  * `instance` names the event that last accepted the token.
- * @typedef {{token: string, paddle: number, name: string, instance?: string}} Guest
+ * @typedef {{token: string, paddle: number, name: string, instance?: string, shortCode?: string}} Guest
  */
 
 /**
  * A search for the guest's paddle that has found nothing at the living servers.
  * @typedef {object} FailedSearch
  * @property {string} name the name in use that started the search, or ""
- * @property {string} home the server to which the search returns
- * @property {string[]} earlier the addresses that have stopped answering
- * @property {number} tried how many of those the guest has looked at
  */
 
 /** @typedef {{token?: string, joinCode?: string}} Credentials */
@@ -128,6 +138,7 @@
  * @property {string} title
  * @property {BidKind} kind
  * @property {number} cents
+ * @property {number} [count] how many to buy of a lot with a fixed price
  * @property {MoneyStyle} money
  * @property {number} wantedAtMs when the guest last asked for it, by the phone's date, which also runs during sleep
  */
@@ -160,7 +171,6 @@
  * @property {string} [via] the servers that the search has yet to visit, separated by commas
  * @property {string} [name] the name in use that started the search
  * @property {string} [missing] set when the search has found no paddle
- * @property {string} [tried] how many earlier addresses the search has looked at
  */
 
 /**

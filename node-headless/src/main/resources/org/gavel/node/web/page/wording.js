@@ -1,7 +1,7 @@
 // Says what the state of a lot and the answer to a bid mean for a guest.
 import { formatMoney } from "./money.js";
-import { isOver } from "./sales.js";
-import { formatDuration, isolate, shorten } from "./text.js";
+import { isOver, isSoldOut } from "./sales.js";
+import { formatDuration, formatTime, isolate, shorten } from "./text.js";
 
 /** @type {Record<Standing, [label: string, tone: string]>} */
 export const STANDINGS = {
@@ -13,8 +13,10 @@ export const STANDINGS = {
   lost: ["Not won", "plain"],
   unsold: ["", ""],
   cancelled: ["Cancelled", "plain"],
+  bought: ["You have", "good"],
 };
 
+export const NOT_ANSWERING = "The auction is not answering. Please try again in a moment.";
 export const BLOCKED = "Your paddle is blocked. Please ask at the desk.";
 
 /** @type {[RegExp, string][]} */
@@ -25,6 +27,10 @@ const REJECTIONS = [
   [/^own-(item|lot)$/, "You are listed as the seller of this lot. If that is wrong, please ask at the desk."],
   [/^unknown-lot$/, "This lot is not in the sale any more."],
   [/^too-many-participants$/, "This sale has no room for more bidders. Please ask at the desk."],
+  [/^no-such-sale$/, "This sale was cancelled, or is no longer shown."],
+  [/^sold-out$/, "It is sold out, so nothing was bought."],
+  [/^too-few-left$/, "There are not so many left, so nothing was bought."],
+  [/^fixed-price-differs$/, "The price has changed, so nothing was bought."],
   [/^bought$/, "Another bidder has just bought this lot."],
   [/^(no-buy-now|buy-now-over)$/, "Buy now is not offered any more, but you can still bid."],
   [/^buy-now-differs$/, "The buy-now price has changed, so nothing was bought."],
@@ -50,6 +56,36 @@ export function saleNote(sale) {
 }
 
 /**
+ * Says why a sale takes no bids, and when a silent one closes. It returns "" if there is nothing to say.
+ * @param {import("./sales.js").Sales} sales
+ * @param {Sale} sale
+ */
+export function listNote(sales, sale) {
+  const note = saleNote(sale);
+  if (sale.plannedCloseMs) return `${note} It will close at ${formatTime(sale.plannedCloseMs)}.`;
+  if (note || sale.way !== "silent") return note;
+  const left = [...sale.lots.values()].map((lot) => sales.leftMs(lot)).filter((ms) => ms < Infinity);
+  if (!left.length) return "";
+  const [first, last] = [Math.min(...left), Math.max(...left)].map((ms) => formatTime(Date.now() + ms));
+  return first === last ? `Bidding closes at ${first}.` : `The lots close between ${first} and ${last}.`;
+}
+
+/**
+ * Says how many of a lot with a fixed price are left, or else how many are sold.
+ * @param {Lot} lot
+ */
+export function stock(lot) {
+  const { left, sold } = lot.fixedPrice ?? {};
+  return left && !isOver(lot) ? `${left} left` : sold ? `${sold} sold` : "";
+}
+
+/**
+ * @param {number} number
+ * @param {string} title
+ */
+export const times = (number, title) => (number > 1 ? `${number} × ${title}` : title);
+
+/**
  * Says in a word or two how far a lot is.
  * @param {Lot} lot
  * @param {number} leftMs
@@ -57,6 +93,8 @@ export function saleNote(sale) {
  */
 export function progress(lot, leftMs, standing) {
   if (standing === "won") return "Sold";
+  if (isSoldOut(lot)) return "Sold out";
+  if (lot.fixedPrice && isOver(lot) && lot.state !== "withdrawn") return "Closed";
   if (isOver(lot)) return lot.state === "sold" ? "Sold" : lot.state === "withdrawn" ? "Withdrawn" : "Not sold";
   if (lot.state === "waiting") return "Not open yet";
   if (lot.sale.state === "paused") return "Paused";
@@ -79,9 +117,9 @@ export function risks(lot, cents, raisesOwnBid) {
 }
 
 /** @param {PendingBid} bid */
-export function bidName({ kind, cents, money }) {
+export function bidName({ kind, cents, count = 1, money }) {
   const noun = { amountCents: "bid of", maximumCents: "maximum of", buyNowCents: "purchase for" }[kind];
-  return `${noun} ${formatMoney(cents, money)}`;
+  return `${noun} ${formatMoney(cents * count, money)}`;
 }
 
 /**
@@ -118,10 +156,18 @@ export function answerMessage(bid, answer, lot, standing) {
   if (answer.code === "sale-over") {
     // An earlier attempt may have arrived in time.
     if (lot && standing === "won") return /** @type {Message} */ (standingMessage(lot, standing));
-    return { tone: "warn", title: "The sale has finished", text: `Your bill shows whether you won ${bid.title}.` };
+    return {
+      tone: "warn",
+      title: "The sale has finished",
+      text: `Your bill shows whether you ${bid.count ? "bought" : "won"} ${bid.title}.`,
+    };
   }
   if (answer.result !== "accepted") {
     return { tone: "bad", title: `${yours} on ${bid.title} was not accepted`, text: rejection(bid, answer) };
+  }
+  if (bid.count) {
+    const text = `${formatMoney(bid.cents * bid.count, bid.money)} is added to your bill.`;
+    return { tone: "good", title: `You bought ${times(bid.count, bid.title)}`, text };
   }
   if (bid.kind === "buyNowCents") {
     return { tone: "good", title: `You bought ${bid.title}`, text: `It is yours for ${price}.`, standing };

@@ -19,17 +19,28 @@ import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.ContactRequest;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.PaymentNote;
+import org.gavel.protocol.web.ShortCode;
 
 /** Stands in for a cluster with one guest, and with a value in every optional field. */
 final class FakeModel implements WebModel {
     static final String SALE = "evening-1";
     static final String TOKEN = "a".repeat(43);
+    static final ShortCode CODE = new ShortCode("K7PQ2M01");
     static final GuestView GUEST = new GuestView(new Uid(7), 501, "Anna", false);
     /** The seq at which the lots were listed. */
     static final long LIST_SEQ = 10;
 
     final List<GuestOffer> offers = new CopyOnWriteArrayList<>();
-    volatile EventView event = new EventView("first", true, List.of("http://127.0.0.1:8080"), List.of(), Set.of());
+    volatile EventView event = new EventView(
+            "first",
+            true,
+            List.of("http://127.0.0.1:8080"),
+            List.of(),
+            Set.of(),
+            new EventView.Welcome("Gala", ContactRequest.NONE, false));
     volatile List<SaleView> sales = List.of(sale(SALE, 3));
     volatile long maximumCents = 50_00;
     /** If this is set, bids, check-ins and unknown tokens fail with it. */
@@ -49,7 +60,7 @@ final class FakeModel implements WebModel {
     static SaleView sale(String saleId, long seq, LotVersions lots) {
         SaleView.Clock clock = new SaleView.Clock(0, true, 0);
         return new SaleView(
-                saleId, "Evening", "silent", "running", seq, clock, true, 0, "EUR", 2, true, LIST_SEQ, lots);
+                saleId, "Evening", "silent", "running", seq, clock, true, 0, "EUR", 2, true, 1L, LIST_SEQ, lots);
     }
 
     static LotView lot(String number, long priceCents, long seq) {
@@ -57,7 +68,20 @@ final class FakeModel implements WebModel {
                 number,
                 new LotView.Text(
                         LotTexts.of("Lamp <b>\n" + number, "Brass").with(LotField.SELLER, "Ben"), "f".repeat(32)),
-                new LotView.Status("open", true, priceCents, priceCents + 1_00, 1, "Anna", 501, 0, 9, 0, 90_00, 99_00),
+                new LotView.Status(
+                        "open",
+                        true,
+                        priceCents,
+                        priceCents + 1_00,
+                        1,
+                        "Anna",
+                        501,
+                        0,
+                        9,
+                        0,
+                        90_00,
+                        99_00,
+                        new LotView.FixedPrice(10_00, 1, 9)),
                 seq,
                 LIST_SEQ,
                 List.of(new LotView.Bid("Anna", 501, priceCents, 5)));
@@ -126,8 +150,18 @@ final class FakeModel implements WebModel {
     }
 
     @Override
-    public CompletableFuture<GuestView> checkIn(String name, String token) {
+    public CompletableFuture<GuestView> checkIn(String name, String token, GuestContact contact) {
         return answer(GUEST);
+    }
+
+    @Override
+    public CompletableFuture<Optional<GuestView>> signIn(int paddle, ShortCode code, String token) {
+        return answer(Optional.of(GUEST).filter(guest -> code.equals(CODE)));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ShortCode>> shortCode(String token, ShortCode proposed) {
+        return answer(Optional.of(CODE));
     }
 
     @Override
@@ -141,7 +175,7 @@ final class FakeModel implements WebModel {
         Account.OwnBill bill = new Account.OwnBill(
                 "EUR",
                 2,
-                List.of(new Account.Purchase(SALE, "2", "Lamp", 10_00, 1_00, "f".repeat(32))),
+                List.of(new Account.Purchase(SALE, "2", "Lamp", 10_00, 1_00, "f".repeat(32), "2")),
                 List.of(new Account.Extra("Raffle", 5_00)),
                 10_00,
                 1_00,
@@ -149,8 +183,16 @@ final class FakeModel implements WebModel {
                 16_00,
                 0,
                 16_00);
-        List<Account.OwnLot> lots = List.of(new Account.OwnLot(SALE, "1", maximumCents));
+        List<Account.OwnLot> lots = List.of(new Account.OwnLot(SALE, "1", maximumCents, 2));
         List<Account.LotId> cancelled = List.of(new Account.LotId("earlier-1", "3"));
-        return new Account(guest.paddle(), guest.name(), false, lots, List.of(bill), cancelled, true);
+        return new Account(
+                guest.paddle(),
+                guest.name(),
+                false,
+                lots,
+                List.of(bill),
+                cancelled,
+                true,
+                PaymentNote.of("See https://example.org", 501));
     }
 }

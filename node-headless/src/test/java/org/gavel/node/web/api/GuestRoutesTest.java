@@ -176,7 +176,8 @@ class GuestRoutesTest {
         server = new ApiServer("", Limits.STANDARD);
         try (EventStream stream = server.guest.with("Accept-Encoding", "gzip").events(API + "/events")) {
             stream.await("beat");
-            server.model.setEvent(new EventView("second", true, List.of(), List.of(), Set.of()));
+            server.model.setEvent(
+                    new EventView("second", true, List.of(), List.of(), Set.of(), EventView.Welcome.PLAIN));
 
             WebCluster.until("the stream ends with a valid gzip trailer", () -> stream.next() == null);
         }

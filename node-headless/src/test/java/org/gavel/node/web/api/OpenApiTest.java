@@ -37,6 +37,8 @@ class OpenApiTest {
     private static final String NAME = "{\"name\":\"Anna\"}";
     private static final String TOO_LARGE = " ".repeat(Limits.JSON_BYTES + 1);
     private static final List<String> CHECK_INS = List.of(API + "/bidders", API + "/sales/" + SALE + "/bidders");
+    private static final String SIGN_INS = API + "/sign-ins";
+    private static final String SIGN_IN = "{\"paddle\":501,\"shortCode\":\"K7PQ-2M01\"}";
     private static final List<String> READS = Stream.of(
                     "", "/" + SALE, "/" + SALE + "/lots/1", "/" + SALE + "/lots/1/bids")
             .map(path -> API + "/sales" + path)
@@ -105,6 +107,9 @@ class OpenApiTest {
         for (String path : List.of("/", "/assets/1/index.html", API + "/openapi.json", API + "/event")) {
             assertThat(server.stranger.get(path).status()).as(path).isEqualTo(200);
         }
+        try (ApiServer open = new ApiServer("", Limits.STANDARD)) {
+            new Phone(open.stranger.url(), server.openApi).get(API + "/event").ok();
+        }
         for (String path : READS) {
             visitor.get(path).ok();
         }
@@ -118,6 +123,8 @@ class OpenApiTest {
         }
         server.guest.bid(SALE, "1", "amountCents", 1).ok();
         server.guest.me();
+        server.guest.get(API + "/me/short-code").ok();
+        server.stranger.post(SIGN_INS, SIGN_IN).ok();
     }
 
     private void sendMistakes() throws Exception {
@@ -133,6 +140,9 @@ class OpenApiTest {
             visitor.get(API + "/sales/other-1" + path);
         }
         visitor.post(API + "/sales/other-1/bidders", NAME);
+        for (String body : List.of("{}", TOO_LARGE, SIGN_IN.replace("K7", "K8"))) {
+            server.stranger.post(SIGN_INS, body);
+        }
         visitor.get("/assets/1/other.js");
         server.guest.bid(SALE, "1", "{}");
         server.guest.bid(SALE, "1", TOO_LARGE);
@@ -176,7 +186,9 @@ class OpenApiTest {
     private void beRefusedByTheCluster() throws Exception {
         for (GuestRefusal.Kind kind : GuestRefusal.Kind.values()) {
             server.model.failure = new GuestRefusal(kind, "no");
-            if (kind == GuestRefusal.Kind.CHECK_IN_REFUSED) {
+            if (kind == GuestRefusal.Kind.SIGN_IN_REFUSED) {
+                server.stranger.post(SIGN_INS, SIGN_IN);
+            } else if (kind == GuestRefusal.Kind.CHECK_IN_REFUSED || kind == GuestRefusal.Kind.CHECK_IN_CLOSED) {
                 for (String path : CHECK_INS) {
                     visitor.post(path, NAME);
                 }
@@ -190,10 +202,11 @@ class OpenApiTest {
         server.model.failure = new RefusedException("the client is closed");
         server.model.event = EventView.UNKNOWN;
         callEverythingThatNeedsTheCluster(visitor.withToken("b".repeat(43)), 503);
+        assertThat(server.stranger.post(SIGN_INS, SIGN_IN).status()).isEqualTo(503);
     }
 
     private void callEverythingThatNeedsTheCluster(Phone phone, int status) throws Exception {
-        for (List<String> paths : List.of(READS, STREAMS, List.of(API + "/me"))) {
+        for (List<String> paths : List.of(READS, STREAMS, List.of(API + "/me", API + "/me/short-code"))) {
             for (String path : paths) {
                 assertThat(phone.get(path).status()).as(path).isEqualTo(status);
             }

@@ -43,6 +43,7 @@ class BiddingInBrowserTest extends SharedSale {
     void shouldFindALotByAWordOfItsDescription() throws Exception {
         addLot("Chest", "It is made of mahogany.", "");
         page.open(links().event());
+        page.find("heading", "Evening"); // The buttons move when the heading arrives.
         page.tap("Look at the lots first");
         page.find("link", "Teapot*");
         page.type("searchbox", "Search lots", "mahogany");

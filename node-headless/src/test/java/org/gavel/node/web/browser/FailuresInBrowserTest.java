@@ -3,9 +3,13 @@ package org.gavel.node.web.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.Phone.API;
 
+import java.util.List;
 import java.util.Set;
 import org.gavel.node.web.Phone;
 import org.gavel.node.web.WebCluster;
+import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleWord;
 import org.junit.jupiter.api.Test;
 
 /** Bids on the real page while its servers fail and its tab sleeps. */
@@ -155,50 +159,49 @@ class FailuresInBrowserTest extends SharedSale {
     }
 
     @Test
-    void shouldFindAPaddleAtAnAddressThatHasLeftTheCluster() throws Exception {
-        WebCluster.Node node = venue.cluster.add(true);
-        Phone direct = new Phone(node.url());
-        WebCluster.until("the new node is listed", () -> direct.servers().contains(node.url()));
-        venue.east.reset(node.url());
-        // Chromium keeps a page that another host has led to apart from one that was scanned or typed.
-        page.open(venue.west.url());
-        page.script("location.replace(arguments[0])", links().lot(sale, lot));
-        page.until("the page has moved", () -> page.address().startsWith(venue.east.url()));
-        page.checkIn("Hana");
-        int paddle = page.paddle();
+    void shouldSignInAtAnotherAddressWithTheShortCodeThatThePhoneHasShown() throws Exception {
+        int paddle = arriveThroughEast("Hana");
+        page.tap("link", "Paddle *");
+        page.awaitText("Take a screenshot");
+        String code = (String) page.script("return document.getElementById('short-code').textContent");
         page.follow("about:blank");
-        node.stop();
         venue.east.die();
-        Phone other = venue.cluster.phone(1);
-        WebCluster.until("the node has left", () -> !other.servers().contains(node.url()));
+        venue.west.recover();
 
         page.open(venue.west.url() + "/#lot=" + lot);
         page.tap("I already have a paddle");
-        // The first node has lost its proxy, so this browser has never seen its address and cannot reach it.
-        page.tap("Look at an earlier address");
-        awaitErrorPage();
-        assertThat(page.address()).doesNotContain("token=", "join=");
-        page.back();
-        page.tap("Look at another earlier address");
+        page.signIn(paddle, code);
 
-        page.find("link", "Paddle " + paddle);
         awaitMoveToWest(paddle);
         page.find("heading", title);
     }
 
     @Test
-    void shouldNameTheAddressToTypeToAGuestWhoHasReloadedADeadPage() throws Exception {
-        int paddle = arriveThroughEast("Ines");
+    void shouldBuyTicketsOnceWhenTheAnswerIsLostWithItsServer() throws Exception {
+        arriveThroughEast("Ines");
+        venue.cluster.command(
+                sale, SaleWord.lots(List.of(SaleLot.atFixedPrice("T", LotTexts.of("Ticket", ""), 20_00, 10))));
+        page.follow(links().lot(sale, "T"));
+        venue.east.dropAnswersToBids();
+        page.tap("Buy several");
+        page.type("textbox", "How many*", "2");
+        page.tap("Buy 2 for €40");
+        page.until("the purchase is committed", () -> ticketsSold() > 0);
+
         venue.east.die();
-        page.reload();
-        awaitErrorPage();
-        page.follow("about:blank");
         venue.west.recover();
 
-        page.open(venue.west.url() + "/#missing=1&tried=1");
-        page.awaitText("type " + venue.east.host() + ":" + venue.east.port() + " into the address bar");
-        page.follow(venue.east.url());
-        awaitMoveToWest(paddle);
+        page.awaitAnnounced("You bought 2 × Ticket");
+        page.awaitIn("article", "Ticket", "You have 2", "8 left");
+        assertThat(venue.bidKeys()).hasSizeGreaterThan(1);
+        assertThat(ticketsSold()).isEqualTo(2);
+    }
+
+    private int ticketsSold() throws Exception {
+        return WebCluster.await(venue.cluster.clerk().sale(sale))
+                .lot("T")
+                .fixedPrice()
+                .sold();
     }
 
     @Test
@@ -235,10 +238,6 @@ class FailuresInBrowserTest extends SharedSale {
         int paddle = page.paddle();
         page.follow("about:blank");
         return paddle;
-    }
-
-    private void awaitErrorPage() throws Exception {
-        page.until("the browser shows an error", () -> "chrome-error:".equals(page.script("return location.protocol")));
     }
 
     private void awaitMoveToWest(int paddle) throws Exception {

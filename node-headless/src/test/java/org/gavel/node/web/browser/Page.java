@@ -173,6 +173,12 @@ final class Page {
         find("link", "Paddle *");
     }
 
+    void signIn(int paddle, String shortCode) throws Exception {
+        type("textbox", "Paddle", Integer.toString(paddle));
+        type("textbox", "Short code", shortCode);
+        tap("Sign in");
+    }
+
     int paddle() throws Exception {
         return Integer.parseInt(find("link", "Paddle *").getText().replace("Paddle ", ""));
     }

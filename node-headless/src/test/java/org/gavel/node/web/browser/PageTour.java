@@ -12,6 +12,7 @@ import org.gavel.node.catalogue.pictures.PicturePublisher;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.web.Phone;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -20,7 +21,11 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.web.ContactRequest;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventField;
 
 /** Leads one guest through an evening on a real cluster, and stops at every state of the page. */
 final class PageTour {
@@ -65,6 +70,7 @@ final class PageTour {
             tour.bid();
             tour.lookAround();
             tour.meetLongTexts();
+            tour.buyTickets();
             tour.meetTrouble();
             tour.pay();
             tour.attendLiveSale();
@@ -95,7 +101,10 @@ final class PageTour {
         venue.expectStatus(404, "/pictures");
         LotDrawings.write(folder);
         new PicturePublisher(clerk).publishFolder(sale, PictureFolder.read(folder), (done, total) -> {});
-        at("prepared", "Bidding has not started yet.", "Jazz records");
+        await(clerk.record(new Change.Title("Hillside Spring Evening"), ""));
+        await(clerk.changeEvent(new EventChange.SetField(
+                EventField.PAYMENT_NOTE, "Pay at the desk, or at\nhttps://pay.example.org/hillside?paddle={paddle}")));
+        at("prepared", "Bidding has not started yet.", "Jazz records", "Hillside Spring Evening");
         command(SaleWord.begin());
         rival = venue.cluster.phone(1).checkIn("Mika");
         rivalBids("3", "amountCents", 40_00);
@@ -114,11 +123,15 @@ final class PageTour {
         page.type("textbox", "Your name", "Mika");
         page.tap("Check in");
         at("name-in-use", "I am another Mika");
-        venue.west.die();
-        page.tap("I already have a paddle");
-        at("earlier-address", "Look at an earlier address");
-        venue.west.recover();
+        page.reload();
+        await(clerk.setCheckInClosed(true));
+        at("check-in-closed", "Check-in is closed.");
+        await(clerk.changeEvent(EventChange.SetField.contactRequest(ContactRequest.EITHER)));
+        await(clerk.setCheckInClosed(false));
+        page.type("textbox", "Your phone number or e-mail address", "sam@example.org");
+        at("check-in-with-contact");
         page.checkIn("Sam Lee");
+        await(clerk.changeEvent(EventChange.SetField.contactRequest(ContactRequest.NONE)));
         paddle = page.paddle();
         page.awaitAnnounced("Welcome, Sam Lee.");
         at("welcome");
@@ -229,6 +242,26 @@ final class PageTour {
         at("cancelled");
     }
 
+    private void buyTickets() throws Exception {
+        command(SaleWord.lots(
+                List.of(SaleLot.atFixedPrice("9", LotTexts.of("Pizza party ticket", "On 14 June."), 20_00, 4))));
+        goTo("9");
+        at("fixed-price", "4 left");
+        page.tap("Buy several");
+        page.type("textbox", "How many*", "3");
+        at("question-several", "Buy 3 for €60");
+        page.tap("Buy 3 for €60");
+        at("bought", "You have 3", "1 left");
+        page.tap("Buy one for €20");
+        at("question-one", "You already have 3.");
+        page.tap("Buy for €20");
+        at("sold-out", "This lot is sold out.");
+        page.tap("link", "Paddle *");
+        at("bill-with-tickets", "4 × Pizza party ticket", "How to pay", "Take a screenshot");
+        page.script("scrollTo(0, document.body.scrollHeight)");
+        at("bill-end");
+    }
+
     private void meetTrouble() throws Exception {
         goTo("7");
         command(SaleWord.pause());
@@ -247,6 +280,7 @@ final class PageTour {
         at("unconfirmed", "is not confirmed");
         rivalBids("7", "amountCents", 45_00);
         venue.servers().forEach(FaultyProxy::recover);
+        page.awaitNoText("Connection lost."); // The button moves when this notice goes.
         page.tap("Send again");
         at("rejected", "Someone else was quicker.", "Bid €50");
     }

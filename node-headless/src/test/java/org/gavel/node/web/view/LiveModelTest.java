@@ -37,6 +37,7 @@ class LiveModelTest {
                     "",
                     2,
                     true,
+                    null,
                     1,
                     LotVersions.of(List.of()));
             long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2);

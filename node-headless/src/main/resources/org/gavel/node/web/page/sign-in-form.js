@@ -1,0 +1,63 @@
+import { byId, inputById, setAttribute, setText, show } from "./dom.js";
+import { isUnanswered } from "./http.js";
+import { adopt } from "./sign-in.js";
+import { NOT_ANSWERING, sentence } from "./wording.js";
+
+/** Signs a guest in who types a paddle and its short code. */
+export class SignInForm {
+  #isBusy = false;
+  #onSignedIn;
+  #page;
+
+  /**
+   * @param {Page} page
+   * @param {() => void} onSignedIn
+   */
+  constructor(page, onSignedIn) {
+    this.#page = page;
+    this.#onSignedIn = onSignedIn;
+    byId("sign-in-form").onsubmit = (event) => {
+      event.preventDefault();
+      if (!this.#isBusy) this.#submit();
+    };
+  }
+
+  /** @param {boolean} isShown */
+  render(isShown) {
+    show(byId("sign-in-form"), isShown);
+    setText(byId("sign-in-submit"), this.#isBusy ? "Signing in…" : "Sign in");
+    setAttribute(byId("sign-in-submit"), "aria-disabled", this.#isBusy);
+  }
+
+  async #submit() {
+    const { session, render } = this.#page;
+    const [paddle, code] = ["sign-in-paddle", "sign-in-code"].map(inputById);
+    const number = Number(paddle.value.normalize("NFKC").match(/^\s*#?(\d{1,4})\s*$/)?.[1]);
+    if (!number) return refuse("Please type the number of your paddle.", paddle);
+    if (!code.value.trim()) return refuse("Please type the short code.", code);
+    refuse("");
+    this.#isBusy = true;
+    render();
+    const { status, body, retryMs = 0 } = await session.redeem(number, code.value);
+    this.#isBusy = false;
+    if (body.token) {
+      await adopt(this.#page, body);
+      this.#onSignedIn();
+    } else if (body.code === "too-many-attempts") {
+      refuse(`There were too many wrong attempts. Try again in ${retryMs / 1000} s, or ask at the desk.`);
+    } else {
+      refuse(isUnanswered(status) ? NOT_ANSWERING : sentence(body.detail ?? "please ask at the desk"), code);
+    }
+    render();
+  }
+}
+
+/**
+ * @param {string} error
+ * @param {HTMLInputElement} [field]
+ */
+function refuse(error, field) {
+  setText(byId("sign-in-error"), error);
+  for (const id of ["sign-in-paddle", "sign-in-code"]) setAttribute(byId(id), "aria-invalid", byId(id) === field);
+  field?.focus();
+}
