@@ -34,6 +34,9 @@ class SaleFormTest {
             studio.press(Ids.Sale.way("silent"));
             TestWindow.run(
                     () -> ((TextField) studio.app().scene().lookup("#sale-form-closes")).setText(day + " 21:30"));
+            TestWindow.await(
+                    "the list is read",
+                    () -> !studio.app().scene().lookup("#" + Ids.Sale.FORM_OPEN).isDisabled());
             studio.press(Ids.Sale.FORM_OPEN);
             studio.passUntil("the clerk's screen", () -> studio.shows(Ids.Sale.CLERK_LINE));
 

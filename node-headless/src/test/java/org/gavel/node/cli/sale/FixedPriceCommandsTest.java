@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.gavel.node.cli.Terminal;
+import org.gavel.node.server.auction.Auctioneer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,22 @@ class FixedPriceCommandsTest {
 
         terminal.run("cancel eve-1 --as clara --yes");
         assertThat(terminal.run("sale eve-1")).contains("finished");
+    }
+
+    @Test
+    void shouldKeepThePurchasesWhenTheNamesAreErased() {
+        terminal.run("sell @lots.csv --name eve --as clara --way live");
+        clerk(0, "name 5 Zenobia");
+        clerk(0, "5 5 buy");
+        clerk(0, "sold");
+        clerk(0, "end");
+        terminal.world.run(Auctioneer.LINGER_MS * 2);
+        terminal.run("erase-names --as clara --yes");
+
+        assertThat(terminal.run("checkout 5 --as clara")).contains("100.00").doesNotContain("Zenobia");
+        assertThat(terminal.run("sale eve-1 --json"))
+                .contains("\"lot\":\"1/2\"")
+                .doesNotContain("Zenobia");
     }
 
     @Test
