@@ -12,15 +12,14 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.gavel.protocol.client.requests.LedgerReader;
 import org.gavel.protocol.client.requests.LedgerWriter;
 import org.gavel.protocol.client.requests.NameClaim;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.client.requests.WebDirectoryReader;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Changes;
+import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.web.EventChange;
@@ -227,15 +226,9 @@ public final class WebCalls {
         }
     }
 
-    /** A merged bill has the name of one of its guests, so each of its paddles keeps the name that it had in a sale. */
     private static String holderName(Ledger ledger, int paddle) {
-        return ledger.guests(paddle).stream()
-                .flatMap(guest -> guest.paddles().size() == 1
-                        ? Stream.of(guest.name())
-                        : guest.bidders().stream()
-                                .filter(one -> one.paddle() == paddle)
-                                .map(Bidder::name))
-                .filter(own -> !own.isEmpty())
+        return ledger.unmerged().guests(paddle).stream()
+                .map(Guest::name)
                 .findFirst()
                 .orElse("");
     }

@@ -97,7 +97,10 @@ final class GuestPhone {
 
     /** Each paddle of a merged bill has its own phones and codes, so the dialog is about one at a time. */
     private String label() {
-        return guest.paddles().size() > 1 ? "Paddle " + paddle : guest.label();
+        List<Guest> holders = source.ledger().unmerged().guests(paddle);
+        return guest.paddles().size() > 1 && holders.size() == 1
+                ? holders.get(0).label()
+                : guest.label();
     }
 
     private void showShortCode(CompletableFuture<ShortCode> request) {

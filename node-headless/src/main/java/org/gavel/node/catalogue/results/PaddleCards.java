@@ -42,7 +42,7 @@ public final class PaddleCards {
 
     /** Returns a card for every paddle of every guest, in ascending order. */
     public static List<Card> of(Ledger ledger) {
-        return ledger.guests().stream()
+        return ledger.unmerged().guests().stream()
                 .flatMap(guest -> guest.paddles().stream().map(paddle -> new Card(paddle, guest.name())))
                 .sorted(Comparator.comparingInt(Card::paddle))
                 .toList();
@@ -52,9 +52,9 @@ public final class PaddleCards {
     public static List<Card> of(Ledger ledger, int first, int last) {
         return IntStream.rangeClosed(first, last)
                 .boxed()
-                .flatMap(paddle -> ledger.guests(paddle).isEmpty()
+                .flatMap(paddle -> ledger.unmerged().guests(paddle).isEmpty()
                         ? Stream.of(new Card(paddle, ""))
-                        : ledger.guests(paddle).stream().map(guest -> new Card(paddle, guest.name())))
+                        : ledger.unmerged().guests(paddle).stream().map(guest -> new Card(paddle, guest.name())))
                 .toList();
     }
 

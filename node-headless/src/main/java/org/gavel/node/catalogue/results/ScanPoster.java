@@ -34,11 +34,6 @@ public record ScanPoster(String eventTitle, String subject, WebDirectory directo
             .typed b{font-size:16pt;white-space:nowrap;color:#111}
             """;
 
-    /** Returns a poster that names no Wi-Fi and no spare address. */
-    public static String html(String title, String link, String address, String joinCode) {
-        return new ScanPoster(title, "", WebDirectory.empty(joinCode)).html(link, address, List.of());
-    }
-
     /**
      * Returns the document.
      *

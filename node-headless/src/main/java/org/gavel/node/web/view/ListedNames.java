@@ -2,13 +2,9 @@ package org.gavel.node.web.view;
 
 import java.text.Normalizer;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.protocol.auction.Participant;
-import org.gavel.protocol.ledger.GivenNames;
-import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.Names;
 
@@ -36,16 +32,9 @@ final class ListedNames {
     /** Most readings of the ledger see no check-in, so the names are split only when they are needed. */
     private synchronized List<Set<String>> names() {
         if (names == null) {
-            Stream<String> inSales = ledger.guests().stream()
+            names = ledger.unmerged().guests().stream()
                     .filter(guest -> !guest.reference().isClient())
-                    .map(Guest::name);
-            // A merged bill has only one of its guests' names.
-            Stream<String> onTheList = GivenNames.of(ledger.entries()).entrySet().stream()
-                    .filter(given -> Participant.isInTheRoom(given.getKey()))
-                    .map(Map.Entry::getValue);
-            names = Stream.concat(inSales, onTheList)
-                    .distinct()
-                    .map(ListedNames::words)
+                    .map(guest -> words(guest.name()))
                     .toList();
         }
         return names;

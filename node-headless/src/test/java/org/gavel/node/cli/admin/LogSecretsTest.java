@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.cli.Program;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.WebChange;
@@ -17,7 +18,10 @@ import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebGuest;
@@ -95,11 +99,13 @@ class LogSecretsTest {
         String guest =
                 new WebGuest(GUEST, 501, "Zoë", false, List.of(HASH)).toJson().toString();
         String snapshot = "{\"maximumCents\":73519,\"relayed\":\"AQID\",\"web\":{\"guests\":[" + guest + "]},"
+                + "\"contacts\":" + new GuestContacts(Map.of(501, GuestContact.parse("5550123"))).toJson()
+                + ",\"shortCodes\":" + ShortCode.toJson(Map.of(501, new ShortCode("K7PQ2M9X"))) + ","
                 + "\"sale\":{\"lots\":[{\"priceCents\":500,\"earlier\":[{\"maximumCents\":73519}]}]}}";
 
         assertThat(StoredSecrets.removeFrom(JsonParser.parseString(snapshot)).toString())
                 .contains("Zoë", "\"priceCents\":500")
-                .doesNotContain("73519", "AQID", HASH);
+                .doesNotContain("73519", "AQID", HASH, "5550123", "K7PQ2M9X");
     }
 
     private static RelayedBid relayed(BidKind kind, long cents) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.gavel.node.catalogue.results.PaddleCards;
 import org.gavel.node.cli.Terminal;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.web.NewTokens;
@@ -143,6 +144,9 @@ class GuestsCommandTest {
         assertThat(terminal.run("guests")).containsPattern("4, 5 +Anna Berger +290.00.* ben@example.org");
         assertThat(signIn(4, code("--code 4"))).contains("Anna Berger");
         assertThat(signIn(5, code("--code 5"))).contains("Ben Berger");
+        assertThat(PaddleCards.of(house.ledger().join()))
+                .map(PaddleCards.Card::name)
+                .containsExactly("Anna Berger", "Ben Berger");
         terminal.run("guests --block 5");
         assertThat(house.currentWebDirectory().join().guests())
                 .filteredOn(WebGuest::blocked)

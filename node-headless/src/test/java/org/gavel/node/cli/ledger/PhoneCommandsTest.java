@@ -20,7 +20,10 @@ import org.gavel.node.catalogue.results.ScanPoster;
 import org.gavel.node.cli.Terminal;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.web.NewTokens;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.Tokens;
+import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -135,6 +138,11 @@ class PhoneCommandsTest {
         assertThat(codesIn("paddles.html"))
                 .map(link -> paddleOf(link).orElse(0))
                 .containsExactly(47, 48);
+        assertThat(folder.resolve("paddles.html"))
+                .content()
+                .containsSubsequence(
+                        house.shortCode(47).join().text(),
+                        house.shortCode(48).join().text());
         assertThat(terminal.run("cards --paddles @paddles.html --numbers 500..501"))
                 .contains("2 paddle cards with 1 QR code;", "has no code: 501");
         assertThat(terminal.run("cards --paddles @paddles.html --no-codes")).doesNotContain("QR");
@@ -150,7 +158,20 @@ class PhoneCommandsTest {
         assertThat(terminal.run(2, "web-address --save @poster.html --paddle 47"))
                 .contains("a poster is public");
         assertThat(terminal.run(2, "web-address --save @poster.pdf")).contains("must end in .html");
-        assertThat(ScanPoster.html("<i>Gala", url, url, "K7PQ2")).contains("&lt;i&gt;Gala", "join code", "K7PQ2");
+    }
+
+    @Test
+    void shouldNameTheEventTheWifiAndAnotherComputerOnThePoster() {
+        house.changeEvent(new EventChange.SetField(EventField.WIFI, "<b>Hall")).join();
+        String url = "http://10.0.0.1:8080";
+        List<String> urls = List.of(url, "http://10.0.0.1:8081", "http://127.0.0.1:8080", "http://10.0.0.2:8080");
+
+        assertThat(new ScanPoster("<i>Gala", "", house.currentWebDirectory().join()).html(url, url, urls))
+                .contains("&lt;i&gt;Gala", "&lt;b&gt;Hall", "Camera app", "http://10.0.0.2:8080")
+                .doesNotContain(":8081", "127.0.0.1", "join code");
+        assertThat(new ScanPoster("", "", WebDirectory.empty("K7PQ2")).html(url, url, List.of(url)))
+                .contains("join code", "K7PQ2")
+                .doesNotContain("does not answer");
     }
 
     @Test

@@ -11,7 +11,9 @@ import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.DirectoryPage.Position;
+import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebDirectory;
@@ -93,6 +95,37 @@ class WebStateTest {
         assertThat(ring.webPage(Position.START).next()).isEqualTo(before);
         change(new WebChange.SignOut(13));
         assertThat(addTokens(12, 13).accepted()).isTrue();
+    }
+
+    @Test
+    void shouldKeepContactDetailsAndShortCodesInSnapshotsButInNoPage() throws MalformedException {
+        ShortCode code = new ShortCode("K7PQ2M9X");
+        change(new WebChange.CheckIn(new Uid(1), "Anna", Tokens.hash("anna"), GuestContact.parse("5550123")));
+        change(new WebChange.OwnCode(Tokens.hash("anna"), code));
+
+        RingState restored = new RingState();
+        restored.restore(ring.snapshot());
+
+        assertThat(restored.web().secrets().contacts().of(501).phone()).isEqualTo("5550123");
+        assertThat(restored.web().secrets().accepts(501, code)).isTrue();
+        assertThat(ring.webPage(Position.START).toJson().toString())
+                .contains("Anna")
+                .doesNotContain("5550123", "K7PQ");
+    }
+
+    @Test
+    void shouldIgnoreCodesAndSignInsThatWereInFlightDuringASignOut() {
+        ShortCode code = new ShortCode("K7PQ2M9X");
+        checkIn(1, "Anna");
+        change(new WebChange.OwnCode(Tokens.hash("guest 1"), code));
+        change(new WebChange.SignOut(501));
+
+        change(new WebChange.OwnCode(Tokens.hash("guest 1"), code));
+
+        assertThat(change(new WebChange.CodeSignIn(501, code, Tokens.hash("thief")))
+                        .accepted())
+                .isFalse();
+        assertThat(ring.web().secrets().code(501)).isEmpty();
     }
 
     @Test

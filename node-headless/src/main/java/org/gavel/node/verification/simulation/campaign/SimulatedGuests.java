@@ -8,18 +8,21 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.gavel.node.verification.simulation.SimulatedClient;
+import org.gavel.node.verification.simulation.SimulatedReception;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.RelayAnswer;
+import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebGuest;
 
 /**
  * Simulates guests who check in and bid through several web nodes. A phone sends each request to a random node, and
  * repeats it until it has an answer, and often afterwards too. Web nodes crash with bids in flight, and are replaced.
- * In half of the runs, a clerk blocks and unblocks one guest again and again.
+ * In half of the runs, a clerk blocks and unblocks one guest again and again. A {@link SimulatedDesk} works beside
+ * them.
  */
 final class SimulatedGuests {
     private static final int WEB_NODES = 3;
@@ -42,6 +45,7 @@ final class SimulatedGuests {
     private final long stopsAtMs;
     private final List<SimulatedWebNode> nodes = new ArrayList<>();
     private final List<Phone> phones = new ArrayList<>();
+    private final SimulatedDesk desk;
     private int started;
 
     /** @param onCrash hears of each web node that this class crashes, and must have it {@link #replace replaced} */
@@ -59,6 +63,15 @@ final class SimulatedGuests {
         this.stopsAtMs = stopsAtMs;
         quietFromMs = spec.quietFromMs();
         random = new SplittableRandom(spec.seed() * 79 + 61);
+        desk = new SimulatedDesk(
+                world,
+                spec,
+                stopsAtMs,
+                coverage,
+                request -> send(node -> request.accept(new SimulatedReception(world, node.client()))));
+        if (spec.guests()) {
+            desk.start();
+        }
         for (int i = 0; spec.guests() && i < WEB_NODES; i++) {
             startNode();
         }
@@ -148,6 +161,7 @@ final class SimulatedGuests {
     private final class Phone {
         private final String name;
         private final String token;
+        private final GuestContact contact = desk.newContact();
         private final Map<String, Integer> keys = new HashMap<>();
         private WebGuest guest;
         private Request request;
@@ -163,9 +177,18 @@ final class SimulatedGuests {
             if (guest != null && random.nextBoolean()) {
                 think();
             } else if (world.nowMs() < stopsAtMs) {
-                send(node -> node.client().checkIn(name, token).thenAccept(known -> guest = known));
+                send(node -> new SimulatedReception(world, node.client())
+                        .checkIn(name, token, contact, guest != null)
+                        .thenAccept(this::arrive));
                 later(this::checkIn);
             }
+        }
+
+        private void arrive(WebGuest known) {
+            if (guest == null) {
+                desk.onArrival(new SimulatedDesk.Arrival(known, token, contact));
+            }
+            guest = known;
         }
 
         private void think() {
@@ -196,7 +219,14 @@ final class SimulatedGuests {
 
         private RelayedBid relayed(long key, SaleWord offer) {
             return new RelayedBid(
-                    guest.uid(), name, guest.paddle(), key, offer.bidKind(), offer.lot(), offer.amountCents());
+                    guest.uid(),
+                    name,
+                    guest.paddle(),
+                    key,
+                    offer.bidKind(),
+                    offer.lot(),
+                    offer.amountCents(),
+                    offer.count());
         }
 
         private void attempt(Request open) {
@@ -225,7 +255,10 @@ final class SimulatedGuests {
                 coverage.count("blocked guests' bids refused");
             } else if (answer.repeated()) {
                 coverage.count("guests' repeats answered");
+            } else if (answer.hasReason(ReasonCode.SOLD_OUT) || answer.hasReason(ReasonCode.TOO_FEW_LEFT)) {
+                coverage.count("guests too late for a fixed price");
             } else {
+                coverage.count("guests' purchases of several", answer.accepted() && bid.count() > 1 ? 1 : 0);
                 coverage.count("guests' " + bid.kind().type() + (answer.accepted() ? " accepted" : " rejected"));
             }
         }

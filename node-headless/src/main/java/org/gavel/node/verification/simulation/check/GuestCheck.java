@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
@@ -16,9 +15,10 @@ import org.gavel.protocol.web.WebGuest;
 
 /**
  * Checks that a token always checks in the same guest, and that every web node answers a key with the outcome of its
- * first entry in the log. The {@link AuctionModel} checks that later entries with that key have no effect.
+ * first entry in the log. The {@link AuctionModel} checks that later entries with that key have no effect. It also
+ * makes the checks of the reception.
  */
-final class GuestCheck implements OperationObserver {
+final class GuestCheck extends ReceptionCheck {
     private final Function<String, AuctionRecord> auctions;
     private final Consumer<Violation> violations;
     private final Map<String, WebGuest> guests = new HashMap<>();
@@ -26,6 +26,7 @@ final class GuestCheck implements OperationObserver {
 
     /** @param auctions looks up an auction by ID; returns null if nothing of it was ever committed */
     GuestCheck(Function<String, AuctionRecord> auctions, Consumer<Violation> violations) {
+        super(violations);
         this.auctions = auctions;
         this.violations = violations;
     }
@@ -41,6 +42,7 @@ final class GuestCheck implements OperationObserver {
             }
         });
         guests.put(token, guest);
+        super.onCheckIn(token, guest);
     }
 
     @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
@@ -15,6 +17,9 @@ import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.LogEntry;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +90,44 @@ class GuestCheckTest {
         check.onBlock(new WebGuest(new Uid(70), 501, "Ana", false, List.of()));
         check.onRelayAnswer("web-1", "lamp-1", maximum(2, 40_00), refusal);
         assertThat(violations).hasSize(1);
+    }
+
+    private static WebGuest guest(int paddle) {
+        return new WebGuest(new Uid(paddle), paddle, "Ana", false, List.of());
+    }
+
+    @Test
+    void shouldNoticeACheckInOnlyWhileCheckInIsCertainlyClosed() {
+        check.onCheckInChangeAsked(true);
+        check.onCheckInAsked("early", GuestContact.NONE);
+        check.onCheckInChangeAnswered(true, true);
+        check.onCheckInAsked("late", GuestContact.NONE);
+        check.onCheckInAsked("waiting", GuestContact.NONE);
+        check.onCheckIn("early", guest(501));
+        assertThat(violations).isEmpty();
+
+        check.onCheckIn("late", guest(502));
+        check.onCheckInChangeAsked(false);
+        check.onCheckIn("waiting", guest(503));
+        assertThat(violations).map(Violation::invariant).containsExactly(ReceptionCheck.CLOSED_CHECK_IN);
+    }
+
+    @Test
+    void shouldNoticeAnotherPaddlesSecretsAndARenewedCodeThatStillWorks() {
+        ShortCode code = ShortCode.from("one");
+        check.onShortCode(501, code);
+        Runnable renewed = check.onRenewalAsked(501);
+        Consumer<WebGuest> inTime = check.onSignInAsked(501, code);
+        renewed.run();
+        inTime.accept(guest(501));
+        check.onContactAsked(501, GuestContact.parse("5550123"));
+        check.onContacts(new GuestContacts(Map.of(501, GuestContact.parse("5550123"))));
+        assertThat(violations).isEmpty();
+
+        check.onSignInAsked(501, code).accept(guest(501));
+        check.onSignInAsked(502, code).accept(guest(502));
+        check.onContacts(new GuestContacts(Map.of(502, GuestContact.parse("5550123"))));
+        assertThat(violations).hasSize(3).allMatch(one -> one.invariant().equals(ReceptionCheck.OWN_SECRETS));
     }
 
     @Test
