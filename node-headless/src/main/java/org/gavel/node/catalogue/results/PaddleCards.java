@@ -29,7 +29,7 @@ public final class PaddleCards {
             .stub{flex:none;width:56mm;padding:8mm 4mm;border-left:.4mm dashed #111;font-size:10pt}
             .private{font-size:13pt;font-weight:800;letter-spacing:.12em;border:.5mm solid #111;margin-bottom:2mm}
             .short-code{font:700 17pt ui-monospace,Consolas,monospace;white-space:nowrap}
-            .stub h2{font-size:13pt;line-height:1.2}
+            .stub h2{margin-top:2mm;font-size:13pt;line-height:1.2}
             .with-stub .number{font-size:165pt}
             .with-stub .number.wide{font-size:125pt}
             """;
@@ -90,6 +90,6 @@ public final class PaddleCards {
                 + PrintedPage.code(web.signIn(signIn.token()))
                 + "<p>Or type the paddle and this short code:</p>" + text("p", "short-code", signIn.shortCode())
                 + "</div>"
-                + "<p class=\"quiet\">Anybody who has these codes can bid in your name and see your bill.</p></div>";
+                + "<p class=\"quiet\">Either code lets anybody bid in your name.</p></div>";
     }
 }

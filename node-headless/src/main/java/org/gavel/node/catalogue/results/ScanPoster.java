@@ -54,11 +54,11 @@ public record ScanPoster(String eventTitle, String subject, WebDirectory directo
                         + (subject.isEmpty() ? "" : text("p", "event quiet", subject)) + "</div>"
                         + PrintedPage.code(link)
                         + "<ol><li>"
-                        + (wifi.isEmpty() ? "Join the event's Wi-Fi." : "Join the Wi-Fi " + text("b", "", wifi))
+                        + (wifi.isEmpty() ? "Join the event's Wi-Fi." : "Join the Wi-Fi<br>" + text("b", "", wifi))
                         + "</li><li>Scan the code with the <b>Camera app</b>. Other scanners may forget your paddle.</li>"
                         + "<li>Type your name, or the paddle and short code from your card.</li></ol>"
                         + "<p class=\"typed quiet\">Or open " + text("b", "", address)
-                        + (joinCode.isEmpty() ? "" : " with the join code " + text("b", "", joinCode)) + spare
+                        + (joinCode.isEmpty() ? "" : "<br>The join code is " + text("b", "", joinCode)) + spare
                         + "</p></main>\n");
     }
 

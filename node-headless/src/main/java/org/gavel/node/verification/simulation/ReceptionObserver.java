@@ -6,7 +6,7 @@ import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebGuest;
 
-/** Hears what a {@link SimulatedReception} asks and is told. It is registered like any other observer. */
+/** Receives the requests and answers of a {@link SimulatedReception}. It is registered like any other observer. */
 public interface ReceptionObserver extends OperationObserver {
     /** A clerk asks to close or open check-in. Until it is answered, it may take effect at any time, or never. */
     void onCheckInChangeAsked(boolean closed);

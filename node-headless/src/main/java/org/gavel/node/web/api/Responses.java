@@ -17,7 +17,7 @@ import org.gavel.protocol.wire.Json;
 final class Responses {
     private Responses() {}
 
-    /** Adds what an arriving guest is told and asked. */
+    /** Adds what an arriving guest sees and has to give. */
     static JsonObject addWelcome(JsonObject json, EventView.Welcome welcome, boolean withTitle) {
         return Json.add(
                 json,

@@ -13,7 +13,7 @@ import org.gavel.protocol.web.ContactRequest;
  * @param servers the addresses of the web nodes, such as {@code http://192.168.1.7:8080}, lowest address first
  * @param earlierServers the last few addresses that have stopped serving, latest first
  * @param pictures the IDs of all pictures that the cluster names
- * @param welcome what an arriving guest is told and asked
+ * @param welcome what an arriving guest sees and has to give
  */
 public record EventView(
         String instance,
@@ -26,7 +26,7 @@ public record EventView(
     public static final EventView UNKNOWN = new EventView("", false, List.of(), List.of(), Set.of(), Welcome.PLAIN);
 
     /**
-     * What an arriving guest is told and asked.
+     * What an arriving guest sees and has to give.
      *
      * @param title the event's title, or an empty string
      */

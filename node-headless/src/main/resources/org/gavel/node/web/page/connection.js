@@ -36,7 +36,7 @@ export class Connection {
   }
 
   /**
-   * What an arriving guest is told and asked. The stream is more up to date, but needs the join code.
+   * What an arriving guest sees and has to give. The stream is more up to date, but needs the join code.
    * @returns {Welcome}
    */
   get welcome() {

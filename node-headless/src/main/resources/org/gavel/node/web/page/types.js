@@ -1,7 +1,7 @@
 // The types that the page's modules share. Only the type checker reads this file; openapi.json explains the fields.
 
 /**
- * What an arriving guest is told and asked.
+ * What an arriving guest sees and has to give.
  * @typedef {object} Welcome
  * @property {string} [title]
  * @property {"none" | "phone" | "email" | "either"} [contact]
