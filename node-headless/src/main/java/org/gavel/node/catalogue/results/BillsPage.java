@@ -47,7 +47,7 @@ public final class BillsPage {
             .note{margin-top:6mm}
             .organisation{font-size:12pt;font-weight:600}
             .payment{margin-top:8mm;padding:4mm 5mm;border:.3mm solid #111;border-radius:2mm;break-inside:avoid}
-            .payment .text{margin:1mm 0 2mm;white-space:pre-line}
+            .payment .text{margin:1mm 0 2mm}
             a{color:inherit}
             @media screen{section+section{margin-top:16mm;padding-top:16mm;border-top:.2mm dashed #888}}
             """;
@@ -154,7 +154,8 @@ public final class BillsPage {
     }
 
     private static String part(PaymentNote.Part part) {
-        String text = Markup.escaped(part.text());
+        String text =
+                Stream.of(part.text().split("\n", -1)).map(Markup::escaped).collect(Collectors.joining("<br>"));
         return part.isLink() ? "<a href=\"" + text + "\" rel=\"noreferrer\">" + text + "</a>" : text;
     }
 

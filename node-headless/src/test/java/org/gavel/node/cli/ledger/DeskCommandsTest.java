@@ -66,11 +66,11 @@ class DeskCommandsTest {
     @Test
     void shouldPrintTheOrganisationTheValueAndHowToPayOnAnUnpaidBill() throws IOException {
         sellTheLamp();
-        desk.run("event set --organisation <b>Club --payment-note <i>https://pay.example/?to={paddle}&x");
+        desk.run("event set --organisation <b>Club --payment-note Bank\n<i>https://pay.example/?to={paddle}&x");
 
         desk.run("checkout 4 --bills @bill.html");
         assertThat(Files.readString(folder.resolve("bill.html")))
-                .contains("&lt;b&gt;Club", "Stated value", ">75.00<", "&lt;i&gt;", "Paddle 4")
+                .contains("&lt;b&gt;Club", "Stated value", ">75.00<", "Bank<br>&lt;i&gt;", "Paddle 4")
                 .contains("href=\"https://pay.example/?to=4&amp;x\"")
                 .doesNotContain(SALE, "<i>");
 
