@@ -67,7 +67,7 @@ class ClosingTimeTest {
         room.clerk(SaleWord.resume());
         assertThat(shown(20)).containsExactly(110L, 111L);
 
-        room.send(Uid.NOBODY, AuctionCommand.goOn()); // The sale's clock stood still for ten minutes.
+        room.send(Uid.NOBODY, AuctionCommand.goOn()); // The sale's clock was paused for ten minutes.
         assertThat(shown(30)).containsExactly(120L, 121L);
         closes(90, 30);
         assertThat(shown(30)).containsExactly(90L, 91L);

@@ -51,7 +51,7 @@ public record BidConfirmation(String risk, String question) {
     /** Returns the question before a purchase at a fixed price. */
     public static BidConfirmation beforePurchase(int count, long eachCents, LongFunction<String> money) {
         return new BidConfirmation(
-                "A purchase is binding and goes on your bill at once.",
+                "A purchase is binding and is billed at once.",
                 "Buy " + count + " for " + money.apply(count * eachCents) + "?");
     }
 

@@ -111,7 +111,7 @@ class SaleHistoriesTest {
         assertValid();
 
         buyTickets("cy", 1, "accepted");
-        assertViolation("2", "cy was told that buying now for 10.00 was accepted");
+        assertViolation("2", "buying now for 10.00 was accepted, which");
     }
 
     @Test
