@@ -8,7 +8,7 @@ import org.gavel.protocol.auction.SaleWord;
 
 /**
  * Turns some plain bids into maxima and purchases, and gives some lots a buy-now price. It has its own random numbers,
- * and in a run without guests it changes nothing.
+ * and in a run without guests only its {@link FixedPriceOffers} change anything.
  */
 final class Offers {
     /** Every buy-now price is this one, which is above all start prices and reserves of a run. */
@@ -21,15 +21,25 @@ final class Offers {
 
     private final boolean enabled;
     private final SplittableRandom random;
+    private final FixedPriceOffers fixedPrices;
     private long notes;
 
     Offers(RunSpec spec) {
         enabled = spec.guests();
         random = new SplittableRandom(spec.seed() * 83 + 59);
+        fixedPrices = new FixedPriceOffers(spec);
+    }
+
+    FixedPriceOffers fixedPrices() {
+        return fixedPrices;
     }
 
     /** Returns the command, or a variant of it. A new bid has a unique note, by which it is found in the log. */
     SaleWord vary(SaleWord command) {
+        return fixedPrices.purchaseFor(command).orElseGet(() -> fixedPrices.withFixedPrices(variant(command)));
+    }
+
+    private SaleWord variant(SaleWord command) {
         if (enabled && command.action() == SaleAction.LOTS) {
             return SaleWord.lots(command.lots().stream().map(this::vary).toList());
         }

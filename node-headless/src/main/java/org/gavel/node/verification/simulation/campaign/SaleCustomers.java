@@ -148,6 +148,9 @@ final class SaleCustomers implements OperationObserver {
                 client.startSale(person.behaviour().request(series.name));
             }
         } else if (sale != null) {
+            offers.fixedPrices()
+                    .clerksExtra(sale, client.host().wallClockMs())
+                    .ifPresent(extra -> client.say(sale.saleId(), extra));
             do {
                 SaleWord command = person.behaviour().next(sale);
                 if (command != null) {
@@ -217,6 +220,13 @@ final class SaleCustomers implements OperationObserver {
                 coverage.count(
                         "lots sold",
                         sale.lots().stream().filter(LotInfo::isSold).count());
+                sale.lots().stream()
+                        .filter(LotInfo::hasFixedPrice)
+                        .map(LotInfo::fixedPrice)
+                        .forEach(offer -> {
+                            coverage.count("purchases at a fixed price", offer.sold());
+                            coverage.count("lots sold out", offer.isSoldOut() ? 1 : 0);
+                        });
             }
         }
     }

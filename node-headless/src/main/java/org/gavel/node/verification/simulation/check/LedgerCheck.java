@@ -143,8 +143,7 @@ public final class LedgerCheck implements OperationObserver {
 
     private void checkSale(SaleResult sale) {
         List<String> heard = finished.get(sale.saleId()).lots().stream()
-                .filter(LotInfo::isSold)
-                .map(one -> one.lot() + " " + one.leader() + " " + one.priceCents())
+                .flatMap(LedgerCheck::sold)
                 .toList();
         List<String> billed = sale.lots().stream()
                 .filter(one -> one.winner() != null)
@@ -155,6 +154,14 @@ public final class LedgerCheck implements OperationObserver {
             throw new Violation(
                     InvariantNames.BILLS_RIGHT, sale.saleId() + " sold " + heard + ", but the ledger has " + billed);
         }
+    }
+
+    private static Stream<String> sold(LotInfo lot) {
+        if (lot.hasFixedPrice()) {
+            return lot.fixedPrice().purchases().stream()
+                    .map(one -> one.lot() + " " + one.bidder() + " " + one.priceCents());
+        }
+        return lot.isSold() ? Stream.of(lot.lot() + " " + lot.leader() + " " + lot.priceCents()) : Stream.empty();
     }
 
     static ReferenceLedger.Account account(Bill bill) {
