@@ -4,6 +4,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.SaleControls;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.text.ClosingSentences;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
@@ -156,6 +158,9 @@ final class OverviewActions {
     }
 
     private static String firstEnd(SaleInfo sale) {
+        if (sale.plannedCloseMs() != null) {
+            return " It " + ClosingSentences.of(sale, ZonedDateTime.now()).orElseThrow() + ".";
+        }
         return sale.terms() == null
                 ? ""
                 : " The first ends at about "
