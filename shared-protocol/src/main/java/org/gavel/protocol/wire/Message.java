@@ -204,7 +204,13 @@ public sealed interface Message {
 
     /** An active, once it serves and whenever its group changed: INM, this is my group now. */
     record ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
-                        long bids, long endsInMs, String state, List<Uid> acceptors) implements Message { }
+                        long bids, long endsInMs, String state, List<Uid> acceptors, String title) implements Message {
+        /** Creates a report without the present title, which only the auctioneer of a sale gives. */
+        public ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
+                            long bids, long endsInMs, String state, List<Uid> acceptors) {
+            this(auctionId, epoch, active, members, priceCents, leader, leaderName, bids, endsInMs, state, acceptors, "");
+        }
+    }
 
     /** An active asks the INM for a node in place of the ones that it lost. */
     record NeedMember(String auctionId, long epoch, List<Uid> members, List<Uid> lost) implements Message { }

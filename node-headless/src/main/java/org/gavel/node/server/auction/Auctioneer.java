@@ -559,7 +559,8 @@ public final class Auctioneer {
                             standing.bids(),
                             Math.max(0, standing.endsAtMs() - clock.nowMs()),
                             replica.isPaused() && !replica.isOver() ? "paused" : stateName,
-                            replacement.livingAcceptors()));
+                            replacement.livingAcceptors(),
+                            state().isSale() ? state().terms().item().title() : ""));
         }
     }
 }

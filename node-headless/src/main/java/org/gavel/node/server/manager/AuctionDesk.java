@@ -182,6 +182,9 @@ public final class AuctionDesk {
         lingeringSinceMs.remove(report.auctionId());
         replacements.nameAgain(auction, report);
         rebalancer.onReport(auction, report);
+        if (!report.title().isEmpty() && !report.title().equals(auction.assignment().item().title())) {
+            ring.group().propose(new RingCommand.Retitle(auction.auctionId(), report.title()).toBytes(), 0);
+        }
         if (report.state().equals("over")) {
             ring.group().propose(new RingCommand.Freed(auction.auctionId()).toBytes(), 0);
         } else if (!auction.stage().isOver() && (auction.group().activeNode() == null || auction.group().epoch() < report.epoch())) {

@@ -1,6 +1,7 @@
 package org.gavel.node.server.state;
 
 import org.gavel.protocol.auction.EntryKind;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.wire.MalformedException;
@@ -115,6 +116,21 @@ final class AuctionLifecycle {
         }
         directory.put(settled);
         return RingOutcome.accepted(command.type(), settled);
+    }
+
+    RingOutcome retitle(RingCommand.Retitle command) {
+        DirectoryEntry entry = directory.byId(command.auctionId()).orElse(null);
+        if (entry == null) {
+            return RingOutcome.rejected(command.type(), unknown(command.auctionId()));
+        }
+        Item sale = Item.ofSale(
+                entry.itemId(), command.title(), entry.assignment().item().sale());
+        if (sale.sale() == null || sale.complaint().isPresent()) {
+            return RingOutcome.rejected(command.type(), entry, entry.auctionId() + " cannot have this title");
+        }
+        DirectoryEntry retitled = entry.withItem(sale);
+        directory.put(retitled);
+        return RingOutcome.accepted(command.type(), retitled);
     }
 
     RingOutcome free(RingCommand.Freed command) {

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.Standing;
@@ -27,8 +28,8 @@ import org.gavel.protocol.wire.MalformedException;
 public record DirectoryEntry(Assignment assignment, Group group, AuctionStage stage, boolean freed, String result, String record) {
     /** A result as JSON; an outcome with its longest names and reason is below 2,000 chars. */
     public static final int RESULT_CHARS_MAX = 4_000;
-    /** Of a sale with the most lots, and the longest words for each. */
-    static final int RECORD_CHARS_MAX = 1_900_000;
+    /** Of a sale with the most lots and purchases, and the longest words for each. */
+    static final int RECORD_CHARS_MAX = 2_400_000;
 
     /**
      * The nodes of an auction.
@@ -94,6 +95,11 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
 
     DirectoryEntry withGroup(Group other) {
         return new DirectoryEntry(assignment, other, stage, freed, result, record);
+    }
+
+    DirectoryEntry withItem(Item item) {
+        return new DirectoryEntry(new Assignment(auctionId(), assignment.group(), item, assignment.seller(), assignment.sellerName(), assignment.durationMs(),
+            assignment.requestId()), group, stage, freed, result, record);
     }
 
     DirectoryEntry withStage(AuctionStage other) {

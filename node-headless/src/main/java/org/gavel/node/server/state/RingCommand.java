@@ -165,6 +165,14 @@ public sealed interface RingCommand {
         }
     }
 
+    /** Copies the title that a clerk has given a sale from the sale's log into the directory, for lists. */
+    record Retitle(String auctionId, String title) implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "auctionId", auctionId, "title", title);
+        }
+    }
+
     /** The INM's no to a request that would change something: its successors must not say yes to a client that was told so. */
     record Refuse(String requestId, String reason) implements RingCommand {
         @Override
@@ -318,6 +326,7 @@ public sealed interface RingCommand {
             case "members" -> new Members(auctionId(in), in.list("members", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readNode));
             case "lapse" -> new Lapse(auctionId(in), in.textOr("reason", TEXT_CHARS_MAX, ""));
             case "settle" -> new Settle(auctionId(in), in.text("result", DirectoryEntry.RESULT_CHARS_MAX + DirectoryEntry.RECORD_CHARS_MAX));
+            case "retitle" -> new Retitle(auctionId(in), in.text("title", Item.TITLE_CHARS_MAX));
             case "refuse" -> new Refuse(in.text("requestId", REQUEST_ID_CHARS_MAX), in.text("reason", TEXT_CHARS_MAX));
             case "release" -> new Release(in.text("itemId", TEXT_CHARS_MAX), in.text("requestId", REQUEST_ID_CHARS_MAX));
             case "freed" -> new Freed(auctionId(in));

@@ -114,6 +114,7 @@ public final class RingState implements StateMachine {
             case "members" -> course.regroup((RingCommand.Members) command);
             case "lapse" -> course.lapse((RingCommand.Lapse) command);
             case "settle" -> course.settle((RingCommand.Settle) command);
+            case "retitle" -> course.retitle((RingCommand.Retitle) command);
             case "freed" -> course.free((RingCommand.Freed) command);
             case "name" -> once(((RingCommand.Name) command).requestId(), command, () -> name((RingCommand.Name) command));
             case "said" -> write((RingCommand.Said) command);

@@ -73,6 +73,8 @@ class PreparedSaleTest {
 
         assertThat(clerk(4, "currency EUR")).contains("only before the first bid");
         assertThat(terminal.run("sale eve-1")).startsWith("Spring Gala (eve-1)").contains("prices in CHF");
+        terminal.world.run(3_000);
+        assertThat(terminal.run("list --json")).contains("\"title\":\"Spring Gala\"");
         clerk(0, "sold");
         assertThat(terminal.run("results --as clara --json")).contains("CHF").doesNotContain("USD");
     }

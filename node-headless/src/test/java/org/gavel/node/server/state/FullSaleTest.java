@@ -10,7 +10,9 @@ import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleRecord;
@@ -44,14 +46,25 @@ class FullSaleTest {
         Item item = Item.ofSale("fair", "Fair", terms);
         accept(Uid.NOBODY, 0, AuctionCommand.open(new AuctionTerms("fair-1", item, CLERK, "Clara", 86_400_000, 0)));
         String text = "\u00e9".repeat(SaleLot.TITLE_CHARS_MAX);
-        List<SaleLot> lots = IntStream.range(0, SaleWord.LOTS_MAX)
-                .mapToObj(i -> new SaleLot("lot-" + i, text, "", 10_00, 1_00, 20_00, text, "", 90_00))
+        int auctioned = SaleWord.LOTS_MAX - 1;
+        List<SaleLot> lots = IntStream.range(0, auctioned)
+                .mapToObj(i -> new SaleLot("lot-" + i, text, "", 10_00, 1_00, 20_00, text, "", 90_00)
+                        .withValue(Money.AMOUNT_CENTS_MAX))
                 .toList();
         accept(CLERK, 0, SaleWord.lots(lots).toBytes());
+        long ticketCents = Money.AMOUNT_CENTS_MAX / Purchases.PER_SALE_MAX;
+        accept(
+                CLERK,
+                0,
+                SaleWord.lots(List.of(SaleLot.atFixedPrice("t", LotTexts.of(text, null), ticketCents, 0)))
+                        .toBytes());
         accept(CLERK, 0, SaleWord.begin().toBytes());
+        for (int i = 0; i < Purchases.PER_SALE_MAX; i++) {
+            accept(CLERK, 0, SaleWord.buyNow("t", ticketCents, 1).toBytes());
+        }
         for (int i = 0; i < WebLimits.GUESTS_MAX; i++) {
             int paddle = SaleWord.FIRST_OWN_PADDLE + i;
-            String lot = "lot-" + i % SaleWord.LOTS_MAX;
+            String lot = "lot-" + i % auctioned;
             long cents = Money.AMOUNT_CENTS_MAX / 2 + i * 1_00L;
             accept(CLERK, 0, new RelayedBid(new Uid(paddle), NAME, paddle, i, BidKind.BID, lot, cents).toBytes());
         }
