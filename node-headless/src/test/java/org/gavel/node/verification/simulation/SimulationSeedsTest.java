@@ -82,7 +82,8 @@ class SimulationSeedsTest {
     void shouldApplyEachKeyOfAGuestOnceWhileWebNodesCrash() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, GUEST_SEEDS, DURATION_MS, 9, 10, 1, 2, null, 2, true, 0, 1, 0, false, true));
         for (String path : List.of("crash of a web node", "guests' bid accepted", "guests' maximum accepted", "guests' repeats answered", "guests' reused keys refused",
-            "maximum accepted", "guests blocked", "guests unblocked", "blocked guests' bids refused")) {
+            "maximum accepted", "guests blocked", "guests unblocked", "blocked guests' bids refused", "check-in closed", "contact details changed and read",
+            "short codes renewed", "sign-ins by short code", "wrong short codes refused")) {
             assertThat(campaign.summary().coverage().of(path)).as(path).isPositive();
         }
     }
