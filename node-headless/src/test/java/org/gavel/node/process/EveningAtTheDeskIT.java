@@ -391,7 +391,7 @@ class EveningAtTheDeskIT {
             assertThat(saved.findSheet("Sellers").orElseThrow().read().get(1).getCellText(3))
                     .isEqualTo("220.00");
         }
-        clara.run("web-address --poster poster.html");
+        clara.run("web-address --save poster.html");
         assertThat(home.resolve("poster.html")).content().contains("Spring Gala", "Hall", "Camera");
 
         Polling.until(

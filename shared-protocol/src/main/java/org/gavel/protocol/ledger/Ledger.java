@@ -3,6 +3,7 @@ package org.gavel.protocol.ledger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -241,6 +242,19 @@ public final class Ledger {
     /** Returns true if a clerk has barred this guest from bidding by phone. */
     public boolean isBlocked(Guest guest) {
         return guest.bidders().stream().anyMatch(one -> billing.blocked.contains(one.id()));
+    }
+
+    /** Returns "blocked", or "5 blocked" if other paddles of a merged bill can still bid, or an empty string. */
+    public String blockedText(Guest guest) {
+        if (!isBlocked(guest)) {
+            return "";
+        }
+        Map<Boolean, List<Guest>> people = guest.bidders().stream()
+                .flatMap(one -> unmerged().guest(one).stream())
+                .distinct()
+                .collect(Collectors.partitioningBy(this::isBlocked));
+        return (people.get(false).isEmpty() ? "" : join(people.get(true), one -> Integer.toString(one.paddle())) + " ")
+                + "blocked";
     }
 
     public boolean isReversed(int number) {

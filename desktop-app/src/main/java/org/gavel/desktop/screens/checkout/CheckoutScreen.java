@@ -411,6 +411,7 @@ public final class CheckoutScreen implements Screen {
     private void showBill(BillView shown) {
         guest.setText(ReadingOrder.leftToRight(shown.guest()));
         Visibility.show(model.isBlocked(), blocked);
+        blocked.setText("Phone " + source.ledger().blockedText(model.guest()));
         String reachedAt = contacts.contacts().text(model.guest());
         contact.setText(ReadingOrder.leftToRight(reachedAt));
         Visibility.show(!reachedAt.isEmpty(), contact);

@@ -34,7 +34,9 @@ record GuestListing(CheckoutModel.GuestRow guest, String phone, String contact) 
         boolean hasCode = guest.paddles().stream()
                 .flatMap(paddle -> directory.guest(paddle).stream())
                 .anyMatch(one -> !one.tokenHashes().isEmpty());
-        return ledger.isBlocked(guest) ? "Blocked" : hasCode ? "Can bid by phone" : "No phone";
+        return ledger.isBlocked(guest)
+                ? ledger.blockedText(guest).replaceFirst("^b", "B")
+                : hasCode ? "Can bid by phone" : "No phone";
     }
 
     static int freePaddle(Ledger ledger) {

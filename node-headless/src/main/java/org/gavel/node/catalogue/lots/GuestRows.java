@@ -1,5 +1,6 @@
 package org.gavel.node.catalogue.lots;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import org.gavel.node.catalogue.lots.GuestList.Guest;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.GuestContact;
 
 /**
  * Converts the rows below the header to guests. A total, or a row without a paddle or a name, is skipped and reported
@@ -20,6 +22,7 @@ final class GuestRows {
     private final Columns columns;
     private final Findings findings;
     private final Map<Integer, Guest> guests = new LinkedHashMap<>();
+    private final List<String> oddContacts = new ArrayList<>();
 
     GuestRows(Columns columns) {
         this.columns = columns;
@@ -44,7 +47,11 @@ final class GuestRows {
         if (guests.isEmpty()) {
             throw new LotsFileException(name + " has no row with both a paddle and a name", reading);
         }
-        return new GuestList(List.copyOf(guests.values()), findings.notes("paddle with a name"), reading);
+        List<String> notes = new ArrayList<>(findings.notes("paddle with a name"));
+        if (!oddContacts.isEmpty()) {
+            notes.add("left out (no phone number or e-mail address): " + Findings.listed(oddContacts, "; "));
+        }
+        return new GuestList(List.copyOf(guests.values()), notes, reading);
     }
 
     private void add(Row row, boolean isLast) {
@@ -66,7 +73,7 @@ final class GuestRows {
             return;
         }
         try {
-            Guest before = guests.putIfAbsent(number, new Guest(number, Names.parse(name), row.number()));
+            Guest before = guests.putIfAbsent(number, new Guest(number, Names.parse(name), row.number(), contact(row)));
             if (before != null && !Names.isSame(before.name(), name)) {
                 findings.mistake(
                         row,
@@ -76,6 +83,20 @@ final class GuestRows {
             }
         } catch (IllegalArgumentException e) {
             findings.mistake(row, columns.has(Meaning.NAME) ? Meaning.NAME : Meaning.LAST_NAME, e.getMessage());
+        }
+    }
+
+    private GuestContact contact(Row row) {
+        return contact(row, Meaning.PHONE).orElse(contact(row, Meaning.EMAIL));
+    }
+
+    /** A cell such as 'ask her son' is noted, but is no reason to refuse the list. Either column may hold either. */
+    private GuestContact contact(Row row, Meaning meaning) {
+        try {
+            return GuestContact.parse(columns.in(row, meaning).text());
+        } catch (IllegalArgumentException e) {
+            oddContacts.add("row " + row.number() + ", " + columns.name(meaning));
+            return GuestContact.NONE;
         }
     }
 

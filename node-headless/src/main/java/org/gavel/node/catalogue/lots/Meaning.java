@@ -21,6 +21,8 @@ public enum Meaning {
     NAME,
     FIRST_NAME,
     LAST_NAME,
+    PHONE,
+    EMAIL,
     /** The column is left out. */
     IGNORE;
 
@@ -41,7 +43,7 @@ public enum Meaning {
             IGNORE);
 
     /** The meanings that a column can have in a guest list. */
-    public static final List<Meaning> OF_GUESTS = List.of(PADDLE, NAME, FIRST_NAME, LAST_NAME, IGNORE);
+    public static final List<Meaning> OF_GUESTS = List.of(PADDLE, NAME, FIRST_NAME, LAST_NAME, PHONE, EMAIL, IGNORE);
 
     /** Returns the name for use in messages and options, such as {@code start price}. */
     public String words() {

@@ -40,7 +40,7 @@ record GuestTable(Ledger ledger, WebDirectory web, GuestContacts contacts) {
                 new Column<>("BILL", guest -> ledger.bills(guest).stream()
                         .map(bill -> bill.format(bill.totalCents()) + ", " + ResultWords.status(bill))
                         .collect(Collectors.joining("; "))),
-                new Column<>("PHONE", guest -> ledger.isBlocked(guest) ? "blocked" : phone(guest))));
+                new Column<>("PHONE", guest -> ledger.isBlocked(guest) ? ledger.blockedText(guest) : phone(guest))));
         if (!contacts.equals(GuestContacts.NONE)) {
             columns.add(new Column<>("CONTACT", contacts::text));
         }

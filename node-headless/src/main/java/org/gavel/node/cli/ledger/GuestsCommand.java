@@ -19,6 +19,7 @@ import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
@@ -265,12 +266,18 @@ public final class GuestsCommand extends EntryCommand {
         for (Change change : changes) {
             after = recordAndShow(house, change);
         }
+        GuestContacts known = await(house.visibleContacts());
         for (GuestList.Guest listed : guests.guests()) {
-            List<Guest> holders = before.guests(listed.paddle());
+            List<Guest> holders = before.unmerged().guests(listed.paddle());
             if (holders.size() == 1
                     && !List.of("", listed.name()).contains(holders.get(0).name())) {
-                notice("paddle " + listed.paddle() + " was renamed from "
-                        + holders.get(0).name() + " to " + listed.name());
+                notice(
+                        "paddle " + listed.paddle() + " was renamed from "
+                                + holders.get(0).name() + " to " + listed.name()
+                                + (known.of(listed.paddle()).equals(GuestContact.NONE)
+                                                || !listed.contact().equals(GuestContact.NONE)
+                                        ? ""
+                                        : ", and keeps its contact details; if they are not this guest's, change them with --phone and --email"));
             }
         }
         List<GuestList.Guest> withContacts = guests.withContacts();

@@ -214,10 +214,19 @@ final class FollowedSale implements RelayListener {
             plannedCloseMs = null;
         } else if (plannedSeq != relay.seq()) {
             plannedSeq = relay.seq();
-            client.sale(listed.auctionId()).thenAccept(sale -> client.host().atEndOfPass(() -> {
-                plannedCloseMs = sale.plannedCloseMs();
-                onChange.accept(this);
-            }));
+            client.sale(listed.auctionId()).whenComplete((sale, failure) -> {
+                if (failure == null) {
+                    client.host().atEndOfPass(() -> {
+                        plannedCloseMs = sale.plannedCloseMs();
+                        onChange.accept(this);
+                    });
+                } else {
+                    client.host().schedule(ClusterFollower.POLL_MS, () -> {
+                        plannedSeq = -1;
+                        onChange.accept(this);
+                    });
+                }
+            });
         }
     }
 

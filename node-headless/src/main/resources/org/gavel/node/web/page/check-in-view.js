@@ -73,7 +73,9 @@ export class CheckInView {
         ? "Scan your paddle card, or type your paddle and its short code."
         : "Type your name to get a paddle and start bidding.",
     );
-    for (const part of ["form", "known"]) show(byId("check-in-" + part), !signsIn);
+    show(byId("check-in-form"), !signsIn);
+    // After check-in has closed, a guest who checked in at another address can still look for that paddle.
+    show(byId("check-in-known"), !search && !refused?.isRevoked);
     this.#signIn.render(!!signsIn);
     const wanted = CONTACTS[contact ?? ""];
     show(byId("contact-field"), wanted);

@@ -62,7 +62,8 @@ export function saleNote(sale) {
  */
 export function listNote(sales, sale) {
   const note = saleNote(sale);
-  if (sale.plannedCloseMs) return `${note} It will close at ${formatTime(sale.plannedCloseMs)}.`;
+  if (sale.plannedCloseMs && sale.plannedCloseMs > Date.now())
+    return `${note} It will close at ${formatTime(sale.plannedCloseMs)}.`;
   if (note || sale.way !== "silent") return note;
   const left = [...sale.lots.values()].map((lot) => sales.leftMs(lot)).filter((ms) => ms < Infinity);
   if (!left.length) return "";

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.gavel.node.catalogue.lots.GuestList.Guest;
+import org.gavel.protocol.web.GuestContact;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -202,8 +203,9 @@ class ColumnsTest {
             Bidder,Name~12,Guest One~13,~,Guest Two
             """)
     void shouldReadAGuestList(String rows) throws IOException, LotsFileException {
+        GuestContact contact = GuestContact.parse(rows.contains("@") ? "one@example.org" : "");
         assertThat(LotsFile.readGuests(file(rows), LotsFile.Hints.NONE).guests())
-                .containsExactly(new Guest(12, "Guest One", 2));
+                .containsExactly(new Guest(12, "Guest One", 2, contact));
     }
 
     @Test

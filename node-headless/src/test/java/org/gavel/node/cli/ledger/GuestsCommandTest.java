@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.catalogue.results.PaddleCards;
 import org.gavel.node.cli.Terminal;
@@ -18,6 +19,8 @@ import org.gavel.protocol.web.WebGuest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code guests} against simulated nodes, for contact details, short codes, check-in and merged bills. */
 class GuestsCommandTest {
@@ -71,6 +74,38 @@ class GuestsCommandTest {
                 .containsPattern("Zoë +yes +0151 5550 188");
         assertThat(terminal.run("guests 6 --email=")).isEqualTo("paddle 6: no contact details");
         assertThat(terminal.run("guests --json")).contains("berger@example.org").doesNotContain("cy@");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Paddle;Name;Phone number;E-mail address", "Bieternummer;Name;Handynummer;E-Mail"})
+    void shouldKeepTheContactColumnsOfAGuestList(String header) throws IOException {
+        terminal.run("guests 4 --phone 5550100 --email old@example.org");
+        Files.writeString(
+                folder.resolve("guests.csv"),
+                header + "\n4;Anna Berger;;anna@example.org\n600;Cy Roth;+49 (0)171 555-0123;ask his son\n");
+
+        assertThat(terminal.run("guests --import @guests.csv"))
+                .contains("= phone", "= email", "row 3, E-", "kept the contact details of 2 guests");
+
+        assertThat(house.contacts().join().byPaddle())
+                .isEqualTo(Map.of(
+                        4, new GuestContact("5550100", "anna@example.org"),
+                        600, new GuestContact("+49 (0)171 555-0123", "")));
+    }
+
+    @Test
+    void shouldTellMergedGuestsApartWhenOneIsBlockedOrTheListIsImportedAgain() throws IOException {
+        Files.writeString(folder.resolve("couple.csv"), "Paddle,Name,Phone\n71,Ada Lind,\n72,Bo Lind,5550100\n");
+        terminal.run("guests --import @couple.csv");
+        terminal.run("guests --merge 72 --into 71");
+        terminal.run("guests --block 72");
+
+        assertThat(terminal.run("guests")).contains("72 blocked");
+        assertThat(terminal.run("guests --import @couple.csv")).doesNotContain("renamed");
+
+        Files.writeString(folder.resolve("couple.csv"), "Paddle,Name\n72,Cy Roth\n");
+        assertThat(terminal.run("guests --import @couple.csv"))
+                .contains("from Bo Lind to Cy Roth, and keeps its contact");
     }
 
     @Test

@@ -10,7 +10,8 @@ import org.gavel.node.cli.Program;
 /**
  * Compares commands with a transcript. A command such as {@code $ bid lamp-1 50} is followed by its output, its error
  * lines prefixed with {@code !}, and its exit code as in {@code [4]} unless that is 0. A time of under a second depends
- * on the simulated network's delays, and is written as {@code MOMENTS}. A closing time depends on the real clock, and is written as {@code TIME}.
+ * on the simulated network's delays, and is written as {@code MOMENTS}. A closing time depends on the real clock, and
+ * is written as {@code TIME}.
  */
 public final class Transcript {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|\\S+");
@@ -39,7 +40,8 @@ public final class Transcript {
         program.err.clear();
         int code = program.run(words);
         List<String> actual = new ArrayList<>(List.of(line));
-        program.out.forEach(output -> actual.add(TIME.matcher(MOMENTS.matcher(output).replaceAll("MOMENTS")).replaceAll("TIME")));
+        program.out.forEach(output -> actual.add(
+                TIME.matcher(MOMENTS.matcher(output).replaceAll("MOMENTS")).replaceAll("TIME")));
         program.err.forEach(sentence -> actual.add("! " + sentence));
         if (code != 0) {
             actual.add("[" + code + "]");
