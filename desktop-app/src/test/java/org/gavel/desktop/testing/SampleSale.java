@@ -3,6 +3,7 @@ package org.gavel.desktop.testing;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.client.BidderInfo;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 
@@ -75,6 +76,34 @@ public final class SampleSale {
     public SampleSale open(int number) {
         front = way.equals("silent") ? null : Integer.toString(number);
         return put(number, "open", null, 1_000, 0, 0);
+    }
+
+    /** Opens a lot of which any number can be bought at a fixed price. */
+    public SampleSale offer(int number, long cents) {
+        LotInfo lot = open(number).lots.get(number - 1);
+        FixedPriceInfo offer = new FixedPriceInfo(cents, null, 0, List.of());
+        lots.set(
+                number - 1,
+                new LotInfo(
+                        lot.lot(),
+                        lot.texts(),
+                        lot.state(),
+                        null,
+                        cents,
+                        cents,
+                        0,
+                        null,
+                        null,
+                        0,
+                        0,
+                        lot.endsAtMs(),
+                        null,
+                        0,
+                        cents,
+                        null,
+                        null,
+                        offer));
+        return this;
     }
 
     public SampleSale bid(int number, String leader, long cents) {

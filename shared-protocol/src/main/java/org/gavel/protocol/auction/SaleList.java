@@ -95,10 +95,14 @@ final class SaleList {
         return Optional.empty();
     }
 
-    private static LotState corrected(LotState known, SaleLot lot) {
+    private static LotState corrected(LotState known, SaleLot listed) {
         if (known.phase() == LotPhase.SOLD) {
             return known;
         }
+        // The ledger's entries name purchases by the lot's number, so not even its letter case may change.
+        SaleLot lot = known.purchases().lastSerial() > 0
+                ? listed.withNumber(known.lot().number())
+                : listed;
         if (known.standing().bids() > 0 && (known.phase() == LotPhase.OPEN || lot.hasFixedPrice())) {
             return known.withLot(lot.pricedAs(known.lot()));
         }

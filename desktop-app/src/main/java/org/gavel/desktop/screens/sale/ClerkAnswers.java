@@ -8,6 +8,7 @@ import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
@@ -74,7 +75,8 @@ final class ClerkAnswers {
         SaleAction action = command.action();
         LotRow row = sale.row(result.outcome().lot());
         if (action == SaleAction.CLOSES) {
-            return " The sale closes at " + ClosingSentences.time(command.atMs(), ZonedDateTime.now()) + ".";
+            return " The sale closes at " + ClosingSentences.time(command.atMs(), ZonedDateTime.now())
+                    + (sale.info().phase() == SalePhase.PAUSED ? ", plus the time until this break ends." : ".");
         }
         if (action == SaleAction.UNDO && (row == null || !row.lot().hasFixedPrice())) {
             return " Min bid is " + sale.money().format(Math.max(0, result.minimumCents())) + ".";

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.text.ClerkInput;
@@ -44,6 +46,8 @@ final class ClerkController {
     /** The purchases of the same line that follow the held one. */
     private final Deque<SaleWord> following = new ArrayDeque<>();
 
+    /** Whether the latest line sells to several paddles. */
+    private boolean isOfSeveral;
     /** The answers to the commands of the latest line, which are shown together. */
     private Replies replies = new Replies();
 
@@ -78,8 +82,14 @@ final class ClerkController {
         }
         sale = now;
         if (held != null && question().isEmpty()) {
+            String lapse = "The sale changed before you answered. " + unsent();
             held = null;
-            answer = "Nothing was sent, because the sale changed before you answered. Enter the command again.";
+            replies.failed = true;
+            replies.sentences.add(
+                    isOfSeveral
+                            ? lapse
+                            : "Nothing was sent, because the sale changed before you answered. Enter the command again.");
+            answer = String.join(" ", replies.sentences);
             failed = true;
         }
         LotInfo front = now.info().inFront();
@@ -154,12 +164,11 @@ final class ClerkController {
             if (yes) {
                 send(question.confirmed());
             } else {
-                boolean alone = following.isEmpty() && replies.sentences.isEmpty() && inFlight == 0;
                 replied(
                         replies,
-                        alone
-                                ? "Cancelled. Nothing was sent."
-                                : "Paddle " + question.confirmed().paddle() + " was left out.",
+                        isOfSeveral
+                                ? "Paddle " + question.confirmed().paddle() + " was left out."
+                                : "Cancelled. Nothing was sent.",
                         true);
             }
             proceed();
@@ -172,14 +181,26 @@ final class ClerkController {
     }
 
     private void submit(List<SaleWord> commands, String doubtAboutLine) {
+        String dropped = held != null && isOfSeveral ? unsent() : "";
         held = null;
+        isOfSeveral = commands.size() > 1;
         doubt = doubtAboutLine;
         following.clear();
         following.addAll(commands);
         replies = new Replies();
         answer = "";
         failed = false;
+        if (!dropped.isEmpty()) {
+            replied(replies, dropped, true);
+        }
         proceed();
+    }
+
+    /** Names the paddles of the line that wait for the answer to a question. */
+    private String unsent() {
+        return Stream.concat(Stream.of(held), following.stream())
+                .map(command -> Integer.toString(command.paddle()))
+                .collect(Collectors.joining(", ", "Nothing was sent for paddle ", " on lot " + held.lot() + "."));
     }
 
     /** Sends the line's remaining commands, up to one that has a question. */
@@ -200,12 +221,13 @@ final class ClerkController {
         last = command;
         SaleModel target = sale;
         Replies line = replies;
+        String whose = isOfSeveral ? "Paddle " + command.paddle() + ": " : "";
         house.apply(sale.info().saleId(), command)
                 .whenCompleteAsync(
                         (result, failure) -> {
                             inFlight--;
                             if (failure != null) {
-                                replied(line, Failures.message(failure), true);
+                                replied(line, whose + Failures.message(failure), true);
                             } else {
                                 replied(line, ClerkAnswers.of(target, command, result), !result.accepted());
                             }

@@ -68,6 +68,37 @@ class ClerkControllerTest {
         assertThat(clerk.question().orElseThrow().text()).contains("Paddle 44");
     }
 
+    private void sellTicketsUpToAnUnknownPaddle() {
+        sale.update(List.of(), lots.offer(1, 5_00).info(), 0);
+        sale.guests(Map.of(5, "Mika", 13, "Noa"));
+        clerk.type("#1 5 88 13 buy");
+        assertThat(sent).extracting(SaleWord::paddle).containsExactly(5);
+    }
+
+    @Test
+    void shouldNameTheBuyersThatTheNextLineLeavesOut() {
+        sellTicketsUpToAnUnknownPaddle();
+
+        clerk.type("#1 5 buy");
+
+        assertThat(clerk.answer()).isEqualTo("Nothing was sent for paddle 88, 13 on lot 1.");
+        assertThat(clerk.isError()).isTrue();
+    }
+
+    @Test
+    void shouldNotAskForTheWholeLineAgainOnceAPartWasSent() {
+        sellTicketsUpToAnUnknownPaddle();
+
+        sale.guests(Map.of(5, "Mika", 13, "Noa", 88, "Ada"));
+        clerk.follow(sale);
+
+        assertThat(clerk.answer())
+                .contains("Nothing was sent for paddle 88, 13")
+                .doesNotContain("again");
+        answer.completeExceptionally(new IllegalStateException("no answer"));
+        assertThat(clerk.answer()).contains("Paddle 5: ");
+    }
+
     @Test
     void shouldAskBeforeEndingWhileLotsWait() {
         lots.end(1, "passed");

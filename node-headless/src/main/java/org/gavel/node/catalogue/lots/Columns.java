@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
 
 /**
@@ -292,26 +293,27 @@ final class Columns {
         }
     }
 
-    /** In a list without quantities, a fixed price that always stands beside another start price is not for many. */
+    /** A price beside the terms of an auction is not one at which many can buy, unless the user says so. */
     private void settleFixedPrice() {
         Column column = assigned.get(Meaning.FIXED_PRICE);
-        if (column == null
-                || chosenByUser.contains(column)
-                || has(Meaning.QUANTITY)
-                || column.content().isBlank()) {
+        if (column == null || chosenByUser.contains(column)) {
             return;
         }
-        boolean besideStartPrices = rows.stream()
-                .filter(row -> Content.isNumber(in(row, Meaning.FIXED_PRICE)))
-                .allMatch(row -> in(row, Meaning.START_PRICE).text().matches(".*[1-9].*")
-                        && !in(row, Meaning.START_PRICE)
-                                .text()
-                                .equals(in(row, Meaning.FIXED_PRICE).text()));
-        if (besideStartPrices) {
+        rows.stream().filter(this::hasFixedPriceBesideBids).findFirst().ifPresent(row -> {
             assigned.remove(Meaning.FIXED_PRICE);
-            notes.add("'" + column.label() + "' was left out, because its lots have start prices; remove those if many"
-                    + " can buy these lots, or add " + option(column, Meaning.BUY_NOW));
-        }
+            notes.add("'" + column.label() + "' was left out, because row " + row.number() + " also has prices for"
+                    + " bidding; remove those if many can buy such a lot, or add " + option(column, Meaning.BUY_NOW));
+        });
+    }
+
+    private boolean hasFixedPriceBesideBids(Row row) {
+        String fixed = in(row, Meaning.FIXED_PRICE).text();
+        return Content.isNumber(in(row, Meaning.FIXED_PRICE))
+                && Stream.of(Meaning.START_PRICE, Meaning.BUY_NOW, Meaning.STEP, Meaning.RESERVE)
+                        .filter(meaning -> in(row, meaning).text().matches(".*[1-9].*"))
+                        .anyMatch(meaning -> meaning == Meaning.STEP
+                                || meaning == Meaning.RESERVE
+                                || !in(row, meaning).text().equals(fixed));
     }
 
     private void settleValue() {

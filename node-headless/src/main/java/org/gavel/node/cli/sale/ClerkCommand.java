@@ -31,6 +31,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
@@ -182,11 +183,7 @@ public final class ClerkCommand extends BidderCommand {
             if (!maySend(command, info)) {
                 return false;
             }
-            boolean allDone = true;
-            for (SaleWord each : reading.commands()) {
-                allDone &= sendIfConfirmed(house, info, each, reading.doubt());
-            }
-            return allDone;
+            return sendAll(house, info, reading);
         } catch (LedgerException | RefusedException e) {
             return refuse(e.getMessage());
         } catch (IllegalArgumentException e) {
@@ -195,6 +192,24 @@ public final class ClerkCommand extends BidderCommand {
             }
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }
+    }
+
+    /** If a line sells to several paddles and fails, says how far it got, so that nobody is billed twice. */
+    private boolean sendAll(AuctionHouse house, SaleInfo info, ClerkInput.Reading line) {
+        List<SaleWord> commands = line.commands();
+        boolean allDone = true;
+        for (int i = 0; i < commands.size(); i++) {
+            try {
+                allDone &= sendIfConfirmed(house, info, commands.get(i), line.doubt());
+            } catch (ClientException e) {
+                if (commands.size() > 1) {
+                    refuse("the purchase of paddle " + commands.get(i).paddle()
+                            + " was not confirmed, and none after it on this line was sent");
+                }
+                throw e;
+            }
+        }
+        return allDone;
     }
 
     private boolean correct(Ledger before, ClerkCorrection correction) {

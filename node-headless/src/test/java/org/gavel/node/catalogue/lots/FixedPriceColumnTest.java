@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.catalogue.ItemsFile;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the columns for fixed prices, quantities and stated values. A tilde separates the rows of a list. */
 class FixedPriceColumnTest {
@@ -56,8 +58,11 @@ class FixedPriceColumnTest {
 
     @Test
     void shouldNameEachContradiction() {
-        assertThatThrownBy(() -> read(
-                        "Item,Start,Reserve,Fixed price,Qty~Oak,,9,5,3~Elm,2,,5,3~Ash,,,5,0~Fir,,,5,2.5~Yew,5,,5,1"))
+        LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of("Fixed price", Meaning.FIXED_PRICE));
+        assertThatThrownBy(() -> LotsFile.read(
+                        file(
+                                "Item,Start,Reserve,Fixed price,Qty~Oak,,9,5,3~Elm,2,,5,3~Ash,,,5,0~Fir,,,5,2.5~Yew,5,,5,1"),
+                        chosen))
                 .hasMessageContainingAll(
                         "4 mistakes",
                         "row 2, Reserve: must be empty, because a lot with a fixed price takes no bids",
@@ -73,6 +78,20 @@ class FixedPriceColumnTest {
         LotList beside = read("Item,Start,Fixed price~Kite,8,30~Drum,5,");
         assertThat(beside.lots()).extracting(Lot::fixedPriceCents).containsOnlyNulls();
         assertThat(beside.notes()).anyMatch(note -> note.startsWith("'Fixed price' was left out"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Item,Start,Ticket price,Qty~Opera for two,40,85,2",
+                "Item,Start,Fixed price~Kite,8,30~Drum,,20",
+                "Item,Start,Reserve,Fixed price,Seats~Dinner,,9,25,4"
+            })
+    void shouldReadAListWithPricesForBiddingAsAnAuctionAndSaySo(String rows) throws Exception {
+        LotList list = read(rows);
+
+        assertThat(list.lots()).extracting(Lot::fixedPriceCents).containsOnlyNulls();
+        assertThat(list.notes()).anyMatch(note -> note.contains("was left out, because row 2"));
     }
 
     @Test
