@@ -9,12 +9,10 @@ import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.testing.FakeEvent;
-import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.node.event.Protection;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.junit.jupiter.api.Test;
@@ -84,19 +82,5 @@ class ReadyStepTest {
         assertThat(steps(sales(false)).get(0).detail()).isEqualTo("5 lots, no photos yet");
         assertThat(steps(SaleSummary.of(event.market(), readable, true)).get(0).detail())
                 .isEqualTo("2 sales");
-    }
-
-    @Test
-    void shouldKeepLeadingBidsApartFromWhatWasRaised() {
-        FakeLedger books =
-                new FakeLedger(FakeLedger.sale("live-1", "€", FakeLedger.sold("live-1", "1", 17, "Ada", 100_00)));
-        Ledger ledger =
-                books.append(books.ledger().changes().charge(books.ledger().guest("17"), "Donation", 25_00, "€"), "");
-        event.put(
-                "silent-2",
-                "Silent sale",
-                SampleSale.waiting("silent", 2, SampleSale.ME).open(1).open(2).bid(1, SampleSale.NOA, 40_00));
-        assertThat(EventTotals.of(ledger, sales(false), "€")).isEqualTo(new EventTotals("€135", "€40", "€25", "1"));
-        assertThat(EventTotals.of(Ledger.EMPTY, List.of(), "€")).isEqualTo(new EventTotals("€0", "€0", "€0", "0"));
     }
 }

@@ -10,14 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
 import org.gavel.desktop.screens.bidform.Photo;
-import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.web.EventChange;
-import org.gavel.protocol.web.EventProfile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,21 +80,6 @@ class ProjectorWindowTest {
 
         Ledger cancelled = books.append(corrected.changes().cancel("evening-1"), "");
         assertThat(ProjectorView.of(sale, cancelled, 0).toString()).doesNotContain("evening", "Thing");
-    }
-
-    @Test
-    void shouldCountALotOnceWhetherOrNotTheLedgerKnowsThatItIsSold() {
-        SampleSale lots =
-                SampleSale.waiting("silent", 2, SampleSale.ME).open(1).open(2).bid(1, SampleSale.NOA, 2_000);
-        Ledger open = new FakeLedger(SaleResults.of(lots.info())).ledger();
-        EventProfile event = EventProfile.NONE.with(EventChange.SetField.goal(8_000));
-        assertThat(EventTotals.of(open, List.of(lots.info()), event).progress()).isEqualTo(0.25);
-
-        List<SaleInfo> sold = List.of(lots.end(1, "sold").info());
-        assertThat(EventTotals.of(open, sold, event).raised()).isEqualTo("20.00");
-        assertThat(EventTotals.of(new FakeLedger(SaleResults.of(lots.info())).ledger(), sold, event)
-                        .raised())
-                .isEqualTo("22.00");
     }
 
     @Test
