@@ -99,7 +99,11 @@ class HostedEventIT {
         host.read(".*130.*17.*|.*17.*130.*");
         host.press("s");
         host.click("Overview");
-        host.read("EUR.?130|130.?EUR|€130");
+        host.read("EUR.?150"); // The total includes the leading bid of 20.
+        host.click("Projector view");
+        host.awaitText("Scan to bid");
+        host.awaitText("Paddle 17");
+        host.press("Escape");
         host.awaitText(PROTECTED);
     }
 

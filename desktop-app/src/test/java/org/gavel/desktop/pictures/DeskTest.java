@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Objects;
-import javafx.scene.Parent;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
@@ -14,7 +13,6 @@ import org.gavel.desktop.screens.ledger.EventSettingsDialog;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -72,52 +70,36 @@ class DeskTest {
     }
 
     private void awaitOutcome(String outcome) {
-        studio.passUntil(outcome, () -> texts("#checkout-outcome").contains(outcome));
-    }
-
-    /** Returns the texts on show within the nodes that match. It must be called on the JavaFX thread. */
-    private List<String> texts(String selector) {
-        Parent root = studio.app().scene().getRoot();
-        root.applyCss();
-        root.layout();
-        return root.lookupAll(selector).stream()
-                .flatMap(node -> node.lookupAll("*").stream())
-                .filter(node -> node instanceof Labeled && Visibility.isVisible(node))
-                .map(node -> Objects.toString(((Labeled) node).getText(), "").replaceAll("\\p{Cf}", ""))
-                .toList();
-    }
-
-    private void awaitText(String selector, String part) {
-        studio.passUntil(part, () -> texts(selector).stream().anyMatch(text -> text.contains(part)));
+        studio.passUntil(outcome, () -> studio.texts("#checkout-outcome").contains(outcome));
     }
 
     @Test
     void shouldMergeANamesakeTakeAPartAndAskBeforeUnpaidLotsLeave() {
         serve("4");
-        awaitText("#checkout-namesake", "Same name: Ada (5)");
+        studio.awaitText("#checkout-namesake", "Same name: Ada (5)");
         robot.push(KeyCode.SHORTCUT, KeyCode.M);
-        awaitText("#checkout-merge", "Ada (5) has a bill of €15.");
+        studio.awaitText("#checkout-merge", "Ada (5) has a bill of €15.");
         robot.push(KeyCode.ENTER);
         awaitOutcome("Recorded: merged the bill of paddle 5 into that of paddle 4.");
 
         robot.push(KeyCode.F12).write("450", 0);
-        awaitText("#checkout-part", "Only €75 is due");
+        studio.awaitText("#checkout-part", "Only €75 is due");
         robot.push(KeyCode.BACK_SPACE).push(KeyCode.ENTER);
         awaitOutcome("Recorded: Ada (4, 5) paid €45.00 (cash).");
 
         robot.push(KeyCode.F9);
-        awaitText("#checkout-unpaid-collection", "Ada (4, 5) still owes €30.");
+        studio.awaitText("#checkout-unpaid-collection", "Ada (4, 5) still owes €30.");
         robot.push(KeyCode.ENTER);
         assertThat(studio.answer(house.ledger()).rows()).noneMatch(ResultRow::collected);
 
         studio.press("checkout-totals");
-        assertThat(TestWindow.call(() -> texts("#grand-total")))
+        assertThat(TestWindow.call(() -> studio.texts("#grand-total")))
                 .contains("€75", "Paid (cash)", "€45", "Still due", "€30", "Sewing club", "€60");
         robot.push(KeyCode.ESCAPE);
 
         serve("5");
         robot.push(KeyCode.F7).push(KeyCode.F9);
-        awaitText("#checkout-collected", "Collected");
+        studio.awaitText("#checkout-collected", "Collected");
     }
 
     private void openResults() {
@@ -128,7 +110,7 @@ class DeskTest {
             studio.press(Ids.Sale.OPEN);
         }
         studio.press(Ids.Sale.part("results"));
-        awaitText("#" + Ids.Sale.RESULTS, "Quilt");
+        studio.awaitText("#" + Ids.Sale.RESULTS, "Quilt");
     }
 
     @Test
@@ -137,7 +119,7 @@ class DeskTest {
         TestWindow.run(() -> ((ChoiceBox<?>) studio.app().scene().lookup("#" + Ids.Sale.RESULTS_BY))
                 .getSelectionModel()
                 .select(2));
-        awaitText("#" + Ids.Sale.RESULTS, "Not sold");
+        studio.awaitText("#" + Ids.Sale.RESULTS, "Not sold");
 
         TestWindow.run(() -> {
             TableView<?> table = (TableView<?>) studio.app().scene().lookup("#" + Ids.Sale.RESULTS);
@@ -157,12 +139,12 @@ class DeskTest {
         openResults();
         studio.press("results-paper-bids");
         robot.write("1 5 55\n2 4 20\n3 4 20", 0);
-        awaitText("#paper-bids", "Line 3: the sale has no lot 3");
+        studio.awaitText("#paper-bids", "Line 3: the sale has no lot 3");
         robot.eraseText(6);
-        awaitText("#paper-bids", "does not beat €60.00 by Ada (4)");
+        studio.awaitText("#paper-bids", "does not beat €60.00 by Ada (4)");
         studio.press(Ids.yes("paper-bids"));
 
-        awaitText("#" + Ids.Sale.RESULTS, "€15 to Ada (5)");
+        studio.awaitText("#" + Ids.Sale.RESULTS, "€15 to Ada (5)");
         assertThat(studio.answer(house.ledger()).bills())
                 .extracting(Bill::totalCents)
                 .containsExactly(80_00L);
@@ -176,7 +158,7 @@ class DeskTest {
         studio.passUntil("the dialog is open", () -> studio.shows("event-settings-goal"));
         robot.write("5,000", 0);
         setCurrencyAndSave("$");
-        awaitText(".root", "already have bills");
+        studio.awaitText(".root", "already have bills");
         setCurrencyAndSave("€");
 
         studio.pass(3_000);

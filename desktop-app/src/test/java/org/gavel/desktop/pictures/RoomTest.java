@@ -4,16 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Objects;
-import javafx.scene.Parent;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
@@ -60,23 +56,7 @@ class RoomTest {
 
     private void begin() {
         say(SaleWord.begin());
-        awaitText("#" + Ids.Sale.CLERK_LOT, "Fair");
-    }
-
-    /** Returns the texts on show within the nodes that match. It must be called on the JavaFX thread. */
-    private List<String> texts(String selector) {
-        Parent root = studio.app().scene().getRoot();
-        root.applyCss();
-        root.layout();
-        return root.lookupAll(selector).stream()
-                .flatMap(node -> node.lookupAll("*").stream())
-                .filter(node -> node instanceof Labeled && Visibility.isVisible(node))
-                .map(node -> Objects.toString(((Labeled) node).getText(), "").replaceAll("\\p{Cf}", ""))
-                .toList();
-    }
-
-    private void awaitText(String selector, String part) {
-        studio.passUntil(part, () -> texts(selector).stream().anyMatch(text -> text.contains(part)));
+        studio.awaitText("#" + Ids.Sale.CLERK_LOT, "Fair");
     }
 
     private void fill(String selector, String text) {
@@ -110,24 +90,24 @@ class RoomTest {
     @Test
     void shouldShowTheClerkTheOpenLotsAndTheTimeLeft() {
         begin();
-        awaitText(".clerk-side", "2 lots are open");
-        awaitText("#" + Ids.Sale.CLERK_PRICE, "59:");
-        awaitText(".clerk-leader", "closes at");
+        studio.awaitText(".clerk-side", "2 lots are open");
+        studio.awaitText("#" + Ids.Sale.CLERK_PRICE, "59:");
+        studio.awaitText(".clerk-leader", "closes at");
     }
 
     @Test
     void shouldConfirmAPaperBidWithItsLot() {
         begin();
         type("#1 17 45");
-        awaitText("#" + Ids.Sale.CLERK_ANSWER, "Lot 1, Quilt · Paddle 17: €45");
+        studio.awaitText("#" + Ids.Sale.CLERK_ANSWER, "Lot 1, Quilt · Paddle 17: €45");
     }
 
     @Test
     void shouldNotCallAPreparedSaleOpen() {
         studio.press(Ids.Sale.BACK);
-        awaitText(".item-time", "Upcoming");
+        studio.awaitText(".item-time", "Upcoming");
         say(SaleWord.begin());
-        awaitText(".item-time", "Open");
+        studio.awaitText(".item-time", "Open");
     }
 
     @Test
@@ -138,15 +118,15 @@ class RoomTest {
         robot.push(KeyCode.ENTER);
         studio.press("purchase-more");
         studio.press("purchase-buy");
-        awaitText("#purchase-question", "Buy 2 for €20?");
+        studio.awaitText("#purchase-question", "Buy 2 for €20?");
         studio.press(Ids.yes("purchase-question"));
-        awaitText("#purchase", "You bought 2 for €20.");
-        awaitText("#" + Ids.Sale.MINE, "to pay €20");
-        awaitText("#" + Ids.Sale.PAGE, "2 sold, 2 left");
+        studio.awaitText("#purchase", "You bought 2 for €20.");
+        studio.awaitText("#" + Ids.Sale.MINE, "to pay €20");
+        studio.awaitText("#" + Ids.Sale.PAGE, "2 sold, 2 left");
 
         studio.press(Ids.Sale.part("clerk"));
         type("#2 5 8 13 buy");
-        awaitText(
+        studio.awaitText(
                 "#" + Ids.Sale.CLERK_ANSWER,
                 "Paddle 5 bought lot 2. Paddle 8 bought lot 2. Paddle 13: lot 2 is sold out.");
         assertThat(studio.answer(house.ledger()).bills())
@@ -158,16 +138,16 @@ class RoomTest {
     void shouldChangeTheClosingTimeTheTitleAndTheCurrency() {
         choose("Set the closing time…");
         answer("sale-closes", LocalDate.now().plusDays(2) + " 9:30pm");
-        awaitText(".clerk-leader", "21:30");
+        studio.awaitText(".clerk-leader", "21:30");
         choose("Change the currency…");
         answer("sale-currency", "$");
         choose("Change the title…");
         answer("sale-rename", "Winter fair");
-        awaitText("#" + Ids.Sale.TITLE, "Winter fair");
+        studio.awaitText("#" + Ids.Sale.TITLE, "Winter fair");
 
         assertThat(studio.answer(house.sale(sale)).currency()).isEqualTo("$");
         studio.press(Ids.Sale.BACK);
-        awaitText(".item-card", "Winter fair");
+        studio.awaitText(".item-card", "Winter fair");
     }
 
     @Test

@@ -3,11 +3,13 @@ package org.gavel.desktop.pictures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import org.gavel.desktop.feed.ClusterFeed;
@@ -145,6 +147,22 @@ final class Studio implements AutoCloseable {
     boolean shows(String id) {
         Node node = app().scene().lookup("#" + id);
         return node != null && Visibility.isVisible(node);
+    }
+
+    /** Returns the texts on show within the nodes that match. It must be called on the JavaFX thread. */
+    List<String> texts(String selector) {
+        Parent root = app().scene().getRoot();
+        root.applyCss();
+        root.layout();
+        return root.lookupAll(selector).stream()
+                .flatMap(node -> node.lookupAll("*").stream())
+                .filter(node -> node instanceof Labeled && Visibility.isVisible(node))
+                .map(node -> Objects.toString(((Labeled) node).getText(), "").replaceAll("\\p{Cf}", ""))
+                .toList();
+    }
+
+    void awaitText(String selector, String part) {
+        passUntil(part, () -> texts(selector).stream().anyMatch(text -> text.contains(part)));
     }
 
     /** Presses a button as soon as it is on show and enabled. */
