@@ -179,6 +179,13 @@ public final class HistoryRecorder implements Closeable {
         }
     }
 
+    /** Records a sale's terms. A client that joins before the sale opens gets a snapshot without them. */
+    public void terms(SaleInfo sale) {
+        if (sale.terms() != null && !knows(sale.saleId())) {
+            terms(sale.saleId(), SaleRules.of(sale.terms()));
+        }
+    }
+
     /** A client that listens is shown a sale: once it is over, that is how each lot ended. */
     public synchronized void heard(Call result, SaleInfo sale) {
         if (sale.state().equals("finished") && !result.lotsTold.getAndSet(true)) {
@@ -300,6 +307,7 @@ public final class HistoryRecorder implements Closeable {
 
         @Override
         public void onSale(SaleInfo sale) {
+                terms(sale);
             heard(result, sale);
             listener.onSale(sale);
         }

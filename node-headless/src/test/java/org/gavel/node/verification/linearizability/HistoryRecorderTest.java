@@ -10,8 +10,12 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -19,6 +23,7 @@ import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +56,16 @@ class HistoryRecorderTest {
         });
         assertThat(lines().get(1)).isEqualTo("{\"time\":7,\"process\":\"t.1\",\"type\":\"ok\",\"op\":\"bid\",\"client\":\"000000000000000a\","
             + "\"auction\":\"lamp-1\",\"value\":{\"result\":\"accepted\",\"seq\":9,\"priceCents\":4000,\"minimumCents\":4500,\"bids\":1,\"leader\":\"000000000000000a\"}}");
+    }
+
+    @Test
+    void shouldLearnTheTermsOfASaleThatWasJoinedBeforeItOpened() {
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL);
+
+        recorder.listener("fair-1", MIKA, event -> { }).onSale(new SaleInfo(
+            "fair-1", "Fair", "live", "prepared", 1, 0, null, 0, "", List.of(), "", List.of(), List.of(), false, Map.of(), terms));
+
+        assertThat(lines()).anyMatch(line -> line.contains("\"type\":\"terms\"") && line.contains("\"way\":\"live\""));
     }
 
     @Test

@@ -199,6 +199,7 @@ final class RunHistory implements OperationObserver {
 
     @Override
     public void onSale(String process, SaleInfo sale) {
+        recorder.terms(sale);
         Call result = answered.get(new Listener(process, sale.saleId()));
         if (result != null) {
             recorder.heard(result, sale);
