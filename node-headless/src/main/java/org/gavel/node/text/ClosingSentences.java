@@ -16,7 +16,8 @@ import org.gavel.protocol.text.ClockTimes;
 public final class ClosingSentences {
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
     private static final DateTimeFormatter OTHER_DAY = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
-    private static final long HALF_MINUTE_MS = 30_000;
+    /** A countdown is read with a small delay, which must not turn 21:30 into 21:29. */
+    private static final long TOLERANCE_MS = 5_000;
 
     private ClosingSentences() {}
 
@@ -50,11 +51,13 @@ public final class ClosingSentences {
         });
     }
 
-    /** Returns the nearest minute, with its day unless that is today, in a form that can be typed in again. */
+    /**
+     * Returns the minute, rounded down so that nobody is late, with its day unless that is today, in a form that can be
+     * typed in again.
+     */
     public static String time(long atMs, ZonedDateTime now) {
-        ZonedDateTime at = Instant.ofEpochMilli(atMs + HALF_MINUTE_MS)
-                .atZone(now.getZone())
-                .truncatedTo(ChronoUnit.MINUTES);
+        ZonedDateTime at =
+                Instant.ofEpochMilli(atMs + TOLERANCE_MS).atZone(now.getZone()).truncatedTo(ChronoUnit.MINUTES);
         return (at.toLocalDate().equals(now.toLocalDate()) ? TODAY : OTHER_DAY).format(at);
     }
 }

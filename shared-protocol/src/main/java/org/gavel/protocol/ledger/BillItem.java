@@ -10,8 +10,16 @@ import java.util.Map;
  * @param first the first of the line's purchases
  * @param lot the lot's number in the list of lots
  * @param valueCents the stated value of all of them, or 0
+ * @param collected true if the guest has taken all of them
  */
-public record BillItem(ResultRow first, String lot, int count, long valueCents, long priceCents, long premiumCents) {
+public record BillItem(
+        ResultRow first,
+        String lot,
+        int count,
+        long valueCents,
+        long priceCents,
+        long premiumCents,
+        boolean collected) {
     /** Returns the lines of a bill's purchases, in their order. */
     public static List<BillItem> of(Ledger ledger, Bill bill) {
         Map<List<Object>, BillItem> items = new LinkedHashMap<>();
@@ -19,7 +27,8 @@ public record BillItem(ResultRow first, String lot, int count, long valueCents, 
             String lot = ledger.hasFixedPrice(row) ? row.lot().split("/", 2)[0] : row.lot();
             items.merge(
                     List.of(row.saleId(), lot, row.priceCents(), row.isCorrected()),
-                    new BillItem(row, lot, 1, ledger.valueCents(row), row.priceCents(), row.premiumCents()),
+                    new BillItem(
+                            row, lot, 1, ledger.valueCents(row), row.priceCents(), row.premiumCents(), row.collected()),
                     BillItem::plus);
         }
         return List.copyOf(items.values());
@@ -32,7 +41,8 @@ public record BillItem(ResultRow first, String lot, int count, long valueCents, 
                 count + more.count,
                 Amount.add(valueCents, more.valueCents),
                 Amount.add(priceCents, more.priceCents),
-                Amount.add(premiumCents, more.premiumCents));
+                Amount.add(premiumCents, more.premiumCents),
+                collected && more.collected);
     }
 
     /** Returns the lot's title, after the count if there are several. */

@@ -182,6 +182,12 @@ final class Billing {
         return found == null ? null : lots.get(found.get(0)).lot();
     }
 
+    /** Returns the title of the lot with this address, or the address if the lot is not billed. */
+    String titleOf(String address) {
+        List<Integer> found = positions.get(address);
+        return found == null ? address : rows.get(found.get(0)).title();
+    }
+
     List<Bill> bills() {
         List<Bill> bills = new ArrayList<>();
         guests.all().forEach(guest -> bills.addAll(bills(guest.reference())));

@@ -1,9 +1,11 @@
 package org.gavel.protocol.ledger;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Describes entries for people. */
-record Descriptions(Guests guests, List<SaleResult> sales) {
+record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String> titleOf) {
     String of(Change change) {
         if (change instanceof Change.Correction it) {
             return "corrected " + hammer(it.hammer()) + ": sold"
@@ -19,7 +21,7 @@ record Descriptions(Guests guests, List<SaleResult> sales) {
             return label(it.guest()) + " " + Ledger.join(it.amounts(), Descriptions::paid) + " ("
                     + it.method().word() + ")";
         } else if (change instanceof Change.Collection it) {
-            return label(it.guest()) + " collected " + String.join(", ", it.lots());
+            return label(it.guest()) + " collected " + titles(it.lots());
         } else if (change instanceof Change.Exclusion it) {
             return it.excluded()
                     ? "left " + it.saleId() + " out of the bills"
@@ -32,6 +34,10 @@ record Descriptions(Guests guests, List<SaleResult> sales) {
             return "set the event's title to " + it.title();
         }
         return "reversed entry " + ((Change.Reversal) change).number();
+    }
+
+    private String titles(List<String> addresses) {
+        return addresses.stream().map(titleOf).distinct().collect(Collectors.joining(", "));
     }
 
     private static String paid(Amount amount) {

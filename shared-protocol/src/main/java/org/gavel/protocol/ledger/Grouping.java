@@ -158,7 +158,13 @@ final class Grouping {
                 .sorted()
                 .toList();
         String numbers = held.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        String label = held.isEmpty() ? name : name.isEmpty() ? "paddle " + numbers : name + " (" + numbers + ")";
-        return new Guest(name, held, label, sorted);
+        Map<String, String> people = new LinkedHashMap<>(Map.of(Names.key(name), name));
+        sorted.stream()
+                .filter(one ->
+                        absorbed.contains(one.key()) && !names.get(one.key()).isEmpty())
+                .forEach(one -> people.putIfAbsent(Names.key(names.get(one.key())), names.get(one.key())));
+        String all = String.join(" & ", people.values());
+        String label = held.isEmpty() ? all : name.isEmpty() ? "paddle " + numbers : all + " (" + numbers + ")";
+        return new Guest(name, held, label, sorted, all);
     }
 }

@@ -9,8 +9,14 @@ import java.util.List;
  * @param paddles the guest's paddles in ascending order; none for somebody who only won single auctions
  * @param label the name and paddles to show, such as {@code Anna (13)} or {@code paddle 13}; no two guests share one
  * @param bidders the bidders that are this guest; new entries refer to the first
+ * @param allNames the name, followed by those of the guests whose bills were merged into this one
  */
-public record Guest(String name, List<Integer> paddles, String label, List<Bidder> bidders) {
+public record Guest(String name, List<Integer> paddles, String label, List<Bidder> bidders, String allNames) {
+    /** Creates a guest into whose bill no other is merged. */
+    public Guest(String name, List<Integer> paddles, String label, List<Bidder> bidders) {
+        this(name, paddles, label, bidders, name);
+    }
+
     /** Returns the lowest paddle, or 0 if the guest has none. */
     public int paddle() {
         return paddles.isEmpty() ? 0 : paddles.get(0);

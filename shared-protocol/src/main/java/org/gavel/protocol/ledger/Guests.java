@@ -84,7 +84,7 @@ final class Guests {
             String key = keys.get(members.size());
             String label = one.label()
                     + (uses.get(key) == 1 ? "" : " (" + one.reference().id().shortForm() + ")");
-            Guest guest = new Guest(one.name(), one.paddles(), label, one.bidders());
+            Guest guest = new Guest(one.name(), one.paddles(), label, one.bidders(), one.allNames());
             members.add(new Member(guest, key, appearances.get(members.size())));
         }
         return members;

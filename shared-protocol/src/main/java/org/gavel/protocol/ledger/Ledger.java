@@ -263,7 +263,7 @@ public final class Ledger {
 
     /** Describes what an entry changes, in one line. */
     public String describe(Change change) {
-        return new Descriptions(billing.guests, sales).of(change);
+        return new Descriptions(billing.guests, sales, billing::titleOf).of(change);
     }
 
     /** Returns a row for every lot of the sales that are billed. */
@@ -344,9 +344,15 @@ public final class Ledger {
                 return holders;
             }
         }
+        List<Guest> people = unmerged() == this
+                ? List.of()
+                : unmerged().find(typed).stream()
+                        .flatMap(one -> guest(one.reference()).stream())
+                        .toList();
         return guests().stream()
                 .filter(one -> !text.isEmpty()
-                        && (Names.isSame(text, one.name())
+                        && (people.contains(one)
+                                || Names.isSame(text, one.name())
                                 || Names.isSame(text, one.label())
                                 || one.reference().isClient() && text.equalsIgnoreCase(one.id())))
                 .toList();

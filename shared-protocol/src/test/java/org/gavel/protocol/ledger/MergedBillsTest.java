@@ -21,8 +21,9 @@ class MergedBillsTest {
     void shouldPutPurchasesAndPaymentsOnOneBillUntilTheEntryIsReversed() {
         evening.record(evening.changes().pay(evening.guest("5"), PaymentMethod.CASH, 5_00, null));
 
-        assertThat(merge("5", "4").balances()).containsExactly("Zoe (4, 5) €25.00");
-        assertThat(evening.guest("5")).isEqualTo(evening.guest("4"));
+        assertThat(merge("5", "4").balances()).containsExactly("Zoe & Ben (4, 5) €25.00");
+        assertThat(evening.guest("5")).isEqualTo(evening.guest("4")).isEqualTo(evening.guest("ben"));
+        assertThat(evening.guest("5").allNames()).isEqualTo("Zoe & Ben");
 
         evening.record(evening.changes().reverse(2));
         assertThat(evening.balances()).containsExactly("Ben (5) €15.00", "Zoe (4) €10.00");
@@ -32,7 +33,7 @@ class MergedBillsTest {
     void shouldBillLaterPurchasesOfBothPaddlesInOtherSales() {
         merge("5", "4").sale("silent", "€", 0).sell("silent", "1", 5, "", 1_00).sell("silent", "2", 4, "", 2_00);
 
-        assertThat(evening.balances()).containsExactly("Zoe (4, 5) €33.00");
+        assertThat(evening.balances()).containsExactly("Zoe & Ben (4, 5) €33.00");
     }
 
     @Test
@@ -40,10 +41,10 @@ class MergedBillsTest {
         evening.sell(new Bidder("live", new Uid(9), 501, "Ada"), "3", 1_00);
 
         merge("501", "4");
-        assertThat(merge("501", "5").balances()).containsExactly("Ben (4, 5, 501) €31.00");
+        assertThat(merge("501", "5").balances()).containsExactly("Ben & Ada & Zoe (4, 5, 501) €31.00");
 
         evening.record(evening.changes().reverse(2));
-        assertThat(evening.balances()).containsExactly("Ben (5) €20.00", "Zoe (4, 501) €11.00");
+        assertThat(evening.balances()).containsExactly("Ben (5) €20.00", "Zoe & Ada (4, 501) €11.00");
     }
 
     @Test
@@ -61,7 +62,7 @@ class MergedBillsTest {
 
         assertThat(evening.changes().guestList(list)).isEmpty();
         evening.record(evening.changes().rename(evening.guest("5"), "The Bergers"));
-        assertThat(evening.balances()).containsExactly("The Bergers (4, 5) €30.00");
+        assertThat(evening.balances()).containsExactly("The Bergers & Ben (4, 5) €30.00");
 
         evening.record(evening.changes().reverse(2));
         assertThat(evening.balances()).containsExactly("Ben (5) €20.00", "The Bergers (4) €10.00");

@@ -8,7 +8,6 @@ import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.BillItem;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.ledger.ResultRow;
 
 /**
  * The words of one guest's bills.
@@ -37,7 +36,7 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
         }
         return new BillView(
                 guest.label(),
-                collection(bills),
+                collection(ledger, bills),
                 lines,
                 bills.stream().map(BillView::balance).toList());
     }
@@ -46,12 +45,14 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
         return LedgerModel.money(cents, bill.currency());
     }
 
-    private static StyledText collection(List<Bill> bills) {
-        List<ResultRow> lots =
-                bills.stream().flatMap(bill -> bill.purchases().stream()).toList();
+    /** Several tickets of one lot count as one lot. */
+    private static StyledText collection(Ledger ledger, List<Bill> bills) {
+        List<BillItem> lots = bills.stream()
+                .flatMap(bill -> BillItem.of(ledger, bill).stream())
+                .toList();
         List<String> left = lots.stream()
-                .filter(row -> !row.collected())
-                .map(ResultRow::lot)
+                .filter(item -> !item.collected())
+                .map(BillItem::lot)
                 .toList();
         if (left.isEmpty()) {
             return lots.isEmpty() ? StyledText.NONE : StyledText.good("Collected");

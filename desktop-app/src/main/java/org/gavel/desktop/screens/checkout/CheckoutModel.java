@@ -33,7 +33,7 @@ final class CheckoutModel {
             return new GuestRow(
                     guest.reference(),
                     guest.paddles().isEmpty() ? "" : Integer.toString(guest.paddle()),
-                    guest.name(),
+                    guest.allNames(),
                     bills.stream()
                             .filter(bill -> bill.balanceCents() != 0)
                             .map(bill -> BillView.money(bill, bill.balanceCents()))

@@ -36,7 +36,7 @@ record GuestListing(CheckoutModel.GuestRow guest, String phone, String contact) 
                 .anyMatch(one -> !one.tokenHashes().isEmpty());
         return ledger.isBlocked(guest)
                 ? ledger.blockedText(guest).replaceFirst("^b", "B")
-                : hasCode ? "Can bid by phone" : "No phone";
+                : hasCode ? "Can bid by phone" : "No sign-in yet";
     }
 
     static int freePaddle(Ledger ledger) {

@@ -39,7 +39,7 @@ final class GuestSearch {
         OptionalInt paddle = paddle(word);
         return paddle.isPresent()
                 ? guest.paddles().contains(paddle.getAsInt())
-                : fold(guest.name()).contains(word);
+                : fold(guest.allNames()).contains(word);
     }
 
     private static String fold(String text) {

@@ -35,7 +35,7 @@ public final class BillPrinter {
                         .thenAcceptAsync(
                                 page -> {
                                     desk.openInBrowser(page);
-                                    desk.notify(Notice.of("Printing", "Your browser opens with its print dialog.")
+                                    desk.notify(Notice.of("Printing", "The bills are handed to your browser.")
                                             .withAction("Save instead…", save));
                                 },
                                 desk.ui()),

@@ -44,7 +44,7 @@ public final class TotalsDialog {
         addSection(content, "By payment", total.settlement(), total);
         addSection(
                 content,
-                "By donor",
+                "By donor, for the lots that name one",
                 total.donors().stream()
                         .map(one -> new GrandTotal.Figure(one.seller(), one.priceCents()))
                         .toList(),

@@ -93,6 +93,9 @@ public final class OverviewScreen implements Screen {
     private QrView code;
 
     @FXML
+    private Label invitation;
+
+    @FXML
     private Label noCode;
 
     @FXML
@@ -282,6 +285,10 @@ public final class OverviewScreen implements Screen {
                 event.local().bind().equals(FeedSettings.LOOPBACK)
                         ? "The code appears once this computer is on the guests' Wi-Fi."
                         : "The code appears once the event answers.");
+        invitation.setText(
+                event.profile().isCheckInClosed()
+                        ? "Check-in is closed. Open it again on Guests."
+                        : "Guests join the Wi-Fi, then scan this code.");
         poster.setDisable(reachable.isEmpty());
         String network = event.profile().get(EventField.WIFI);
         wifi.setText(network.isEmpty() ? "Enter its name…" : network);

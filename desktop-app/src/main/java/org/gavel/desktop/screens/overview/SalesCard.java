@@ -104,7 +104,7 @@ final class SalesCard extends VBox {
         String detail = sale.details()
                 .map(info -> ReadyStep.count(info.lots().size(), "lot") + " · "
                         + switch (info.saleWay()) {
-                            case SILENT -> "Silent: guests bid on their phones";
+                            case SILENT -> "Silent: bids by phone";
                             case LIVE -> "Live: called from the stage";
                             case TIMED -> "Timed: one lot at a time";
                         })
@@ -138,7 +138,7 @@ final class SalesCard extends VBox {
         change.setMinWidth(USE_PREF_SIZE);
         change.setOnAction(pressed -> controls.setClosingTime(line.id()));
         Visibility.show(!readOnly, change);
-        HBox closing = new HBox(GAP_PX, Labels.of(line.closing()), change);
+        HBox closing = new HBox(GAP_PX, Labels.untruncated(line.closing()), change);
         closing.setAlignment(Pos.CENTER_LEFT);
         Visibility.show(!line.closing().isEmpty(), closing);
         return closing;

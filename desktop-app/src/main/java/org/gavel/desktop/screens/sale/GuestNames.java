@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.sale;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.protocol.client.RoomPaddles;
 
-/** Keeps a clerk's sale supplied with the event's paddles and names, which another desk may hand out at any time. */
+/** Keeps a sale supplied, for the staff, with the paddles, names and corrections that other desks may enter. */
 final class GuestNames {
     private static final long PERIOD_MS = 15_000;
 
@@ -18,10 +18,17 @@ final class GuestNames {
     /** Fetches the ledger if it is time. If that fails, the sale keeps the names that it has until the next attempt. */
     void update(SaleModel sale) {
         long nowMs = desk.view().get().nowMs();
-        if (sale.isClerk() && !sale.isOver() && (sale != asked || nowMs - askedMs >= PERIOD_MS)) {
+        if ((sale.isClerk() || desk.event().isPresent()) && (sale != asked || nowMs - askedMs >= PERIOD_MS)) {
             asked = sale;
             askedMs = nowMs;
-            desk.house().ledger().thenAcceptAsync(ledger -> sale.guests(RoomPaddles.names(ledger)), desk.ui());
+            desk.house()
+                    .ledger()
+                    .thenAcceptAsync(
+                            ledger -> {
+                                sale.guests(RoomPaddles.names(ledger));
+                                sale.corrections(ledger.unmerged());
+                            },
+                            desk.ui());
         }
     }
 }

@@ -16,6 +16,7 @@ import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.ledger.ResultRow;
 
 /** Turns a sale's lots into what the cards and the detail panel show. */
 final class LotViews {
@@ -44,8 +45,17 @@ final class LotViews {
                                 lot.bids(),
                                 lot.buyNowCents() == null ? "" : sale.money().format(lot.buyNowCents())),
                 clock(sale, row, nowMs),
-                badge(row),
-                status(sale, row));
+                sale.correction(lot)
+                        .map(now -> now.isSold() ? Badge.SOLD : Badge.NOT_SOLD)
+                        .orElseGet(() -> badge(row)),
+                sale.correction(lot).map(now -> corrected(sale, now)).orElseGet(() -> status(sale, row)));
+    }
+
+    private static String corrected(SaleModel sale, ResultRow now) {
+        return now.isSold()
+                ? "Corrected: sold to " + now.buyer().label() + " for "
+                        + sale.money().format(now.priceCents())
+                : "Corrected: the sale was voided";
     }
 
     static ItemView.Clock clock(SaleModel sale, LotRow row, long nowMs) {

@@ -68,7 +68,7 @@ record ProjectorPage(String caption, String bidderHeading, List<Line> lines) {
 
     /** Lists the lots that were won with a bid, with all corrections. */
     static ProjectorPage ofWinners(SaleInfo sale, Ledger ledger, String saleName, long nowMs) {
-        List<ResultRow> won = ledger.rows().stream()
+        List<ResultRow> won = ledger.unmerged().rows().stream()
                 .filter(row -> row.saleId().equals(sale.saleId()) && row.isSold() && !ledger.hasFixedPrice(row))
                 .toList();
         return page(

@@ -85,10 +85,12 @@ final class ProjectorTable extends VBox {
     void show(ProjectorPage page, Function<LotInfo, Photo> photos, boolean hasPhotos, long nowMs) {
         caption.setText(ReadingOrder.leftToRight(page.caption()));
         bidderHeading.setText(page.bidderHeading());
+        boolean hasClocks = page.lines().stream().anyMatch(line -> !line.clock().isEmpty());
         for (int i = 0; i < rows.size(); i++) {
             LotLine row = rows.get(i);
             row.setVisible(i < page.lines().size());
             if (row.isVisible()) {
+                Visibility.show(hasClocks, row.clock);
                 row.show(page.lines().get(i), nowMs);
                 row.showPhoto(photos.apply(page.lines().get(i).lot()), hasPhotos, nowMs);
             }
@@ -98,6 +100,11 @@ final class ProjectorTable extends VBox {
     /** One row. All rows share the table's height equally. */
     private static final class LotLine extends HBox {
         private static final long RETRY_MS = 2_000;
+
+        /** A longer title is set smaller, so that two lines of it fit the row. */
+        private static final int SHORT_TITLE_CHARS = 20;
+
+        private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
         private final ImageView picture = new ImageView();
         private final Rectangle corners = new Rectangle();
@@ -121,12 +128,13 @@ final class ProjectorTable extends VBox {
             VBox.setVgrow(this, Priority.ALWAYS);
             title.setMaxWidth(Double.MAX_VALUE);
             title.setPrefWidth(0);
+            title.setWrapText(true);
             HBox.setHgrow(title, Priority.ALWAYS);
             picture.setSmooth(true);
             frame.setClip(corners);
             frame.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
             frame.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
-            getChildren().addAll(frame, number, title, clock, bidder, priceCell(prefix, price));
+            getChildren().addAll(frame, number, clock, title, bidder, priceCell(prefix, price));
         }
 
         void sizePhoto(double height) {
@@ -151,6 +159,7 @@ final class ProjectorTable extends VBox {
             shown = line;
             pseudoClassStateChanged(FRESH, nowMs < freshUntilMs);
             pseudoClassStateChanged(QUIET, line.isQuiet());
+            pseudoClassStateChanged(LONG, line.lot().title().length() > SHORT_TITLE_CHARS);
             number.setText(ReadingOrder.leftToRight(line.lot().lot()));
             title.setText(ReadingOrder.leftToRight(line.lot().title()));
             clock.setText(line.clock());
@@ -158,7 +167,6 @@ final class ProjectorTable extends VBox {
             bidder.setMinWidth(line.lot().isOpen() ? USE_PREF_SIZE : 0); // Only a winner's name may be cut.
             prefix.setText(line.prefix());
             price.setText(line.price());
-            Visibility.show(!line.clock().isEmpty(), clock);
             Visibility.show(!line.prefix().isEmpty(), prefix);
         }
 

@@ -186,6 +186,9 @@ final class ResultsPane extends VBox implements SaleTab {
     private void refresh() {
         Ledger ledger = source.ledger();
         boolean known = isKnown();
+        if (known) {
+            sale.corrections(ledger.unmerged());
+        }
         PlainTables.fill(table, known ? by.getValue().rows(ledger, sale.info()) : List.of(), row -> row.get(0));
         sum.setText(known ? ResultsView.summary(ledger, sale.info()) : "");
         placeholder.setText(known ? "Nothing has been sold yet." : "Waiting for the results…");

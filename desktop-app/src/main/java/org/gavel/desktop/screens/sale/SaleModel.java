@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.desktop.screens.sale.LotRow.Mine;
+import org.gavel.node.catalogue.results.ResultWords;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
@@ -30,6 +32,8 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -63,6 +67,7 @@ public final class SaleModel {
     private List<LotRow> rows = List.of();
     private List<OwnBid> ownBids = List.of();
     private Map<Integer, String> guests = Map.of();
+    private Map<String, ResultRow> corrections = Map.of();
     private boolean clockStopped;
     private long version;
 
@@ -441,6 +446,21 @@ public final class SaleModel {
     void guests(Map<Integer, String> names) {
         version += names.equals(guests) ? 0 : 1;
         guests = Map.copyOf(names);
+    }
+
+    /** Takes note of the lots whose result the ledger has changed. */
+    void corrections(Ledger ledger) {
+        Map<String, ResultRow> changed = ledger.rows().stream()
+                .filter(row -> row.saleId().equals(info.saleId()))
+                .filter(row -> ResultWords.differsFromHammer(row) || row.isSold() && row.hammer() == null)
+                .collect(Collectors.toMap(ResultRow::lot, row -> row, (one, other) -> other));
+        version += changed.equals(corrections) ? 0 : 1;
+        corrections = changed;
+    }
+
+    /** Returns a lot's result if it differs from the one at its close. */
+    Optional<ResultRow> correction(LotInfo lot) {
+        return lot.phase().isOver() ? Optional.ofNullable(corrections.get(lot.lot())) : Optional.empty();
     }
 
     /** Returns the names of the paddles that were handed out in the event, as far as they are known. */

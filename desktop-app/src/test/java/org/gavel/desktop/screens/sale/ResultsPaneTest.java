@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.gavel.desktop.screens.bidform.Badge;
+import org.gavel.desktop.screens.bidform.ItemView;
+import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.ui.Notice;
@@ -47,6 +50,19 @@ class ResultsPaneTest {
         assertThat(ResultsView.LOT.rows(ledger, lots.info()).get(0))
                 .containsExactly("1", "Thing 1", "30.00", "33.00", "paddle 4", "20.00 to noa (17)", "");
         assertThat(ResultsView.summary(ledger, lots.info())).isEqualTo("2 sold for 40.05, with premiums 44.06");
+    }
+
+    @Test
+    void shouldNotCallALotUnsoldThatWasSoldAfterTheSale() {
+        SaleModel sale = new SaleModel(SampleSale.ME);
+        sale.update(List.of(), lots.state("finished").info(), 0);
+        FakeLedger books = new FakeLedger(SaleResults.of(lots.info()));
+
+        sale.corrections(books.append(books.ledger().changes().correct("evening-1", "2", 8, "Cem", 90_00L), ""));
+
+        ItemView card = LotViews.item(sale, sale.row("2"), Photo.NONE, false, 0);
+        assertThat(card.badge()).isEqualTo(Badge.SOLD);
+        assertThat(card.status()).isEqualTo("Corrected: sold to Cem (8) for 90.00");
     }
 
     @Test

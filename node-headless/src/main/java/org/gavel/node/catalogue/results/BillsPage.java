@@ -82,7 +82,7 @@ public final class BillsPage {
         boolean paddleBeside = !guest.name().isEmpty() && !guest.paddles().isEmpty();
         String paddles = guest.paddles().stream().map(String::valueOf).collect(Collectors.joining(", "));
         return "<div class=\"guest\"><div><p class=\"label\">Bill for</p>"
-                + text("h1", "", paddleBeside ? guest.name() : guest.label()) + "</div>"
+                + text("h1", "", paddleBeside ? guest.allNames() : guest.label()) + "</div>"
                 + (paddleBeside
                         ? "<div class=\"n\"><p class=\"label\">Paddle</p><p class=\"paddle\">" + paddles + "</p></div>"
                         : "")

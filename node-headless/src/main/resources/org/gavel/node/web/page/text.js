@@ -64,7 +64,8 @@ export function formatDuration(ms) {
  * @param {number} atMs
  */
 export function formatTime(atMs, nowMs = Date.now()) {
-  const at = new Date(Math.round(atMs / 60_000) * 60_000);
+  // It is rounded down, so that no guest is late. The five seconds allow for the delay of a countdown.
+  const at = new Date(Math.floor((atMs + 5000) / 60_000) * 60_000);
   const time = at.toLocaleTimeString([], { hour: "numeric", minute: "2-digit" });
   const isToday = at.toDateString() === new Date(nowMs).toDateString();
   return isToday ? time : `${time} on ${at.toLocaleDateString("en-GB", { day: "numeric", month: "long" })}`;

@@ -96,6 +96,8 @@ export function progress(lot, leftMs, standing) {
   if (standing === "won") return "Sold";
   if (isSoldOut(lot)) return "Sold out";
   if (lot.fixedPrice && isOver(lot) && lot.state !== "withdrawn") return "Closed";
+  // A paper bid or the organiser may still sell a lot that has closed without a buyer.
+  if (lot.state === "passed" && lot.sale.way === "silent") return "Closed";
   if (isOver(lot)) return lot.state === "sold" ? "Sold" : lot.state === "withdrawn" ? "Withdrawn" : "Not sold";
   if (lot.state === "waiting") return "Not open yet";
   if (lot.sale.state === "paused") return "Paused";
