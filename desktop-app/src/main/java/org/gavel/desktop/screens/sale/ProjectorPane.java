@@ -35,7 +35,7 @@ final class ProjectorPane extends VBox {
 
     private static final double CODE_SHARE_BEFORE_START = 0.5;
 
-    /** On a screen that is narrower than this, the table's text is smaller, so that the titles keep their room. */
+    /** On a screen that is narrower than this, the heading and the table are smaller, so that the titles keep their room. */
     private static final double WIDE_ASPECT = 1.75;
 
     /** The code's side is at most this multiple of its share of the width, which leaves room on a 4:3 screen. */
@@ -53,6 +53,7 @@ final class ProjectorPane extends VBox {
     private final ImageView picture = new ImageView();
     private final StackPane frame = new StackPane(picture);
     private final Label closes = Labels.untruncated("", "room-quiet");
+    private final HBox top = new HBox(head, closes, clock);
     private final ProjectorTable table = new ProjectorTable();
     private final ProjectorTotal total = new ProjectorTotal();
     private final ProjectorCode code = new ProjectorCode();
@@ -72,7 +73,6 @@ final class ProjectorPane extends VBox {
         frame.setMinHeight(0);
         frame.setMinWidth(0);
         VBox.setVgrow(table, Priority.ALWAYS);
-        HBox top = new HBox(head, closes, clock);
         top.getStyleClass().add("room-top");
         top.setAlignment(Pos.BASELINE_LEFT);
         VBox details = new VBox(title, price, new VBox(paddle, bidder), call);
@@ -106,7 +106,9 @@ final class ProjectorPane extends VBox {
         pseudoClassStateChanged(WITH_CODE, code.isVisible());
         boolean isPrepared = info.phase() == SalePhase.PREPARED;
         total.show(isPrepared ? EventTotals.UNKNOWN : totals);
-        table.setScale(Math.min(1, getWidth() / Math.max(1, getHeight()) / WIDE_ASPECT));
+        double scale = Math.min(1, getWidth() / Math.max(1, getHeight()) / WIDE_ASPECT);
+        table.setScale(scale);
+        top.setStyle("-fx-font-size: " + scale + "em;");
         code.setSide(Math.floor((isPrepared ? CODE_SHARE_BEFORE_START : CODE_SHARE)
                 * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
         frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));
