@@ -35,7 +35,10 @@ final class ProjectorPane extends VBox {
 
     private static final double CODE_SHARE_BEFORE_START = 0.5;
 
-    /** On a screen that is narrower than this, the heading and the table are smaller, so that the titles keep their room. */
+    /**
+     * On a screen that is narrower than this, the heading and the table are smaller, so that the titles keep their
+     * room.
+     */
     private static final double WIDE_ASPECT = 1.75;
 
     /** The code's side is at most this multiple of its share of the width, which leaves room on a 4:3 screen. */
