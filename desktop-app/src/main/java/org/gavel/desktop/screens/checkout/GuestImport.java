@@ -2,10 +2,10 @@ package org.gavel.desktop.screens.checkout;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
@@ -28,6 +28,7 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.web.GuestContacts;
 
 /** Imports a guest list, after showing how it was read and letting the user choose its sheet and columns. */
 final class GuestImport {
@@ -76,12 +77,14 @@ final class GuestImport {
         Ledger ledger = source.ledger();
         LotsFile.Hints hints = new LotsFile.Hints(sheet, null, (char) 0, columns);
         desk.notifyFailure(
-                CompletableFuture.supplyAsync(() -> read(file, hints, ledger))
+                desk.house()
+                        .visibleContacts()
+                        .thenApplyAsync(known -> read(file, hints, ledger, known))
                         .thenAcceptAsync(preview -> show(file, preview), desk.ui()),
                 "The guest list cannot be read");
     }
 
-    static Preview read(Path file, LotsFile.Hints hints, Ledger ledger) {
+    static Preview read(Path file, LotsFile.Hints hints, Ledger ledger, GuestContacts known) {
         GuestList list;
         try {
             list = LotsFile.readGuests(file, hints);
@@ -98,20 +101,27 @@ final class GuestImport {
                     list.reading(),
                     entries,
                     contacts,
-                    entries.isEmpty() && contacts.isEmpty() ? "All these guests are known already." : summary(list));
+                    entries.isEmpty() && contacts.isEmpty()
+                            ? "All these guests are known already."
+                            : summary(list, list.renames(ledger, known)));
         } catch (LedgerException e) {
             return new Preview(list.reading(), LedgerModel.sentence(e));
         }
     }
 
-    private static String summary(GuestList list) {
+    private static String summary(GuestList list, List<String> renames) {
         int count = list.guests().size();
         String first = list.guests().stream()
                 .limit(GUESTS_SHOWN)
                 .map(guest -> guest.name() + " (" + guest.paddle() + ")")
                 .collect(Collectors.joining(", "));
+        List<String> notes = new ArrayList<>(list.notes());
+        renames.stream().limit(GUESTS_SHOWN).forEach(notes::add);
+        if (renames.size() > GUESTS_SHOWN) {
+            notes.add("in all, " + renames.size() + " paddles change their names");
+        }
         return (count + (count == 1 ? " guest: " : " guests: ") + first + (count > GUESTS_SHOWN ? ", …" : "") + "\n"
-                        + String.join("\n", list.notes()))
+                        + String.join("\n", notes))
                 .strip();
     }
 

@@ -20,6 +20,8 @@ import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -196,12 +198,20 @@ class CheckoutModelTest {
     void shouldImportAGuestList(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("guests.csv"), "Name,Paddle\nAda,30\nTove,31\n");
         LotsFile.Hints hints = new LotsFile.Hints(null, null, (char) 0, Map.of());
-        GuestImport.Preview preview = GuestImport.read(file, hints, source.ledger());
+        GuestImport.Preview preview = GuestImport.read(file, hints, source.ledger(), GuestContacts.NONE);
         assertThat(preview.text()).startsWith("2 guests: Ada (30), Tove (31)");
         model.recordAll(preview.entries(), "");
         cluster.answer();
         model.type("31");
         assertThat(model.bill().guest()).isEqualTo("Tove (31)");
-        assertThat(GuestImport.read(file, hints, source.ledger()).entries()).isEmpty();
+        assertThat(GuestImport.read(file, hints, source.ledger(), GuestContacts.NONE)
+                        .entries())
+                .isEmpty();
+
+        Files.writeString(file, "Name,Paddle\nAda,30\nUlla,31\n");
+        GuestContacts known = new GuestContacts(Map.of(31, new GuestContact("0151 234567", "")));
+        assertThat(GuestImport.read(file, hints, source.ledger(), known).text())
+                .contains("paddle 31 changes its name from Tove to Ulla, and keeps its contact details")
+                .doesNotContain("paddle 30");
     }
 }

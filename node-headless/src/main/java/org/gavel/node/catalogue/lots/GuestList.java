@@ -1,9 +1,11 @@
 package org.gavel.node.catalogue.lots;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
 
@@ -43,6 +45,27 @@ public record GuestList(List<Guest> guests, List<String> notes, Reading reading)
         guests.forEach(guest -> changes.put(guest.paddle(), guest.contact().orElse(known.of(guest.paddle()))));
         changes.entrySet().removeIf(change -> change.getValue().equals(known.of(change.getKey())));
         return changes;
+    }
+
+    /** Returns a sentence for each paddle that has another name in this list than in the ledger. */
+    public List<String> renames(Ledger ledger, GuestContacts known) {
+        Ledger unmerged = ledger.unmerged();
+        List<String> sentences = new ArrayList<>();
+        for (Guest guest : guests) {
+            List<String> names = unmerged.guests(guest.paddle()).stream()
+                    .map(holder -> holder.name())
+                    .toList();
+            if (names.size() == 1 && !List.of("", guest.name()).contains(names.get(0))) {
+                boolean inherits =
+                        guest.contact().isEmpty() && !known.of(guest.paddle()).isEmpty();
+                sentences.add(
+                        "paddle " + guest.paddle() + " changes its name from " + names.get(0) + " to " + guest.name()
+                                + (inherits
+                                        ? ", and keeps its contact details; change them if they are not this guest's"
+                                        : ""));
+            }
+        }
+        return sentences;
     }
 
     /** Returns the lines that say how the list was read, followed by the notes. */

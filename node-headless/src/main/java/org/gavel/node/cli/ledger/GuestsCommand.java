@@ -15,11 +15,9 @@ import org.gavel.node.client.StandingBids;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
-import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.GuestContact;
-import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
@@ -266,20 +264,7 @@ public final class GuestsCommand extends EntryCommand {
         for (Change change : changes) {
             after = recordAndShow(house, change);
         }
-        GuestContacts known = await(house.visibleContacts());
-        for (GuestList.Guest listed : guests.guests()) {
-            List<Guest> holders = before.unmerged().guests(listed.paddle());
-            if (holders.size() == 1
-                    && !List.of("", listed.name()).contains(holders.get(0).name())) {
-                notice(
-                        "paddle " + listed.paddle() + " was renamed from "
-                                + holders.get(0).name() + " to " + listed.name()
-                                + (known.of(listed.paddle()).equals(GuestContact.NONE)
-                                                || !listed.contact().equals(GuestContact.NONE)
-                                        ? ""
-                                        : ", and keeps its contact details; if they are not this guest's, change them with --phone and --email"));
-            }
-        }
+        guests.renames(before, await(house.visibleContacts())).forEach(this::notice);
         List<GuestList.Guest> withContacts = guests.withContacts();
         if (!withContacts.isEmpty()) {
             await(house.setContacts(GuestList.contactChanges(withContacts, await(house.contacts()))));

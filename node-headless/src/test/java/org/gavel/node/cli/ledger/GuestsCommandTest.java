@@ -101,7 +101,7 @@ class GuestsCommandTest {
         terminal.run("guests --block 72");
 
         assertThat(terminal.run("guests")).contains("72 blocked");
-        assertThat(terminal.run("guests --import @couple.csv")).doesNotContain("renamed");
+        assertThat(terminal.run("guests --import @couple.csv")).doesNotContain("changes its name");
 
         Files.writeString(folder.resolve("couple.csv"), "Paddle,Name\n72,Cy Roth\n");
         assertThat(terminal.run("guests --import @couple.csv"))
