@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.BidAnswer;
@@ -20,10 +21,12 @@ import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.RecentAuctions;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,6 +118,39 @@ class WebModelInClusterTest {
                 .containsExactly(tuple("Ben", ben.paddle(), 15_00L), tuple("Anna", anna.paddle(), 10_00L));
         assertThat(lot("401")).isSameAs(earlier.lots().get(400));
         assertThat(accounts).containsExactly(ben.paddle());
+    }
+
+    @Test
+    void shouldShowEverybodyTheResultsThatTheDeskHasCorrected() {
+        beginSale(4);
+        List.of("1", "2", "3").forEach(number -> evening.bid(web, anna, number, 20_00, number));
+        evening.say(SaleWord.closeLots(""));
+        cluster.await("the end of the sale", () -> sale().isFinished(), 120_000);
+        long seq = sale().seq();
+
+        record(ledger -> ledger.changes().correct(SALE, "1", ben.paddle(), null, 35_00L));
+        record(ledger -> ledger.changes().correct(SALE, "2", anna.paddle(), null, 20_00L));
+        Ledger voided = record(ledger -> ledger.changes().voidSale(SALE, "3"));
+
+        for (WebModel node : List.of(web, evening.webNode())) {
+            assertThat(node.sale(SALE).orElseThrow().lots())
+                    .extracting(LotView::correction)
+                    .containsExactly(
+                            new LotView.Correction(true, 35_00, ben.paddle()),
+                            new LotView.Correction(true, 20_00, anna.paddle()),
+                            new LotView.Correction(false, 0, 0),
+                            null);
+        }
+        assertThat(sale().lots().changedAfter(seq)).containsExactly(lot("1"), lot("2"), lot("3"));
+        record(ledger -> ledger.changes().reverse(voided.entries().size()));
+        assertThat(lot("3").correction()).isNull();
+    }
+
+    private Ledger record(Function<Ledger, Change> prepare) {
+        AuctionClient desk = evening.clerk.client;
+        Ledger recorded = evening.await(desk.record(prepare.apply(evening.await(desk.ledger())), "a slip"));
+        cluster.run(3_000);
+        return recorded;
     }
 
     @Test

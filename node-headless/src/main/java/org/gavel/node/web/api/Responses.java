@@ -67,7 +67,13 @@ final class Responses {
         if (withText) {
             addText(json, lot.text(), withDescription);
         }
-        return addStatus(json, lot.status());
+        return Json.add(addStatus(json, lot.status()), "correction", correction(lot.correction()));
+    }
+
+    private static JsonObject correction(LotView.Correction result) {
+        return result == null
+                ? null
+                : Json.object("sold", result.sold(), "priceCents", result.priceCents(), "paddle", result.paddle());
     }
 
     /**

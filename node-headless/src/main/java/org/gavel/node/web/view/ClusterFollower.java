@@ -190,7 +190,7 @@ final class ClusterFollower {
         ledger = latest;
         billedDirectory = directory;
         listedNames = new ListedNames(latest);
-        sales.setCancelled(latest::isCancelled);
+        sales.setLedger(latest);
         GuestBills before = bills;
         bills = before.next(latest, directory);
         changedAccounts.addAll(bills.changedSince(before));

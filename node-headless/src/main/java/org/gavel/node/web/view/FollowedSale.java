@@ -1,6 +1,8 @@
 package org.gavel.node.web.view;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,7 @@ import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.client.RelayListener;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 
@@ -94,6 +97,17 @@ final class FollowedSale implements RelayListener {
         directory = latest;
         table.setPictures(
                 latest.pictures(listed.isSale() ? listed.auctionId() : listed.itemId()), view == null ? 0 : view.seq());
+        onChange.accept(this);
+    }
+
+    /** Takes the ledger's rows of this sale. */
+    void setResults(List<ResultRow> rows) {
+        Map<String, LotView.Correction> byLot = new HashMap<>();
+        for (ResultRow row : rows) {
+            String lot = listed.isSale() ? row.lot() : AuctionRelay.ONLY_LOT;
+            LotView.Correction.of(row).ifPresent(correction -> byLot.put(lot, correction));
+        }
+        table.setCorrections(byLot, view == null ? 0 : view.seq());
         onChange.accept(this);
     }
 

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.RecentAuctions;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.web.WebDirectory;
 
 /**
@@ -29,7 +31,8 @@ final class FollowedSales {
     private final Map<String, Long> listedAtMs = new HashMap<>();
     private WebDirectory directory = WebDirectory.EMPTY;
     private String erasure = "";
-    private Predicate<String> isCancelled = saleId -> false;
+    private Ledger ledger = Ledger.EMPTY;
+    private Map<String, List<ResultRow>> rowsBySale = Map.of();
     private volatile List<FollowedSale> shown = List.of();
 
     FollowedSales(AuctionClient client, Consumer<FollowedSale> onChange) {
@@ -44,13 +47,14 @@ final class FollowedSales {
             byId.values().removeIf(sale -> sale.view() != null && sale.view().isFinished());
         }
         for (AuctionInfo auction : recent.auctions()) {
-            if (isCancelled.test(auction.auctionId())) {
+            if (ledger.isCancelled(auction.auctionId())) {
                 continue;
             }
             FollowedSale sale = byId.get(auction.auctionId());
             if (sale == null || sale.listed().group() != auction.group()) {
                 sale = new FollowedSale(client, auction, onChange);
                 sale.setDirectory(directory);
+                sale.setResults(rowsBySale.getOrDefault(auction.auctionId(), List.of()));
                 byId.put(auction.auctionId(), sale);
             }
             listedAtMs.put(auction.auctionId(), nowMs);
@@ -60,10 +64,12 @@ final class FollowedSales {
         listedAtMs.keySet().retainAll(byId.keySet());
     }
 
-    /** Drops the cancelled sales, and keeps them out. */
-    void setCancelled(Predicate<String> bySaleId) {
-        isCancelled = bySaleId;
-        byId.keySet().removeIf(bySaleId);
+    /** Drops the cancelled sales and keeps them out, and corrects the results of the others. */
+    void setLedger(Ledger latest) {
+        ledger = latest;
+        byId.keySet().removeIf(latest::isCancelled);
+        rowsBySale = latest.rows().stream().collect(Collectors.groupingBy(ResultRow::saleId));
+        byId.forEach((saleId, sale) -> sale.setResults(rowsBySale.getOrDefault(saleId, List.of())));
     }
 
     void setDirectory(WebDirectory latest) {

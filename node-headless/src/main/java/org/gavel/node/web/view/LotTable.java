@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.client.LotInfo;
 
@@ -17,6 +18,7 @@ final class LotTable {
 
     private LotVersions lots = LotVersions.of(List.of());
     private Map<String, String> pictures = Map.of();
+    private Map<String, LotView.Correction> corrections = Map.of();
 
     LotVersions lots() {
         return lots;
@@ -31,8 +33,7 @@ final class LotTable {
         for (LotInfo lot : all) {
             LotView known = lots.find(lot.lot()).orElse(null);
             LotView view = view(lot, known, seq);
-            views.add(
-                    restored ? new LotView(lot.lot(), view.text(), view.status(), seq, seq, view.recentBids()) : view);
+            views.add(restored ? view.withText(view.text(), seq).withCorrection(view.correction(), seq) : view);
         }
         lots = LotVersions.of(views);
     }
@@ -59,7 +60,21 @@ final class LotTable {
             LotView.Text old = lot.text();
             LotView.Text text = new LotView.Text(old.texts(), pictures.get(lot.lot()));
             if (!text.equals(old)) {
-                lots = lots.with(new LotView(lot.lot(), text, lot.status(), lot.stateSeq(), seq + 1, lot.recentBids()));
+                lots = lots.with(lot.withText(text, seq + 1));
+            }
+        }
+    }
+
+    /** Like a picture, a correction counts as a change of the next seq. */
+    void setCorrections(Map<String, LotView.Correction> byLot, long seq) {
+        if (byLot.equals(corrections)) {
+            return;
+        }
+        corrections = Map.copyOf(byLot);
+        for (LotView lot : lots) {
+            LotView.Correction correction = corrections.get(lot.lot());
+            if (!Objects.equals(correction, lot.correction())) {
+                lots = lots.with(lot.withCorrection(correction, seq + 1));
             }
         }
     }
@@ -71,6 +86,7 @@ final class LotTable {
                 lot.lot(),
                 text,
                 status,
+                corrections.get(lot.lot()),
                 known != null && known.status().equals(status) ? known.stateSeq() : seq,
                 known != null && known.text().equals(text) ? known.textSeq() : seq,
                 recentBids(lot, known));

@@ -1,19 +1,30 @@
 package org.gavel.node.web.view;
 
 import java.util.List;
+import java.util.Optional;
 import org.gavel.protocol.auction.DescribedLot;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.ledger.ResultRow;
 
 /**
  * One lot as every guest may see it.
  *
  * @param lot the lot number
- * @param stateSeq the auction's seq at which {@code status} last changed, or a later one if this node cannot tell
+ * @param correction null unless the ledger has changed the lot's result
+ * @param stateSeq the auction's seq at which {@code status} or {@code correction} last changed, or a later one if this
+ *     node cannot tell
  * @param textSeq the same for {@code text}
  * @param recentBids the latest bids that this node has seen, newest first
  */
-public record LotView(String lot, Text text, Status status, long stateSeq, long textSeq, List<Bid> recentBids) {
+public record LotView(
+        String lot,
+        Text text,
+        Status status,
+        Correction correction,
+        long stateSeq,
+        long textSeq,
+        List<Bid> recentBids) {
     /**
      * The fields that rarely change.
      *
@@ -60,8 +71,35 @@ public record LotView(String lot, Text text, Status status, long stateSeq, long 
      */
     public record FixedPrice(long priceCents, int sold, Integer left) {}
 
+    /**
+     * The result that the ledger gives a lot in place of the sale's own.
+     *
+     * @param priceCents 0 unless it is sold
+     * @param paddle the paddle on the buyer's bill, or 0
+     */
+    public record Correction(boolean sold, long priceCents, int paddle) {
+        static Optional<Correction> of(ResultRow row) {
+            if (row.status() == ResultRow.Status.VOIDED) {
+                return Optional.of(new Correction(false, 0, 0));
+            }
+            if (!row.isSold() || row.hammer() != null && !row.isCorrected()) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    new Correction(true, row.priceCents(), row.buyer().paddle()));
+        }
+    }
+
     /** An accepted bid, with its time by the sale's clock, or 0 if it was placed before this node listened. */
     public record Bid(String name, int paddle, long amountCents, long timeMs) {}
+
+    LotView withText(Text latest, long seq) {
+        return new LotView(lot, latest, status, correction, stateSeq, seq, recentBids);
+    }
+
+    LotView withCorrection(Correction latest, long seq) {
+        return new LotView(lot, text, status, latest, seq, textSeq, recentBids);
+    }
 
     /** Returns the seq of the latest change of any field. */
     public long seq() {

@@ -1,6 +1,7 @@
 import { byId, element, setText } from "./dom.js";
 import { bidsPath, sleep } from "./http.js";
 import { formatMoney } from "./money.js";
+import { isSoldToHighBidder } from "./sales.js";
 import { count } from "./text.js";
 import { bidderName } from "./wording.js";
 
@@ -53,7 +54,7 @@ export class BidHistory {
 
     const paddle = this.#page.session.guest?.paddle;
     const hasWon = this.#page.sales.standing(lot) === "won";
-    const isBuyer = lot.state === "sold" && hasWon === (lot.paddle === paddle);
+    const isBuyer = isSoldToHighBidder(lot) && hasWon === (lot.paddle === paddle);
     const drawn = JSON.stringify([shown, paddle, lot.key, isBuyer]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;

@@ -5,6 +5,7 @@ import { isEndingSoon } from "./lot-filter.js";
 import { renderBadge } from "./lot-rows.js";
 import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
+import { isSold } from "./sales.js";
 import { formatTime, shorten } from "./text.js";
 import { lotName, progress, stock } from "./wording.js";
 
@@ -42,9 +43,9 @@ export class LotView {
     const isTicking = state.endsWith(" left");
     const premium = !lot.fixedPrice && sale.premiumPermille && `Plus ${sale.premiumPermille / 10}% buyer’s premium`;
     const closes = isTicking && sale.way === "silent" && `Closes at ${formatTime(Date.now() + leftMs)}`;
-    const isSold = lot.state === "sold" || sales.standing(lot) === "won";
-    const reserve = !isSold && lot.reserveMet !== undefined && (lot.reserveMet ? "met" : "not met");
-    const price = isSold ? "Sold for" : lot.state === "open" ? "Current bid" : "Highest bid";
+    const hasBuyer = isSold(lot) || sales.standing(lot) === "won";
+    const reserve = !hasBuyer && lot.reserveMet !== undefined && (lot.reserveMet ? "met" : "not met");
+    const price = hasBuyer ? "Sold for" : lot.state === "open" ? "Current bid" : "Highest bid";
     this.#picture.render(servers.current, lot.picture, `Picture of ${title}`);
     byId("lot-picture").onclick = () => this.#enlarge(lot);
     setText(
@@ -55,7 +56,7 @@ export class LotView {
     this.#page.descriptions.loadOne(lot, this.#page.render);
     setText(byId("lot-description"), lot.description);
     setText(byId("lot-seller"), lot.seller && `From ${lot.seller}`);
-    setText(byId("lot-price-label"), lot.fixedPrice ? "Fixed price" : lot.bids || isSold ? price : "Start price");
+    setText(byId("lot-price-label"), lot.fixedPrice ? "Fixed price" : lot.bids || hasBuyer ? price : "Start price");
     setText(byId("lot-price"), formatMoney(sales.priceCents(lot), sale));
     setText(byId("lot-time-label"), isTicking ? "Time left" : "Status");
     setText(byId("lot-time"), state.replace(" left", ""));

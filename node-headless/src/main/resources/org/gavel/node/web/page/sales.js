@@ -14,6 +14,18 @@ export const lotKey = (saleId, lot) => `${saleId}/${lot}`;
 /** @param {Lot} lot */
 export const isOver = (lot) => lot.sale.state === "finished" || (lot.state !== "open" && lot.state !== "waiting");
 
+/**
+ * A correction of a lot that is open again is out of date, and will be withdrawn in a moment.
+ * @param {Lot} lot
+ */
+const correctionOf = (lot) => (isOver(lot) ? lot.correction : undefined);
+
+/** @param {Lot} lot */
+export const isSold = (lot) => correctionOf(lot)?.sold ?? lot.state === "sold";
+
+/** @param {Lot} lot */
+export const isSoldToHighBidder = (lot) => isSold(lot) && (lot.correction?.paddle ?? lot.paddle) === lot.paddle;
+
 /** @param {Lot} lot */
 export const isSoldOut = (lot) => lot.fixedPrice?.left === 0;
 
@@ -160,18 +172,24 @@ export class Sales {
     if (isOver(lot) && this.#bought.has(lot.key)) return "won";
     const isHigh = !!this.me && lot.paddle === this.me.paddle;
     if (!lot.bids || !(isHigh || this.#mine.has(lot.key))) return "";
-    if (lot.state === "sold") return !isHigh ? "lost" : this.#cancelled.has(lot.key) ? "cancelled" : "won";
-    if (isOver(lot)) return "unsold";
+    if (isHigh && lot.state === "sold") {
+      if (!this.#cancelled.has(lot.key)) return "won";
+      return lot.correction?.sold ? "overtaken" : "cancelled";
+    }
+    if (isHigh && isSoldToHighBidder(lot)) return "won";
+    if (isOver(lot)) return isSold(lot) ? "lost" : "unsold";
     if (!isHigh) return "outbid";
     return lot.reserveMet === false ? "reserve" : "winning";
   }
 
   /**
-   * Returns the lot's price, which for a lot that the guest has won is the one on the bill.
+   * Returns the lot's price, which the guest's bill or a correction may have changed.
    * @param {Lot} lot
    */
   priceCents(lot) {
-    return (isOver(lot) ? this.#bought.get(lot.key) : undefined) ?? lot.priceCents;
+    const correction = correctionOf(lot);
+    const billed = isOver(lot) ? this.#bought.get(lot.key) : undefined;
+    return billed ?? (correction?.sold ? correction.priceCents : lot.priceCents);
   }
 
   /** @param {Lot} lot */

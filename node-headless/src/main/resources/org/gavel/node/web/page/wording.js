@@ -1,6 +1,6 @@
 // Says what the state of a lot and the answer to a bid mean for a guest.
 import { formatMoney } from "./money.js";
-import { isOver, isSoldOut } from "./sales.js";
+import { isOver, isSold, isSoldOut } from "./sales.js";
 import { formatDuration, formatTime, isolate, shorten } from "./text.js";
 
 /** @type {Record<Standing, [label: string, tone: string]>} */
@@ -11,6 +11,7 @@ export const STANDINGS = {
   outbid: ["Outbid", "bad"],
   won: ["Won", "good"],
   lost: ["Not won", "plain"],
+  overtaken: ["Not won", "plain"],
   unsold: ["", ""],
   cancelled: ["Cancelled", "plain"],
   bought: ["You have", "good"],
@@ -96,9 +97,8 @@ export function progress(lot, leftMs, standing) {
   if (standing === "won") return "Sold";
   if (isSoldOut(lot)) return "Sold out";
   if (lot.fixedPrice && isOver(lot) && lot.state !== "withdrawn") return "Closed";
-  // A paper bid or the organiser may still sell a lot that has closed without a buyer.
-  if (lot.state === "passed" && lot.sale.way === "silent") return "Closed";
-  if (isOver(lot)) return lot.state === "sold" ? "Sold" : lot.state === "withdrawn" ? "Withdrawn" : "Not sold";
+  if (isSold(lot)) return "Sold";
+  if (isOver(lot)) return lot.state === "withdrawn" ? "Withdrawn" : "Not sold";
   if (lot.state === "waiting") return "Not open yet";
   if (lot.sale.state === "paused") return "Paused";
   if (leftMs === Infinity) return ["Open now", "Going once", "Going twice"][lot.calls ?? 0];
@@ -139,6 +139,11 @@ export function standingMessage(lot, standing, priceCents = lot.priceCents) {
     outbid: { tone: "bad", title: `Outbid on ${title}`, text: `${leader} bid ${price}.` },
     won: { tone: "good", title: `You won ${title}`, text: `It is yours for ${price}.` },
     lost: { tone: "plain", title: `You did not win ${title}`, text: `It sold for ${price}.` },
+    overtaken: {
+      tone: "warn",
+      title: `${title} went to another bidder`,
+      text: `The desk has recorded a sale for ${price}. It is not on your bill.`,
+    },
     unsold: { tone: "plain", title: `${title} was not sold`, text: "You owe nothing for it." },
     cancelled: { tone: "warn", title: `Your purchase of ${title} was cancelled`, text: "It is not on your bill." },
   };

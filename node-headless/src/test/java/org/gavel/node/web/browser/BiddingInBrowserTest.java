@@ -232,6 +232,13 @@ class BiddingInBrowserTest extends SharedSale {
         page.awaitIn("article", title, "Sold for €30");
         await(venue.cluster.clerk().correct(sale, lot, paddle, 25_00L, "the wrong paddle"));
         page.awaitIn("article", title, "Won", "Sold for €25");
+
+        addLot("Bowl", "", "");
+        page.follow(links().lot(sale, lot));
+        buy();
+        await(venue.cluster.clerk().correct(sale, lot, 17, 600_00L, "paper bid"));
+        page.awaitIn("article", title, "Not won", "Sold for €600");
+        page.awaitAnnounced(title + " went to another bidder");
     }
 
     private void buy() throws Exception {
