@@ -59,6 +59,16 @@ public record ResultRow(
         return isSold() && hammer != null && (!buyer.equals(hammerBuyer) || priceCents != hammer.priceCents());
     }
 
+    /** Returns true if the hammer's buyer or price does not apply, so that it is worth showing beside the result. */
+    public boolean differsFromHammer() {
+        return isCorrected() || status == Status.VOIDED;
+    }
+
+    /** Returns true if the lot was corrected or voided, or was sold after it had closed without a buyer. */
+    public boolean isChangedSinceClose() {
+        return differsFromHammer() || isSold() && hammer == null;
+    }
+
     public long totalCents() {
         return priceCents + premiumCents;
     }

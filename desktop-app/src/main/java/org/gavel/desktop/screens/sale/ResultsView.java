@@ -118,7 +118,7 @@ enum ResultsView {
         if (row.isCorrected() && row.buyer().equals(row.hammerBuyer())) {
             return LedgerModel.money(row.hammer().priceCents(), row.currency());
         }
-        return row.isCorrected() || row.status() == ResultRow.Status.VOIDED ? hammer(row) : "";
+        return row.differsFromHammer() ? hammer(row) : "";
     }
 
     private static String buyer(ResultRow row) {

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.desktop.screens.sale.LotRow.Mine;
-import org.gavel.node.catalogue.results.ResultWords;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
@@ -452,7 +451,7 @@ public final class SaleModel {
     void corrections(Ledger ledger) {
         Map<String, ResultRow> changed = ledger.rows().stream()
                 .filter(row -> row.saleId().equals(info.saleId()))
-                .filter(row -> ResultWords.differsFromHammer(row) || row.isSold() && row.hammer() == null)
+                .filter(ResultRow::isChangedSinceClose)
                 .collect(Collectors.toMap(ResultRow::lot, row -> row, (one, other) -> other));
         version += changed.equals(corrections) ? 0 : 1;
         corrections = changed;

@@ -47,9 +47,4 @@ public final class ResultWords {
         }
         return bill.isCollected() ? money + ", collected" : money;
     }
-
-    /** Returns true if the hammer's buyer or price does not apply, so that it is worth showing beside the result. */
-    public static boolean differsFromHammer(ResultRow row) {
-        return row.isCorrected() || row.status() == ResultRow.Status.VOIDED;
-    }
 }

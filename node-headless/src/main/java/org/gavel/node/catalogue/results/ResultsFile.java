@@ -119,7 +119,7 @@ public final class ResultsFile {
 
     private static List<Object> item(ResultRow row) {
         boolean sold = row.isSold();
-        boolean hammer = ResultWords.differsFromHammer(row);
+        boolean hammer = row.differsFromHammer();
         return cells(
                 row.lot().replaceFirst("/(\\d+)$", " ($1)"), // A spreadsheet would read the purchase 2/7 as a date.
                 row.title(),

@@ -52,7 +52,7 @@ final class LedgerTables {
                         new Column<>("STATUS", ResultWords::status),
                         new Column<>(
                                 "AT THE HAMMER",
-                                row -> ResultWords.differsFromHammer(row)
+                                row -> row.differsFromHammer()
                                         ? Amount.format(row.hammer().priceCents(), row.currency()) + " by "
                                                 + row.hammerBuyer().label()
                                         : "")));

@@ -104,8 +104,9 @@ final class FollowedSale implements RelayListener {
     void setResults(List<ResultRow> rows) {
         Map<String, LotView.Correction> byLot = new HashMap<>();
         for (ResultRow row : rows) {
-            String lot = listed.isSale() ? row.lot() : AuctionRelay.ONLY_LOT;
-            LotView.Correction.of(row).ifPresent(correction -> byLot.put(lot, correction));
+            if (row.isChangedSinceClose()) {
+                byLot.put(listed.isSale() ? row.lot() : AuctionRelay.ONLY_LOT, LotView.Correction.of(row));
+            }
         }
         table.setCorrections(byLot, view == null ? 0 : view.seq());
         onChange.accept(this);

@@ -1,7 +1,6 @@
 package org.gavel.node.web.view;
 
 import java.util.List;
-import java.util.Optional;
 import org.gavel.protocol.auction.DescribedLot;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
@@ -78,15 +77,10 @@ public record LotView(
      * @param paddle the paddle on the buyer's bill, or 0
      */
     public record Correction(boolean sold, long priceCents, int paddle) {
-        static Optional<Correction> of(ResultRow row) {
-            if (row.status() == ResultRow.Status.VOIDED) {
-                return Optional.of(new Correction(false, 0, 0));
-            }
-            if (!row.isSold() || row.hammer() != null && !row.isCorrected()) {
-                return Optional.empty();
-            }
-            return Optional.of(
-                    new Correction(true, row.priceCents(), row.buyer().paddle()));
+        static Correction of(ResultRow row) {
+            return row.isSold()
+                    ? new Correction(true, row.priceCents(), row.buyer().paddle())
+                    : new Correction(false, 0, 0);
         }
     }
 
