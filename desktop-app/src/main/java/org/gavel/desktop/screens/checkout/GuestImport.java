@@ -81,7 +81,7 @@ final class GuestImport {
                         .visibleContacts()
                         .thenApplyAsync(known -> read(file, hints, ledger, known))
                         .thenAcceptAsync(preview -> show(file, preview), desk.ui()),
-                "The guest list cannot be read");
+                "The import cannot be prepared");
     }
 
     static Preview read(Path file, LotsFile.Hints hints, Ledger ledger, GuestContacts known) {

@@ -213,5 +213,9 @@ class CheckoutModelTest {
         assertThat(GuestImport.read(file, hints, source.ledger(), known).text())
                 .contains("paddle 31 changes its name from Tove to Ulla, and keeps its contact details")
                 .doesNotContain("paddle 30");
+
+        Files.writeString(file, "Name,Paddle,E-mail\nBea,30,\nUlla,31,ulla@example.org\n");
+        assertThat(GuestImport.read(file, hints, source.ledger(), known).text())
+                .containsSubsequence("from Tove to Ulla, and keeps its contact details", "from Ada to Bea");
     }
 }

@@ -47,25 +47,30 @@ public record GuestList(List<Guest> guests, List<String> notes, Reading reading)
         return changes;
     }
 
-    /** Returns a sentence for each paddle that has another name in this list than in the ledger. */
+    /**
+     * Returns a sentence for each paddle that has another name in this list than in the ledger. The paddles that keep
+     * contact details from their former holders come first.
+     */
     public List<String> renames(Ledger ledger, GuestContacts known) {
         Ledger unmerged = ledger.unmerged();
-        List<String> sentences = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        List<String> others = new ArrayList<>();
         for (Guest guest : guests) {
             List<String> names = unmerged.guests(guest.paddle()).stream()
                     .map(holder -> holder.name())
                     .toList();
             if (names.size() == 1 && !List.of("", guest.name()).contains(names.get(0))) {
-                boolean inherits =
-                        guest.contact().isEmpty() && !known.of(guest.paddle()).isEmpty();
-                sentences.add(
-                        "paddle " + guest.paddle() + " changes its name from " + names.get(0) + " to " + guest.name()
-                                + (inherits
-                                        ? ", and keeps its contact details; change them if they are not this guest's"
-                                        : ""));
+                String sentence =
+                        "paddle " + guest.paddle() + " changes its name from " + names.get(0) + " to " + guest.name();
+                if (guest.contact().orElse(known.of(guest.paddle())).equals(guest.contact())) {
+                    others.add(sentence);
+                } else {
+                    warnings.add(
+                            sentence + ", and keeps its contact details; change them if they are not this guest's");
+                }
             }
         }
-        return sentences;
+        return Stream.concat(warnings.stream(), others.stream()).toList();
     }
 
     /** Returns the lines that say how the list was read, followed by the notes. */
