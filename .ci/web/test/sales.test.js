@@ -107,19 +107,20 @@ test("being outbid at once differs from being outbid later", () => {
 test("the ledger overrules the hammer, which counts until the ledger has heard of it", () => {
   const id = { saleId: "s", lot: "1" };
   const bills = [{ purchases: [{ ...id, priceCents: 4000 }] }];
-  const paperBid = { sold: true, priceCents: 9000, paddle: 17 };
-  const voided = { sold: false, priceCents: 0, paddle: 0 };
+  const paperBid = { sold: true, priceCents: 9000, toHighBidder: false };
+  const voided = { sold: false, priceCents: 0, toHighBidder: false };
   const cases = [
     [{ paddle: 23, state: "sold" }, { bills: [] }, "won", 5000],
     [{ paddle: 23, state: "sold" }, { cancelledLots: [id] }, "cancelled", 5000],
     [{ paddle: 8, state: "sold" }, { bills }, "won", 4000],
     [{ bids: 0, state: "passed" }, { bills }, "won", 4000],
-    [{ paddle: 23, state: "sold", correction: paperBid }, { cancelledLots: [id] }, "overtaken", 9000],
+    [{ paddle: 23, state: "sold", correction: paperBid }, { cancelledLots: [id] }, "reassigned", 9000],
     [{ paddle: 23, state: "passed", correction: paperBid }, { bills: [] }, "lost", 9000],
-    [{ paddle: 23, state: "passed", correction: { ...paperBid, paddle: 23 } }, { bills: [] }, "won", 9000],
+    [{ paddle: 23, state: "passed", correction: { ...paperBid, toHighBidder: true } }, { bills: [] }, "won", 9000],
     [{ paddle: 8, state: "sold", correction: voided }, { lots: [id] }, "unsold", 5000],
     [{ paddle: 8, state: "sold", correction: paperBid }, {}, "", 9000],
     [{ paddle: 23, state: "open", correction: paperBid }, {}, "winning", 5000],
+    [{ bids: 0, state: "passed", fixedPrice: { priceCents: 5000, sold: 0 }, correction: paperBid }, {}, "", 5000],
   ];
   for (const [lot, ledger, standing, cents] of cases) {
     const sales = salesOf([lot]);

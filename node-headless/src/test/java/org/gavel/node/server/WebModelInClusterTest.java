@@ -122,28 +122,61 @@ class WebModelInClusterTest {
 
     @Test
     void shouldShowEverybodyTheResultsThatTheDeskHasCorrected() {
-        beginSale(4);
-        List.of("1", "2", "3").forEach(number -> evening.bid(web, anna, number, 20_00, number));
+        beginSale(5);
+        List.of("1", "2", "3", "4").forEach(number -> evening.bid(web, anna, number, 20_00, number));
         evening.say(SaleWord.closeLots(""));
         cluster.await("the end of the sale", () -> sale().isFinished(), 120_000);
         long seq = sale().seq();
 
         record(ledger -> ledger.changes().correct(SALE, "1", ben.paddle(), null, 35_00L));
         record(ledger -> ledger.changes().correct(SALE, "2", anna.paddle(), null, 20_00L));
+        record(ledger -> ledger.changes().correct(SALE, "4", anna.paddle(), null, 15_00L));
         Ledger voided = record(ledger -> ledger.changes().voidSale(SALE, "3"));
 
         for (WebModel node : List.of(web, evening.webNode())) {
             assertThat(node.sale(SALE).orElseThrow().lots())
                     .extracting(LotView::correction)
                     .containsExactly(
-                            new LotView.Correction(true, 35_00, ben.paddle()),
-                            new LotView.Correction(true, 20_00, anna.paddle()),
-                            new LotView.Correction(false, 0, 0),
+                            new LotView.Correction(true, 35_00, false),
+                            new LotView.Correction(true, 20_00, true),
+                            new LotView.Correction(false, 0, false),
+                            new LotView.Correction(true, 15_00, true),
                             null);
         }
-        assertThat(sale().lots().changedAfter(seq)).containsExactly(lot("1"), lot("2"), lot("3"));
+        assertThat(sale().lots().changedAfter(seq)).containsExactly(lot("1"), lot("2"), lot("3"), lot("4"));
         record(ledger -> ledger.changes().reverse(voided.entries().size()));
         assertThat(lot("3").correction()).isNull();
+    }
+
+    @Test
+    void shouldKeepTheHighBidderAsTheBuyerWhenAPriceOnAMergedBillIsCorrected() {
+        beginSale(1);
+        evening.bid(web, ben, "1", 20_00, "a");
+        evening.say(SaleWord.closeLots(""));
+        cluster.await("the end of the sale", () -> sale().isFinished(), 120_000);
+
+        record(ledger -> ledger.changes().merge(ledger.guest("Ben"), ledger.guest("Anna")));
+        record(ledger -> ledger.changes().correct(SALE, "1", null, null, 25_00L));
+
+        assertThat(lot("1").correction()).isEqualTo(new LotView.Correction(true, 25_00, true));
+    }
+
+    /** Each node reads the ledger at its own time, so no seq says whether a reader has seen a correction. */
+    @Test
+    void shouldSendACorrectionAndItsReversalToAReaderWhoResumesAtALaterSeq() {
+        beginSale(4);
+        List.of("1", "3").forEach(number -> evening.bid(web, anna, number, 20_00, number));
+        List.of("1", "3").forEach(number -> evening.say(SaleWord.closeLots(number)));
+        cluster.run(3_000);
+        record(ledger -> ledger.changes().voidSale(SALE, "1"));
+        Ledger voided = record(ledger -> ledger.changes().voidSale(SALE, "3"));
+        record(ledger -> ledger.changes().reverse(voided.entries().size()));
+
+        evening.bid(web, anna, "4", 20_00, "a");
+        evening.bid(web, ben, "4", 30_00, "b");
+        cluster.run(1_000);
+
+        assertThat(sale().lots().changedAfter(sale().seq())).containsExactly(lot("1"), lot("3"));
     }
 
     private Ledger record(Function<Ledger, Change> prepare) {

@@ -73,7 +73,13 @@ final class Responses {
     private static JsonObject correction(LotView.Correction result) {
         return result == null
                 ? null
-                : Json.object("sold", result.sold(), "priceCents", result.priceCents(), "paddle", result.paddle());
+                : Json.object(
+                        "sold",
+                        result.sold(),
+                        "priceCents",
+                        result.priceCents(),
+                        "toHighBidder",
+                        result.toHighBidder());
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.gavel.node.web.view;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -100,15 +99,8 @@ final class FollowedSale implements RelayListener {
         onChange.accept(this);
     }
 
-    /** Takes the ledger's rows of this sale. */
-    void setResults(List<ResultRow> rows) {
-        Map<String, LotView.Correction> byLot = new HashMap<>();
-        for (ResultRow row : rows) {
-            if (row.isChangedSinceClose()) {
-                byLot.put(listed.isSale() ? row.lot() : AuctionRelay.ONLY_LOT, LotView.Correction.of(row));
-            }
-        }
-        table.setCorrections(byLot, view == null ? 0 : view.seq());
+    void setCorrections(Map<String, ResultRow> byLot) {
+        table.setCorrections(byLot);
         onChange.accept(this);
     }
 

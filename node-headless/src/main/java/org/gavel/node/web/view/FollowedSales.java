@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.RecentAuctions;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.web.WebDirectory;
 
 /**
@@ -32,7 +30,7 @@ final class FollowedSales {
     private WebDirectory directory = WebDirectory.EMPTY;
     private String erasure = "";
     private Ledger ledger = Ledger.EMPTY;
-    private Map<String, List<ResultRow>> rowsBySale = Map.of();
+    private CorrectedResults corrections = new CorrectedResults(ledger);
     private volatile List<FollowedSale> shown = List.of();
 
     FollowedSales(AuctionClient client, Consumer<FollowedSale> onChange) {
@@ -54,7 +52,7 @@ final class FollowedSales {
             if (sale == null || sale.listed().group() != auction.group()) {
                 sale = new FollowedSale(client, auction, onChange);
                 sale.setDirectory(directory);
-                sale.setResults(rowsBySale.getOrDefault(auction.auctionId(), List.of()));
+                sale.setCorrections(corrections.of(auction.auctionId()));
                 byId.put(auction.auctionId(), sale);
             }
             listedAtMs.put(auction.auctionId(), nowMs);
@@ -68,8 +66,8 @@ final class FollowedSales {
     void setLedger(Ledger latest) {
         ledger = latest;
         byId.keySet().removeIf(latest::isCancelled);
-        rowsBySale = latest.rows().stream().collect(Collectors.groupingBy(ResultRow::saleId));
-        byId.forEach((saleId, sale) -> sale.setResults(rowsBySale.getOrDefault(saleId, List.of())));
+        corrections = new CorrectedResults(latest);
+        byId.forEach((saleId, sale) -> sale.setCorrections(corrections.of(saleId)));
     }
 
     void setDirectory(WebDirectory latest) {

@@ -145,7 +145,7 @@ final class GuestBills {
     }
 
     /** In the ledger, the lot of a single auction has the ID of its item. */
-    private static String lot(ResultRow row, boolean single) {
+    static String lot(ResultRow row, boolean single) {
         return single ? AuctionRelay.ONLY_LOT : row.lot();
     }
 

@@ -2,11 +2,14 @@ package org.gavel.node.web.view;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.ledger.ResultRow;
 
 /** Turns the lots of one sale into views, and keeps each lot's recent bids and the seqs of its latest changes. */
 final class LotTable {
@@ -16,9 +19,12 @@ final class LotTable {
     /** Bids whose lot has yet to be reported, by lot, newest first. */
     private final Map<String, List<LotView.Bid>> placed = new HashMap<>();
 
+    /** The lots that have a correction, or had one. */
+    private final Set<String> everCorrected = new HashSet<>();
+
     private LotVersions lots = LotVersions.of(List.of());
     private Map<String, String> pictures = Map.of();
-    private Map<String, LotView.Correction> corrections = Map.of();
+    private Map<String, ResultRow> corrections = Map.of();
 
     LotVersions lots() {
         return lots;
@@ -33,7 +39,10 @@ final class LotTable {
         for (LotInfo lot : all) {
             LotView known = lots.find(lot.lot()).orElse(null);
             LotView view = view(lot, known, seq);
-            views.add(restored ? view.withText(view.text(), seq).withCorrection(view.correction(), seq) : view);
+            views.add(
+                    restored
+                            ? view.withText(view.text(), seq).withState(view.correction(), stateSeq(lot.lot(), seq))
+                            : view);
         }
         lots = LotVersions.of(views);
     }
@@ -65,18 +74,26 @@ final class LotTable {
         }
     }
 
-    /** Like a picture, a correction counts as a change of the next seq. */
-    void setCorrections(Map<String, LotView.Correction> byLot, long seq) {
+    void setCorrections(Map<String, ResultRow> byLot) {
         if (byLot.equals(corrections)) {
             return;
         }
         corrections = Map.copyOf(byLot);
+        everCorrected.addAll(byLot.keySet());
         for (LotView lot : lots) {
-            LotView.Correction correction = corrections.get(lot.lot());
+            LotView.Correction correction = correction(lot.lot(), lot.status());
             if (!Objects.equals(correction, lot.correction())) {
-                lots = lots.with(lot.withCorrection(correction, seq + 1));
+                lots = lots.with(lot.withState(correction, stateSeq(lot.lot(), lot.stateSeq())));
             }
         }
+    }
+
+    /**
+     * Each node reads the ledger at its own time, so no seq says whether a reader has seen a correction or its
+     * reversal. Such a lot is sent to every reader who resumes.
+     */
+    private long stateSeq(String lot, long statusSeq) {
+        return everCorrected.contains(lot) ? Long.MAX_VALUE : statusSeq;
     }
 
     private LotView view(LotInfo lot, LotView known, long seq) {
@@ -86,10 +103,23 @@ final class LotTable {
                 lot.lot(),
                 text,
                 status,
-                corrections.get(lot.lot()),
-                known != null && known.status().equals(status) ? known.stateSeq() : seq,
+                correction(lot.lot(), status),
+                stateSeq(lot.lot(), known != null && known.status().equals(status) ? known.stateSeq() : seq),
                 known != null && known.text().equals(text) ? known.textSeq() : seq,
                 recentBids(lot, known));
+    }
+
+    private LotView.Correction correction(String lot, LotView.Status status) {
+        ResultRow row = corrections.get(lot);
+        if (row == null) {
+            return null;
+        }
+        // The ledger does not know who had the high bid on a lot that closed without a buyer.
+        boolean toHighBidder = row.isSold()
+                && (row.hammer() == null
+                        ? row.buyer().paddles().contains(status.paddle())
+                        : row.buyer().equals(row.hammerBuyer()));
+        return new LotView.Correction(row.isSold(), row.priceCents(), toHighBidder);
     }
 
     private static LotView.Status status(LotInfo lot) {

@@ -4,15 +4,14 @@ import java.util.List;
 import org.gavel.protocol.auction.DescribedLot;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
-import org.gavel.protocol.ledger.ResultRow;
 
 /**
  * One lot as every guest may see it.
  *
  * @param lot the lot number
  * @param correction null unless the ledger has changed the lot's result
- * @param stateSeq the auction's seq at which {@code status} or {@code correction} last changed, or a later one if this
- *     node cannot tell
+ * @param stateSeq the auction's seq at which {@code status} last changed, or a later one if this node cannot tell. It
+ *     is later than any seq once the lot has had a correction.
  * @param textSeq the same for {@code text}
  * @param recentBids the latest bids that this node has seen, newest first
  */
@@ -74,15 +73,9 @@ public record LotView(
      * The result that the ledger gives a lot in place of the sale's own.
      *
      * @param priceCents 0 unless it is sold
-     * @param paddle the paddle on the buyer's bill, or 0
+     * @param toHighBidder whether it is on the bill of the guest who had the high bid at the close
      */
-    public record Correction(boolean sold, long priceCents, int paddle) {
-        static Correction of(ResultRow row) {
-            return row.isSold()
-                    ? new Correction(true, row.priceCents(), row.buyer().paddle())
-                    : new Correction(false, 0, 0);
-        }
-    }
+    public record Correction(boolean sold, long priceCents, boolean toHighBidder) {}
 
     /** An accepted bid, with its time by the sale's clock, or 0 if it was placed before this node listened. */
     public record Bid(String name, int paddle, long amountCents, long timeMs) {}
@@ -91,7 +84,7 @@ public record LotView(
         return new LotView(lot, latest, status, correction, stateSeq, seq, recentBids);
     }
 
-    LotView withCorrection(Correction latest, long seq) {
+    LotView withState(Correction latest, long seq) {
         return new LotView(lot, text, status, latest, seq, textSeq, recentBids);
     }
 

@@ -53,8 +53,7 @@ export class BidHistory {
     setText(byId("history-empty"), !lot.bids && !lot.fixedPrice && lot.state === "open" && "No bids yet.");
 
     const paddle = this.#page.session.guest?.paddle;
-    const hasWon = this.#page.sales.standing(lot) === "won";
-    const isBuyer = isSoldToHighBidder(lot) && hasWon === (lot.paddle === paddle);
+    const isBuyer = isSoldToHighBidder(lot) && this.#page.sales.standing(lot) !== "cancelled";
     const drawn = JSON.stringify([shown, paddle, lot.key, isBuyer]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;

@@ -15,16 +15,17 @@ export const lotKey = (saleId, lot) => `${saleId}/${lot}`;
 export const isOver = (lot) => lot.sale.state === "finished" || (lot.state !== "open" && lot.state !== "waiting");
 
 /**
- * A correction of a lot that is open again is out of date, and will be withdrawn in a moment.
+ * A correction of a lot that is open again is out of date, and will be withdrawn in a moment. A fixed price stays as
+ * it is listed, whatever one buyer pays.
  * @param {Lot} lot
  */
-const correctionOf = (lot) => (isOver(lot) ? lot.correction : undefined);
+const correctionOf = (lot) => (isOver(lot) && !lot.fixedPrice ? lot.correction : undefined);
 
 /** @param {Lot} lot */
 export const isSold = (lot) => correctionOf(lot)?.sold ?? lot.state === "sold";
 
 /** @param {Lot} lot */
-export const isSoldToHighBidder = (lot) => isSold(lot) && (lot.correction?.paddle ?? lot.paddle) === lot.paddle;
+export const isSoldToHighBidder = (lot) => correctionOf(lot)?.toHighBidder ?? lot.state === "sold";
 
 /** @param {Lot} lot */
 export const isSoldOut = (lot) => lot.fixedPrice?.left === 0;
@@ -174,7 +175,7 @@ export class Sales {
     if (!lot.bids || !(isHigh || this.#mine.has(lot.key))) return "";
     if (isHigh && lot.state === "sold") {
       if (!this.#cancelled.has(lot.key)) return "won";
-      return lot.correction?.sold ? "overtaken" : "cancelled";
+      return lot.correction?.sold ? "reassigned" : "cancelled";
     }
     if (isHigh && isSoldToHighBidder(lot)) return "won";
     if (isOver(lot)) return isSold(lot) ? "lost" : "unsold";

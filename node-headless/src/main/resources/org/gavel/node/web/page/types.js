@@ -70,7 +70,7 @@
  * @property {number} [buyNowCents]
  * @property {number} [confirmAboveCents]
  * @property {{priceCents: number, sold: number, left?: number}} [fixedPrice]
- * @property {{sold: boolean, priceCents: number, paddle: number}} [correction]
+ * @property {{sold: boolean, priceCents: number, toHighBidder: boolean}} [correction]
  * @property {string} [picture]
  */
 
@@ -81,8 +81,8 @@
 
 /**
  * Where the guest stands on a lot. "reserve" is the highest bid below the reserve, "bought" is for a lot with a fixed
- * price, "overtaken" is a win that the desk has given to another bidder, and "" is no part in the lot.
- * @typedef {"" | "winning" | "reserve" | "outbid" | "won" | "lost" | "overtaken" | "unsold" | "cancelled" | "bought"}
+ * price, "reassigned" is a win that the desk has given to another bidder, and "" is no part in the lot.
+ * @typedef {"" | "winning" | "reserve" | "outbid" | "won" | "lost" | "reassigned" | "unsold" | "cancelled" | "bought"}
  *   Standing
  */
 

@@ -11,7 +11,7 @@ export const STANDINGS = {
   outbid: ["Outbid", "bad"],
   won: ["Won", "good"],
   lost: ["Not won", "plain"],
-  overtaken: ["Not won", "plain"],
+  reassigned: ["Not won", "plain"],
   unsold: ["", ""],
   cancelled: ["Cancelled", "plain"],
   bought: ["You have", "good"],
@@ -139,7 +139,7 @@ export function standingMessage(lot, standing, priceCents = lot.priceCents) {
     outbid: { tone: "bad", title: `Outbid on ${title}`, text: `${leader} bid ${price}.` },
     won: { tone: "good", title: `You won ${title}`, text: `It is yours for ${price}.` },
     lost: { tone: "plain", title: `You did not win ${title}`, text: `It sold for ${price}.` },
-    overtaken: {
+    reassigned: {
       tone: "warn",
       title: `${title} went to another bidder`,
       text: `The desk has recorded a sale for ${price}. It is not on your bill.`,

@@ -82,7 +82,7 @@ final class FakeModel implements WebModel {
                         90_00,
                         99_00,
                         new LotView.FixedPrice(10_00, 1, 9)),
-                new LotView.Correction(true, 70_00, 17),
+                new LotView.Correction(true, 70_00, false),
                 seq,
                 LIST_SEQ,
                 List.of(new LotView.Bid("Anna", 501, priceCents, 5)));
