@@ -67,9 +67,43 @@ class EarlierDataFolderTest {
         nodes.forEach(node -> world.restart(node, true, true));
         program.opener = new SimulatedHouse(world)::open;
 
-        for (String command : List.of("sale late-2", "results", "checkout", "ledger", "guests", "pictures hall-1")) {
+        assertPrintsAsBefore("09889d69", "sale late-2", "results", "checkout", "ledger", "guests", "pictures hall-1");
+
+        // A guest's maximum of 40.00 on the vase was stored, and still answers a new bid.
+        assertThat(run("bid", "late-2/3", "30", "--as", "mika").get(0).get("priceCents"))
+                .extracting(JsonElement::getAsLong)
+                .isEqualTo(3200L);
+    }
+
+    /**
+     * A hosted event was stopped with a live sale finished and a silent one running. It has a title, a correction, two
+     * charges and a payment. Each node's folder is named after its UID.
+     */
+    @Test
+    void shouldResumeAHostedEventAndMergeItsBills() throws IOException {
+        List<SimulatedNode> nodes = new ArrayList<>();
+        try (Stream<Path> files = Files.list(FIXTURES.resolve("7e0383ae"))) {
+            for (Path node : files.filter(Files::isDirectory).sorted().toList()) {
+                String uid = node.getFileName().toString();
+                nodes.add(load("7e0383ae/" + uid, uid));
+            }
+        }
+        nodes.forEach(node -> world.restart(node, true, true));
+        program.opener = new SimulatedHouse(world)::open;
+
+        assertPrintsAsBefore("7e0383ae", "sale late-2", "results", "checkout", "ledger", "guests");
+
+        run("guests", "--merge", "5", "--into", "4");
+        JsonObject bill = run("checkout", "4").get(0);
+        assertThat(bill.get("owedCents").getAsLong()).isEqualTo(13_200 + 2_750 + 1_000 + 5_000);
+        assertThat(bill.get("paidCents").getAsLong()).isEqualTo(13_200);
+    }
+
+    /** Asserts that each command prints every field that the earlier version printed, with the same value. */
+    private void assertPrintsAsBefore(String fixture, String... commands) throws IOException {
+        for (String command : commands) {
             String[] words = command.split(" ");
-            List<JsonObject> earlier = printed("09889d69/" + words[0] + ".jsonl");
+            List<JsonObject> earlier = printed(fixture + "/" + words[0] + ".jsonl");
             List<JsonObject> today = run(words);
             assertThat(today).as(command).isNotEmpty().hasSameSizeAs(earlier);
             for (int i = 0; i < earlier.size(); i++) {
@@ -80,11 +114,6 @@ class EarlierDataFolderTest {
                         .containsAllEntriesOf(earlier.get(i).asMap());
             }
         }
-
-        // A guest's maximum of 40.00 on the vase was stored, and still answers a new bid.
-        assertThat(run("bid", "late-2/3", "30", "--as", "mika").get(0).get("priceCents"))
-                .extracting(JsonElement::getAsLong)
-                .isEqualTo(3200L);
     }
 
     /** Reads the files with the real store, and returns a stopped simulated node that has their contents. */
