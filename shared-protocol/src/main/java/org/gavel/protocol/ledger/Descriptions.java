@@ -1,11 +1,18 @@
 package org.gavel.protocol.ledger;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Describes entries for people. */
-record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String> titleOf) {
+record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String> titleOf, References references) {
+    /** Says how a description refers to sales and lots. */
+    enum References {
+        IDS,
+        TITLES
+    }
+
     String of(Change change) {
         if (change instanceof Change.Correction it) {
             return "corrected " + hammer(it.hammer()) + ": sold"
@@ -24,10 +31,10 @@ record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String>
             return label(it.guest()) + " collected " + titles(it.lots());
         } else if (change instanceof Change.Exclusion it) {
             return it.excluded()
-                    ? "left " + it.saleId() + " out of the bills"
-                    : "took " + it.saleId() + " back into the bills";
+                    ? "left " + saleName(it.saleId()) + " out of the bills"
+                    : "took " + saleName(it.saleId()) + " back into the bills";
         } else if (change instanceof Change.Cancellation it) {
-            return "cancelled " + it.saleId();
+            return "cancelled " + saleName(it.saleId());
         } else if (change instanceof Change.Merge it) {
             return "merged the bill of " + paddleOrName(it.from()) + " into that of " + paddleOrName(it.into());
         } else if (change instanceof Change.Title it) {
@@ -55,18 +62,38 @@ record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String>
 
     private String hammer(Hammer hammer) {
         return hammer.buyer().isNobody()
-                ? hammer.address() + " (unsold in the sale)"
-                : hammer.address() + " (hammer price " + price(hammer, hammer.priceCents()) + ")";
+                ? lotName(hammer) + " (unsold in the sale)"
+                : lotName(hammer) + " (hammer price " + price(hammer, hammer.priceCents()) + ")";
     }
 
     private String price(Hammer hammer, long cents) {
         return Amount.format(
-                cents,
-                sales.stream()
-                        .filter(one -> one.saleId().equals(hammer.saleId()))
-                        .map(SaleResult::currency)
+                cents, sale(hammer.saleId()).map(SaleResult::currency).orElse(""));
+    }
+
+    private String saleName(String saleId) {
+        return sale(saleId)
+                .filter(sale -> references == References.TITLES)
+                .map(sale -> quoted(sale.title()))
+                .orElse(saleId);
+    }
+
+    private String lotName(Hammer hammer) {
+        return sale(hammer.saleId())
+                .filter(sale -> references == References.TITLES)
+                .flatMap(sale -> sale.lots().stream()
+                        .filter(lot -> lot.lot().equals(hammer.lot()))
                         .findFirst()
-                        .orElse(""));
+                        .map(lot -> (sale.single() ? "" : "lot " + lot.lot() + " ") + quoted(lot.title())))
+                .orElse(hammer.address());
+    }
+
+    private static String quoted(String title) {
+        return "“" + title + "”";
+    }
+
+    private Optional<SaleResult> sale(String saleId) {
+        return sales.stream().filter(one -> one.saleId().equals(saleId)).findFirst();
     }
 
     private String label(Bidder bidder) {

@@ -261,9 +261,14 @@ public final class Ledger {
         return reversed.contains(number);
     }
 
-    /** Describes what an entry changes, in one line. */
+    /** Describes what an entry changes, in one line. It names sales and lots by the IDs that commands take. */
     public String describe(Change change) {
-        return new Descriptions(billing.guests, sales, billing::titleOf).of(change);
+        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.IDS).of(change);
+    }
+
+    /** Describes an entry like {@link #describe}, but names sales and lots by their titles. */
+    public String describeWithTitles(Change change) {
+        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.TITLES).of(change);
     }
 
     /** Returns a row for every lot of the sales that are billed. */

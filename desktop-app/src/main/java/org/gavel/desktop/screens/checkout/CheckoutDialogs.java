@@ -213,14 +213,15 @@ final class CheckoutDialogs {
     }
 
     private static String describe(Ledger ledger, LedgerEntry entry) {
-        return (ledger.isReversed(entry.number()) ? "(reversed) " : "") + ledger.describe(entry.change());
+        return (ledger.isReversed(entry.number()) ? "(reversed) " : "") + ledger.describeWithTitles(entry.change());
     }
 
     private void reverse(Ledger ledger, LedgerEntry entry) {
         FormDialog form = new FormDialog(
                 "checkout-reverse",
                 "Reverse entry " + entry.number() + "?",
-                "The entry “" + ledger.describe(entry.change()) + "” stops counting, and stays in the history."
+                "The entry “" + ledger.describeWithTitles(entry.change())
+                        + "” stops counting, and stays in the history."
                         + ledger.reversalAdvice(entry.number())
                                 .map(advice -> " " + advice)
                                 .orElse(""));

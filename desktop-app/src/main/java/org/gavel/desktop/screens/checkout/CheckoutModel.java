@@ -366,9 +366,9 @@ final class CheckoutModel {
     private String describe(Change change) {
         return change instanceof Change.Reversal reversal
                 ? "took back “"
-                        + ledger().describe(ledger().entries()
+                        + ledger().describeWithTitles(ledger().entries()
                                 .get(reversal.number() - 1)
                                 .change()) + "”"
-                : ledger().describe(change);
+                : ledger().describeWithTitles(change);
     }
 }

@@ -158,8 +158,8 @@ final class LotCorrections {
         return named(() -> {
             CompletableFuture<Ledger> written =
                     source.record(change, reason.getText().strip());
-            written.thenAccept(
-                    ledger -> desk.notify(Notice.of("Recorded", LedgerModel.sentence(ledger.describe(change)))));
+            written.thenAccept(ledger ->
+                    desk.notify(Notice.of("Recorded", LedgerModel.sentence(ledger.describeWithTitles(change)))));
             desk.notifyFailure(written, NOT_CONFIRMED);
         });
     }
