@@ -100,7 +100,8 @@ final class AuctionsModel {
         follow(infos, market.atMs());
         inboxes.forEach((id, inbox) -> absorb(id, inbox, view.nowMs(), market.atMs()));
         inboxes.keySet().removeAll(brokenOff.keySet());
-        inboxes.keySet().removeIf(id -> books.get(id).isClosed());
+        // The final state of the lots arrives after the closing event, and a tick may fall between the two.
+        inboxes.entrySet().removeIf(one -> books.get(one.getKey()).isClosed() && (one.getValue().isDrained() || hasFinalState(one.getKey())));
         keepEnded(infos);
         infos.keySet().removeIf(cancelled);
         standstills.clear();
@@ -113,6 +114,10 @@ final class AuctionsModel {
         rows = List.copyOf(next);
         rows.stream().filter(row -> !infos.get(row.auctionId()).isSale()).forEach(this::compare);
         rows.stream().filter(row -> sales.containsKey(row.auctionId())).forEach(row -> sales.get(row.auctionId()).clockStopped(row.state() != AuctionRow.State.RUNNING || row.paused()));
+    }
+
+    private boolean hasFinalState(String id) {
+        return sales.containsKey(id) && sales.get(id).isOver();
     }
 
     /** Sets which sales are cancelled. They have no row. */
@@ -371,12 +376,12 @@ final class AuctionsModel {
         return Optional.ofNullable(sales.get(auctionId)).filter(SaleModel::isSingleAuction);
     }
 
-    /** Sales that were over before this window looked on: only their nodes know what became of the lots. */
+    /** Returns the ended sales whose end this window did not see. Only their nodes know what became of the lots. */
     List<String> salesToLookUp() {
-        return rows.stream().filter(AuctionRow::isOver).map(AuctionRow::auctionId).filter(id -> known.get(id).isSale() && !sales.containsKey(id) && !inboxes.containsKey(id)).toList();
+        return rows.stream().filter(AuctionRow::isOver).map(AuctionRow::auctionId).filter(id -> known.get(id).isSale() && !hasFinalState(id) && !inboxes.containsKey(id)).toList();
     }
 
-    /** What became of a sale that was over before this window looked on. */
+    /** Takes the final state of a sale that was looked up. */
     void lookedUp(SaleInfo sale, long nowMs) {
         sales.computeIfAbsent(sale.saleId(), id -> new SaleModel(me)).update(List.of(), sale, nowMs);
         sales.get(sale.saleId()).ownBids(earlierBids(sale.saleId()));

@@ -53,7 +53,7 @@ final class ScriptedAuction implements AuctionListener {
                 ? outcome
                 : standing;
         SaleInfo sale = standing == null ? null : sale(event, closed);
-        synchronized (listener) { // A real client tells both within one pass, and a test must not see half of it.
+        synchronized (listener) { // A test must not see the event without the state.
             listener.onEvent(event);
             if (sale != null) {
                 listener.onSale(sale);

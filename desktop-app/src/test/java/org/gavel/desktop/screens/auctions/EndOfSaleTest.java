@@ -1,0 +1,75 @@
+package org.gavel.desktop.screens.auctions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.gavel.desktop.testing.SampleSale;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.NoAnswerException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The client reports on its own thread, so the window may look between any two of its reports. */
+class EndOfSaleTest {
+    private static final String SALE = "evening-1";
+
+    private final SampleSale lots = SampleSale.waiting("silent", 1, Auctions.ME).open(1);
+    private final List<AuctionListener> listeners = new ArrayList<>();
+    private final AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", (id, one) -> listeners.add(one));
+    private AuctionListener listener;
+    private long nowMs;
+
+    @BeforeEach
+    void follow() {
+        tick("running");
+        listener = listeners.get(0);
+        listener.onSale(lots.info());
+        tick("running");
+    }
+
+    private void tick(String state) {
+        nowMs += 1_000;
+        AuctionInfo listed =
+                Auctions.info(SALE, "evening", state, 0, null, 0, 0).withWay("silent");
+        model.tick(Auctions.view(nowMs, Auctions.market(nowMs, listed)));
+    }
+
+    private void close() {
+        listener.onEvent(Auctions.event(SALE, 9, 60_000, "{\"type\":\"closed\",\"result\":\"accepted\"}"));
+    }
+
+    @Test
+    void shouldTakeTheFinalStateThatFollowsTheClosingEvent() {
+        close();
+        tick("running");
+        listener.onSale(lots.end(1, "passed").state("finished").info());
+        listener.onEnd(null);
+        tick("finished");
+
+        assertThat(model.sales().get(SALE).isOver()).isTrue();
+        assertThat(model.salesToLookUp()).isEmpty();
+    }
+
+    @Test
+    void shouldLookUpASaleThatClosedWithoutItsFinalState() {
+        close();
+        listener.onEnd(null);
+        tick("finished");
+
+        assertThat(model.salesToLookUp()).containsExactly(SALE);
+    }
+
+    @Test
+    void shouldLookUpASaleThatEndedWhileItWasNotFollowed() {
+        listener.onEnd(new NoAnswerException("no node answers"));
+        tick("finished");
+        assertThat(model.salesToLookUp()).containsExactly(SALE);
+
+        model.lookedUp(lots.end(1, "passed").state("finished").info(), nowMs);
+
+        assertThat(model.sales().get(SALE).isOver()).isTrue();
+        assertThat(model.salesToLookUp()).isEmpty();
+    }
+}
