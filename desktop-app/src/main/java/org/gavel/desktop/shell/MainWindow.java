@@ -308,6 +308,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         leaveStart();
         boolean past = lookBack.open(id);
         rail.select(id);
+        toasts.keepClearOf(id);
         if (!past) {
             bringForward(id);
         }

@@ -9,17 +9,19 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.ScreenId;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
- * Messages in the lower left corner of the screen in front, the newest below: the lower right one is the bid ticket's. They are part of the window's own
+ * Messages in a lower corner of the screen in front, with the newest below. They are part of the window's own
  * scene, and so have its theme and its font; a popup hears keys before its owner does, and would swallow what is typed. Nothing of theirs takes the focus.
  */
 final class Toasts extends VBox {
@@ -37,6 +39,12 @@ final class Toasts extends VBox {
         setMinSize(0, 0);
         setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
         setPickOnBounds(false);
+    }
+
+    /** Moves to the corner in which a click that misses a message cannot place a bid or take a payment. */
+    void keepClearOf(ScreenId screen) {
+        boolean hasButtonsAtTheLeft = screen == ScreenId.CHECKOUT || screen == ScreenId.OVERVIEW;
+        StackPane.setAlignment(this, hasButtonsAtTheLeft ? Pos.BOTTOM_RIGHT : Pos.BOTTOM_LEFT);
     }
 
     void show(Notice notice) {

@@ -1,0 +1,39 @@
+package org.gavel.desktop.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.ScreenId;
+import org.junit.jupiter.api.Test;
+
+/** A click on a notice that has just gone must not land on a button that takes a payment or places a bid. */
+class ToastCornerTest {
+    private static final int WIDTH_PX = 1_366;
+
+    @Test
+    void shouldMoveNoticesAwayFromTheButtonsOfTheScreenInFront() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences(), WIDTH_PX, 768)) {
+            TestWindow.run(() -> {
+                window.window().notify(Notice.of("Saved", "The spreadsheet is saved."));
+
+                assertThat(toastOn(window, ScreenId.CHECKOUT).getMinX()).isGreaterThan(WIDTH_PX / 2.0);
+                assertThat(toastOn(window, ScreenId.CHECKOUT).getMaxX()).isLessThan(WIDTH_PX);
+                assertThat(toastOn(window, ScreenId.AUCTIONS).getMaxX()).isLessThan(WIDTH_PX / 2.0);
+            });
+        }
+    }
+
+    private static Bounds toastOn(TestWindow window, ScreenId screen) {
+        window.window().open(screen);
+        Parent root = window.window().scene().getRoot();
+        root.applyCss();
+        root.layout();
+        Node toast = root.lookup(".toast");
+        return toast.localToScene(toast.getLayoutBounds());
+    }
+}
