@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -181,7 +182,7 @@ final class ClerkController {
     }
 
     private void submit(List<SaleWord> commands, String doubtAboutLine) {
-        String dropped = held != null && isOfSeveral ? unsent() : "";
+        String dropped = held != null && (isOfSeveral || !correctsHeld(commands)) ? unsent() : "";
         held = null;
         isOfSeveral = commands.size() > 1;
         doubt = doubtAboutLine;
@@ -196,8 +197,18 @@ final class ClerkController {
         proceed();
     }
 
+    private boolean correctsHeld(List<SaleWord> commands) {
+        return commands.stream()
+                .anyMatch(next -> next.action() == held.action()
+                        && next.paddle() == held.paddle()
+                        && Objects.equals(next.lot(), held.lot()));
+    }
+
     /** Names the paddles of the line that wait for the answer to a question. */
     private String unsent() {
+        if (held.paddle() == 0) {
+            return "The command that you did not confirm was not sent.";
+        }
         return Stream.concat(Stream.of(held), following.stream())
                 .map(command -> Integer.toString(command.paddle()))
                 .collect(Collectors.joining(", ", "Nothing was sent for paddle ", " on lot " + held.lot() + "."));

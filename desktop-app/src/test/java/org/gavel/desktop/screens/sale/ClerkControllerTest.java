@@ -57,6 +57,17 @@ class ClerkControllerTest {
         clerk.type("17 90");
         assertThat(clerk.question()).isEmpty();
         assertThat(sent).containsExactly(SaleWord.bid("1", 9_000, 17));
+        assertThat(clerk.isError()).isFalse();
+    }
+
+    @Test
+    void shouldSayThatAnUnansweredBidIsDroppedWhenAnotherPaddleBids() {
+        clerk.type("17 900");
+        clerk.type("18 90");
+
+        assertThat(sent).containsExactly(SaleWord.bid("1", 9_000, 18));
+        assertThat(clerk.answer()).isEqualTo("Nothing was sent for paddle 17 on lot 1.");
+        assertThat(clerk.isError()).isTrue();
     }
 
     @Test
@@ -73,6 +84,15 @@ class ClerkControllerTest {
         sale.guests(Map.of(5, "Mika", 13, "Noa"));
         clerk.type("#1 5 88 13 buy");
         assertThat(sent).extracting(SaleWord::paddle).containsExactly(5);
+    }
+
+    @Test
+    void shouldSellOneTicketForEachMentionOfAPaddle() {
+        sale.update(List.of(), lots.offer(1, 5_00).info(), 0);
+
+        clerk.type("#1 5 5 8 5 buy");
+
+        assertThat(sent).extracting(SaleWord::paddle).containsExactly(5, 5, 8, 5);
     }
 
     @Test
