@@ -114,6 +114,17 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
                 .anyMatch(one -> one.change() instanceof Change.Collection it && buyer.equals(guests.of(it.guest())));
     }
 
+    /** Returns the guest who collected the lot last, whether or not it is still theirs. */
+    Optional<Guest> lastCollector(Guests guests) {
+        Guest last = null;
+        for (LedgerEntry entry : entries) {
+            if (entry.change() instanceof Change.Collection it) {
+                last = guests.of(it.guest());
+            }
+        }
+        return Optional.ofNullable(last);
+    }
+
     private ResultRow rowWithHammer(Guests guests) {
         Hammer hammer = hammer();
         Corrected corrected = corrected();

@@ -188,6 +188,18 @@ final class Billing {
         return found == null ? address : rows.get(found.get(0)).title();
     }
 
+    /** Returns a warning if a lot is sold to one guest, and another has taken it away. */
+    Optional<String> misplacement(String address) {
+        return positions.getOrDefault(address, List.of()).stream()
+                .filter(at -> rows.get(at).isSold())
+                .findFirst()
+                .flatMap(at -> lots.get(at)
+                        .lastCollector(guests)
+                        .filter(collector -> !rows.get(at).collected())
+                        .map(collector -> rows.get(at).title() + " was collected by " + collector.label()
+                                + ", but is sold to " + rows.get(at).buyer().label() + ". Ask for it back."));
+    }
+
     List<Bill> bills() {
         List<Bill> bills = new ArrayList<>();
         guests.all().forEach(guest -> bills.addAll(bills(guest.reference())));

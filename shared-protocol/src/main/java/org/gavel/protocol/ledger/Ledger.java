@@ -490,6 +490,12 @@ public final class Ledger {
         refundsDue()
                 .forEach(bill -> warnings.add("A refund of " + bill.format(-bill.balanceCents()) + " is due to "
                         + bill.guest().label() + "."));
+        // A reversed correction also gives a lot to another guest.
+        entries.stream()
+                .filter(entry -> entry.change() instanceof Change.Correction)
+                .flatMap(entry -> BilledLot.namedBy(entry.change()).stream())
+                .distinct()
+                .forEach(address -> billing.misplacement(address).ifPresent(warnings::add));
         warnOfRehearsals(warnings);
         return List.copyOf(warnings);
     }

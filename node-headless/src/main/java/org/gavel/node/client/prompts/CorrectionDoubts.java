@@ -6,6 +6,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.text.Names;
 
 /**
  * Finds the reasons to ask before a correction is recorded. Each is a full sentence, and an empty list means that no
@@ -33,6 +34,7 @@ public final class CorrectionDoubts {
         }
         if (paddle != null) {
             doubts.addAll(beforeVoid(ledger, row));
+            doubts.addAll(aboutBuyer(ledger, row, paddle));
         }
         long hammerCents = row.hammer() == null ? 0 : row.hammer().priceCents();
         long presentCents = row.isSold() ? row.priceCents() : hammerCents;
@@ -42,6 +44,21 @@ public final class CorrectionDoubts {
                     + Amount.format(presentCents, row.currency()) + ".");
         }
         return List.copyOf(doubts);
+    }
+
+    private static List<String> aboutBuyer(Ledger ledger, ResultRow row, int paddle) {
+        List<String> doubts = new ArrayList<>();
+        if (row.isSold() && ledger.guests(paddle).contains(row.buyer())) {
+            return doubts;
+        }
+        ledger.unmerged().guests(paddle).stream()
+                .filter(guest -> !row.seller().isEmpty() && Names.isSame(row.seller(), guest.name()))
+                .forEach(guest -> doubts.add(guest.label() + " is the seller of lot " + row.lot() + "."));
+        if (row.collected()) {
+            doubts.add("Lot " + row.lot() + " was already collected by "
+                    + row.buyer().label() + ".");
+        }
+        return doubts;
     }
 
     /** Returns the doubt about taking a purchase from its buyer while its sale still counts it as theirs. */

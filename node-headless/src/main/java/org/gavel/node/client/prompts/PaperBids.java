@@ -12,6 +12,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.text.Money;
@@ -50,9 +51,10 @@ public record PaperBids(List<Line> lines) {
     public record Line(int number, Effect effect, String sentence, List<String> doubts, Change change) {}
 
     private record Offer(int number, ResultRow row, LotInfo lot, int paddle, long cents, Change change) {
-        String words() {
-            return "lot " + row.lot() + " " + row.title() + ": " + Amount.format(cents, row.currency()) + " by paddle "
-                    + paddle;
+        String words(Ledger ledger) {
+            List<Guest> holders = ledger.guests(paddle);
+            return "lot " + row.lot() + " " + row.title() + ": " + Amount.format(cents, row.currency()) + " by "
+                    + (holders.size() == 1 ? holders.get(0).label() : "paddle " + paddle);
         }
     }
 
@@ -142,7 +144,7 @@ public record PaperBids(List<Line> lines) {
                     + Amount.format(offer.lot.priceCents(), row.currency());
         }
         if (!loss.isEmpty()) {
-            return new Line(offer.number, Effect.LOSES, offer.words() + " " + loss, List.of(), null);
+            return new Line(offer.number, Effect.LOSES, offer.words(ledger) + " " + loss, List.of(), null);
         }
         List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.paddle, offer.cents));
         if (!row.isSold()
@@ -151,14 +153,13 @@ public record PaperBids(List<Line> lines) {
             doubts.add("That is at least ten times the price at which lot " + row.lot() + " closed.");
         }
         if (Boolean.FALSE.equals(offer.lot.reserveMet())) {
-            doubts.add("Lot " + row.lot() + " has a reserve, which is in your list of lots.");
+            doubts.add("Lot " + row.lot() + " has a reserve that this bid may not reach; check your list of lots.");
         }
-        if (row.isSold()
-                && (row.collected() || ledger.bills(row.buyer()).stream().anyMatch(bill -> bill.paidCents() > 0))) {
+        if (row.isSold() && ledger.bills(row.buyer()).stream().anyMatch(bill -> bill.paidCents() > 0)) {
             doubts.add(row.buyer().label() + " has already been to the checkout.");
         }
         String instead = row.isSold() ? " instead of " + row.buyer().label() : "";
-        return new Line(offer.number, Effect.WINS, offer.words() + " wins" + instead, doubts, offer.change);
+        return new Line(offer.number, Effect.WINS, offer.words(ledger) + " wins" + instead, doubts, offer.change);
     }
 
     /** Returns the lines with this effect. */

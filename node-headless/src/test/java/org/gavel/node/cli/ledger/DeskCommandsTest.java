@@ -136,6 +136,22 @@ class DeskCommandsTest {
                 .contains("lot 1 was voided");
     }
 
+    @Test
+    void shouldNameAPaperBidderAndWarnOfTheSellerAndOfACollectedLot() throws IOException {
+        sellTheLamp();
+        desk.run("guests 5 Miller");
+        desk.run("checkout 4 --paid cash --collected");
+        Files.writeString(folder.resolve("paper.csv"), "1 5 70\n");
+
+        assertThat(desk.run("correct fair-1 --paper @paper.csv"))
+                .contains("70.00 EUR by Miller (5) wins", "Miller (5) is the seller of lot 1.")
+                .contains("Lot 1 was already collected by paddle 4.");
+        assertThat(desk.run("checkout")).contains("Lamp was collected by paddle 4, but is sold to Miller (5).");
+
+        desk.run("checkout 5 --paid cash --collected");
+        assertThat(desk.run("checkout")).doesNotContain("was collected");
+    }
+
     private void sellATicket() throws IOException {
         Files.writeString(folder.resolve("more.csv"), "lot,title,fixed price,quantity\n4,Ticket,5,10\n");
         desk.run("sell @more.csv --into " + SALE);
