@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.ledger;
 import java.util.List;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import org.gavel.desktop.ui.ReadingOrder;
@@ -23,6 +24,21 @@ public final class PlainTables {
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
         table.getColumns().add(column);
         return column;
+    }
+
+    /** Adds a column whose text continues on further lines instead of being cut off. */
+    public static <T> void wrappingColumn(TableView<T> table, String name, double widthPx, Function<T, String> text) {
+        column(table, name, widthPx, text).setCellFactory(column -> {
+            TableCell<T, String> cell = new TableCell<>() {
+                @Override
+                protected double computePrefHeight(double width) {
+                    return super.computePrefHeight(column.getWidth());
+                }
+            };
+            cell.setWrapText(true);
+            cell.textProperty().bind(cell.itemProperty());
+            return cell;
+        });
     }
 
     /** Adds a column that is aligned to the right and never becomes narrower, because a cut amount is misread. */
