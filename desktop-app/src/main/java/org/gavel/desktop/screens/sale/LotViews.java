@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidOrigin;
@@ -24,6 +25,7 @@ final class LotViews {
 
     static ItemView item(SaleModel sale, LotRow row, Photo photo, boolean sample, long nowMs) {
         LotInfo lot = row.lot();
+        Optional<ResultRow> corrected = sale.correction(lot).filter(ResultRow::isSold);
         return new ItemView(
                 row.number(),
                 new ItemView.About(
@@ -40,8 +42,11 @@ final class LotViews {
                                 "",
                                 lot.fixedPrice().describe())
                         : new ItemView.Price(
-                                priceCaption(lot),
-                                sale.money().format(lot.priceCents()),
+                                corrected.isPresent() ? "Corrected price" : priceCaption(lot),
+                                sale.money()
+                                        .format(corrected
+                                                .map(ResultRow::priceCents)
+                                                .orElse(lot.priceCents())),
                                 lot.bids(),
                                 lot.buyNowCents() == null ? "" : sale.money().format(lot.buyNowCents())),
                 clock(sale, row, nowMs),

@@ -63,6 +63,7 @@ class ResultsPaneTest {
         ItemView card = LotViews.item(sale, sale.row("2"), Photo.NONE, false, 0);
         assertThat(card.badge()).isEqualTo(Badge.SOLD);
         assertThat(card.status()).isEqualTo("Corrected: sold to Cem (8) for 90.00");
+        assertThat(card.price().caption() + " " + card.price().amount()).isEqualTo("Corrected price 90.00");
     }
 
     @Test

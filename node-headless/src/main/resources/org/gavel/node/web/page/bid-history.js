@@ -1,7 +1,7 @@
 import { byId, element, setText } from "./dom.js";
 import { bidsPath, sleep } from "./http.js";
 import { formatMoney } from "./money.js";
-import { isSoldToHighBidder } from "./sales.js";
+import { isSold, isSoldToHighBidder } from "./sales.js";
 import { count } from "./text.js";
 import { bidderName } from "./wording.js";
 
@@ -54,14 +54,16 @@ export class BidHistory {
 
     const paddle = this.#page.session.guest?.paddle;
     const isBuyer = isSoldToHighBidder(lot) && this.#page.sales.standing(lot) !== "cancelled";
-    const drawn = JSON.stringify([shown, paddle, lot.key, isBuyer]);
+    const isReassigned = isSold(lot) && !isSoldToHighBidder(lot);
+    const badge = isBuyer ? "Buyer" : !isReassigned && "High bidder";
+    const drawn = JSON.stringify([shown, paddle, lot.key, badge]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
     const rows = shown.map((bid, index) => {
       const isOwn = paddle && bid.paddle === paddle;
       const who = element("span", "who", element(isOwn ? "strong" : "span", "", isOwn ? "You" : bidderName(bid)), " ");
       if (bid.paddle && (isOwn || bid.name)) who.append(element("span", "muted small", `Paddle ${bid.paddle}`), " ");
-      if (!index) who.append(element("span", "badge plain", isBuyer ? "Buyer" : "High bidder"));
+      if (!index && badge) who.append(element("span", "badge plain", badge));
       return element(
         "li",
         "line",

@@ -239,6 +239,7 @@ class BiddingInBrowserTest extends SharedSale {
         await(venue.cluster.clerk().correct(sale, lot, 17, 600_00L, "paper bid"));
         page.awaitIn("article", title, "Not won", "Sold for €600");
         page.awaitAnnounced(title + " went to another bidder");
+        page.awaitNoText("High bidder");
     }
 
     private void buy() throws Exception {
