@@ -95,8 +95,8 @@ final class PaymentDialogs {
         FormDialog form = new FormDialog(
                 "checkout-merge",
                 "Merge a bill into that of " + into.label(),
-                "Use this for a couple, or a guest who checked in twice. Both paddles keep working, and History can"
-                        + " reverse it.");
+                "Use this for a couple, or a guest who checked in twice. Both paddles keep working, and can still"
+                        + " outbid each other. History can reverse the merge.");
         TextField other = form.field(
                 "guest",
                 "Paddle or name of the other bill",

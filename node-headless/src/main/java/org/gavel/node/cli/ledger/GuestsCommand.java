@@ -96,7 +96,7 @@ public final class GuestsCommand extends EntryCommand {
     @Option(
             names = "--merge",
             paramLabel = "GUEST",
-            description = "put this guest's purchases and payments on another bill")
+            description = "put this guest's purchases and payments on another bill; the paddles still bid separately")
     String merge;
 
     @Option(names = "--into", paramLabel = "GUEST", description = "with --merge: the guest who gets the bill")
