@@ -59,7 +59,8 @@ export class CheckInView {
     const { title, contact, checkInClosed } = connection.welcome;
     const running = [...sales.byId.values()].filter((sale) => sale.state !== "finished");
     const sale = sales.byId.get(router.route.sale ?? "") ?? (running.length === 1 ? running[0] : undefined);
-    setText(byId("check-in-title"), title ?? sale?.title ?? "Welcome to the auction");
+    // The placeholder has one line, like most titles, so that the buttons stay in place when the title arrives.
+    setText(byId("check-in-title"), title ?? sale?.title ?? "Welcome");
     const search = session.failedSearch;
     const taken = isolate(search?.name ?? "");
     const refused = this.#isOtherGuest ? undefined : session.refused;
