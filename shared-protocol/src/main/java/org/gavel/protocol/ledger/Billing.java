@@ -197,7 +197,8 @@ final class Billing {
                         .lastCollector(guests)
                         .filter(collector -> !rows.get(at).collected())
                         .map(collector -> rows.get(at).title() + " was collected by " + collector.label()
-                                + ", but is sold to " + rows.get(at).buyer().label() + ". Ask for it back."));
+                                + ", but is sold to " + rows.get(at).buyer().label()
+                                + ". Ask for it back. This warning ends when the buyer collects it."));
     }
 
     List<Bill> bills() {

@@ -490,9 +490,10 @@ public final class Ledger {
         refundsDue()
                 .forEach(bill -> warnings.add("A refund of " + bill.format(-bill.balanceCents()) + " is due to "
                         + bill.guest().label() + "."));
-        // A reversed correction also gives a lot to another guest.
+        // A reversed correction, or a void before a second sale, also gives a lot to another guest.
         entries.stream()
-                .filter(entry -> entry.change() instanceof Change.Correction)
+                .filter(entry ->
+                        entry.change() instanceof Change.Correction || entry.change() instanceof Change.Voiding)
                 .flatMap(entry -> BilledLot.namedBy(entry.change()).stream())
                 .distinct()
                 .forEach(address -> billing.misplacement(address).ifPresent(warnings::add));

@@ -54,11 +54,15 @@ public final class CorrectionDoubts {
         ledger.unmerged().guests(paddle).stream()
                 .filter(guest -> !row.seller().isEmpty() && Names.isSame(row.seller(), guest.name()))
                 .forEach(guest -> doubts.add(guest.label() + " is the seller of lot " + row.lot() + "."));
-        if (row.collected()) {
-            doubts.add("Lot " + row.lot() + " was already collected by "
-                    + row.buyer().label() + ".");
-        }
+        doubts.addAll(aboutCollection(row));
         return doubts;
+    }
+
+    private static List<String> aboutCollection(ResultRow row) {
+        return row.collected()
+                ? List.of("Lot " + row.lot() + " was already collected by "
+                        + row.buyer().label() + ".")
+                : List.of();
     }
 
     /** Returns the doubt about taking a purchase from its buyer while its sale still counts it as theirs. */
@@ -79,12 +83,14 @@ public final class CorrectionDoubts {
      * @param lot the lot as its sale shows it, or null if that is not available
      */
     public static List<String> beforeRunnerUp(ResultRow row, LotInfo lot) {
+        List<String> doubts = new ArrayList<>(aboutCollection(row));
         if (row.runnerUp() == null || lot == null || lot.reserveMet() == null) {
-            return List.of();
+            return doubts;
         }
-        return List.of("The runner-up's bid of " + Amount.format(row.runnerUpCents(), row.currency())
+        doubts.add("The runner-up's bid of " + Amount.format(row.runnerUpCents(), row.currency())
                 + (lot.reserveMet()
                         ? " may be below this lot's reserve, which is in your list of lots."
                         : " is below this lot's reserve."));
+        return doubts;
     }
 }

@@ -152,6 +152,25 @@ class DeskCommandsTest {
         assertThat(desk.run("checkout")).doesNotContain("was collected");
     }
 
+    @Test
+    void shouldWarnBeforeACollectedLotGoesToTheRunnerUp() {
+        clerk("begin", "#1 5 50", "#1 4 60", "close all");
+        desk.world.run(5_000);
+        desk.run("checkout 4 --paid cash --collected");
+
+        assertThat(desk.run("correct fair-1/1 --runner-up")).contains("Lot 1 was already collected by paddle 4.");
+    }
+
+    @Test
+    void shouldWarnOfACollectedLotThatIsSoldAgain() {
+        clerk("begin", "#1 4 60", "close 1");
+        desk.run("checkout 4 --paid cash --collected");
+        desk.run("correct fair-1/1 --again");
+        clerk("#1 5 50", "close 1");
+
+        assertThat(desk.run("checkout")).contains("Lamp was collected by paddle 4, but is sold to paddle 5.");
+    }
+
     private void sellATicket() throws IOException {
         Files.writeString(folder.resolve("more.csv"), "lot,title,fixed price,quantity\n4,Ticket,5,10\n");
         desk.run("sell @more.csv --into " + SALE);
