@@ -31,6 +31,9 @@ final class Toasts extends VBox {
     /** Whoever is offered to do something needs the time to get there. */
     private static final Duration SHOWN_WITH_ACTION = Duration.seconds(12);
 
+    /** Over a side panel, a message is narrow enough to leave the amount of a bill visible. */
+    private boolean isOverSidePanel;
+
     Toasts() {
         super();
         setId(Ids.TOASTS);
@@ -43,8 +46,8 @@ final class Toasts extends VBox {
 
     /** Moves to the corner in which a click that misses a message cannot place a bid or take a payment. */
     void keepClearOf(ScreenId screen) {
-        boolean hasButtonsAtTheLeft = screen == ScreenId.CHECKOUT || screen == ScreenId.OVERVIEW;
-        StackPane.setAlignment(this, hasButtonsAtTheLeft ? Pos.BOTTOM_RIGHT : Pos.BOTTOM_LEFT);
+        isOverSidePanel = screen == ScreenId.CHECKOUT || screen == ScreenId.OVERVIEW;
+        StackPane.setAlignment(this, isOverSidePanel ? Pos.BOTTOM_RIGHT : Pos.BOTTOM_LEFT);
     }
 
     void show(Notice notice) {
@@ -55,9 +58,13 @@ final class Toasts extends VBox {
         toast.setUserData(notice);
         FontIcon icon = new FontIcon(notice.warning() ? Feather.ALERT_TRIANGLE : Feather.INFO);
         icon.getStyleClass().add("toast-icon");
-        toast.getChildren().addAll(icon, words(notice));
+        VBox words = words(notice);
+        toast.getChildren().addAll(icon, words);
+        if (isOverSidePanel) {
+            toast.getStyleClass().add("narrow");
+        }
         if (notice.action() != null) {
-            toast.getChildren().add(button(notice.actionWord(), notice.actionWord() + ": " + notice.title(), () -> {
+            (isOverSidePanel ? words : toast).getChildren().add(button(notice.actionWord(), notice.actionWord() + ": " + notice.title(), () -> {
                 getChildren().remove(toast);
                 notice.action().run();
             }));

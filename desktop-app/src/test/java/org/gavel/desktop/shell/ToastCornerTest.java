@@ -28,6 +28,20 @@ class ToastCornerTest {
         }
     }
 
+    @Test
+    void shouldStayWithinTheCheckoutsListOfUnpaidBills() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences(), WIDTH_PX, 768)) {
+            TestWindow.run(() -> {
+                window.window().open(ScreenId.CHECKOUT);
+                window.window()
+                        .notify(Notice.of("Printing", "The bills are ready.").withAction("Save…", () -> {}));
+
+                double listPx = 22 * window.window().letters().get();
+                assertThat(toastOn(window, ScreenId.CHECKOUT).getMinX()).isGreaterThan(WIDTH_PX - listPx);
+            });
+        }
+    }
+
     private static Bounds toastOn(TestWindow window, ScreenId screen) {
         window.window().open(screen);
         Parent root = window.window().scene().getRoot();
