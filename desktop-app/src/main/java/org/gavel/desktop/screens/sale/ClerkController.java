@@ -207,7 +207,7 @@ final class ClerkController {
     /** Names the paddles of the line that wait for the answer to a question. */
     private String unsent() {
         if (held.paddle() == 0) {
-            return "The command that you did not confirm was not sent.";
+            return "Your previous command was cancelled.";
         }
         return Stream.concat(Stream.of(held), following.stream())
                 .map(command -> Integer.toString(command.paddle()))

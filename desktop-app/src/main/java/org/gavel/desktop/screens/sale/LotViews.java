@@ -25,7 +25,10 @@ final class LotViews {
 
     static ItemView item(SaleModel sale, LotRow row, Photo photo, boolean sample, long nowMs) {
         LotInfo lot = row.lot();
-        Optional<ResultRow> corrected = sale.correction(lot).filter(ResultRow::isSold);
+        Optional<ResultRow> corrected = sale.correction(lot)
+                .filter(ResultRow::isSold)
+                .filter(now ->
+                        now.hammer() == null || now.priceCents() != now.hammer().priceCents());
         return new ItemView(
                 row.number(),
                 new ItemView.About(
