@@ -77,7 +77,7 @@ public final class CorrectCommand extends EntryCommand {
             description = "after the close, enter paper bids from lines such as '12 17 130' (lot, paddle, amount)")
     Path paper;
 
-    @Option(names = "--yes", description = "do not ask about an unknown paddle, a very high price or a reserve")
+    @Option(names = "--yes", description = "do not ask about a doubtful correction")
     boolean yes;
 
     @Override
