@@ -222,10 +222,11 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         double owed = owedMs;
         while (owed >= 1 && tasks.isEmpty() && System.nanoTime() - sinceNs < SLICE_MS * NS_PER_MS * 4) {
             world.run(1);
+            // A frame may be taken at any moment, and its time must not lag behind its events.
+            nowMs = watcherHost.wallClockMs();
             owed -= 1;
             crashAndRestart();
         }
-        nowMs = watcherHost.wallClockMs();
         return owed;
     }
 

@@ -176,7 +176,9 @@ public final class ClusterModel {
     private Map<String, Verdicts.Verdict> givenUp(Map<String, NodeReport> reports, List<NodeStatus> members, InstalledView newest, long now) {
         Set<Uid> witnesses = members.stream().map(status -> Uid.parseHex(status.uid())).collect(Collectors.toSet());
         Map<String, Verdicts.Verdict> givenUp = new LinkedHashMap<>();
-        reports.forEach((uid, report) -> verdicts.on(report, witnesses, newest, isOverdue(report, now)).ifPresent(verdict -> givenUp.put(uid, verdict)));
+        Actives actives = new Actives(members);
+        reports.forEach((uid, report) -> verdicts.on(report, witnesses, newest, isOverdue(report, now), actives.isSucceeded(report.status()))
+            .ifPresent(verdict -> givenUp.put(uid, verdict)));
         return givenUp;
     }
 

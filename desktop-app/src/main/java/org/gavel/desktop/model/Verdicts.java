@@ -57,13 +57,14 @@ final class Verdicts {
     }
 
     /**
-     * Dead if more than half of the others have given it up, or one has and knows that its process ended, or the newest view goes on without it. In a partition both sides give each
-     * other up, while this window hears both: so it must also have been silent here since they began to doubt it, or miss its beat.
+     * Dead if more than half of the others have given it up, or one has and knows that its process ended, or the newest view or its auction goes on without it.
+     * In a partition both sides give each other up, while this window hears both: so it must also have been silent here since they began to doubt it, or miss its beat.
      *
      * @param witnesses members that are heard
      * @param overdue   its next heartbeat did not come
+     * @param succeeded it was an auctioneer, and another node now serves its auction in a later epoch
      */
-    Optional<Verdict> on(NodeReport report, Collection<Uid> witnesses, InstalledView newest, boolean overdue) {
+    Optional<Verdict> on(NodeReport report, Collection<Uid> witnesses, InstalledView newest, boolean overdue, boolean succeeded) {
         Uid subject = Uid.parseHex(report.status().uid());
         Map<Uid, Doubt> by = doubts.getOrDefault(subject, Map.of());
         long others = witnesses.stream().filter(uid -> !uid.equals(subject)).count();
@@ -94,6 +95,9 @@ final class Verdicts {
         boolean gone = crashed || overdue;
         if (gone && newest.isWithout(report.status())) {
             return Optional.of(new Verdict(Health.DEAD, sinceMs, evidence + "the other nodes declared it dead, and view " + newest.id() + " excludes it"));
+        }
+        if (gone && succeeded) {
+            return Optional.of(new Verdict(Health.DEAD, sinceMs, evidence + "it was declared dead, and another node has taken over its auction"));
         }
         return Optional.of(new Verdict(gone && 2L * gaveUp > others ? Health.DEAD : Health.SUSPECTED, sinceMs, evidence + gaveUp + " of " + others + " other nodes declared it dead"));
     }

@@ -138,6 +138,33 @@ class ClusterModelTest {
         assertThat(view().alive()).isEqualTo(5);
     }
 
+    /** One follower's verdict starts the election, so the successor can serve before most nodes have reached theirs. */
+    @Test
+    void shouldCallACrashedAuctioneerDeadOnceItsSuccessorServes() {
+        feed.say(auctioneer(1, 1));
+        feed.pass(100);
+        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(2), "heartbeat", "dead", 0, Statuses.uid(1), "cedar is dead: its port is unreachable"));
+        assertThat(node(1).health()).isEqualTo(Health.SUSPECTED);
+        feed.say(auctioneer(2, 2));
+        assertThat(node(1).health()).isEqualTo(Health.DEAD);
+        assertThat(Failure.of(node(1).why())).isEqualTo(Failure.CRASHED);
+    }
+
+    @Test
+    void shouldOnlySuspectASilentAuctioneerWithASuccessorUntilItsHeartbeatIsMissed() {
+        feed.say(auctioneer(1, 1));
+        feed.pass(100);
+        judge("dead", 1, 2);
+        feed.say(auctioneer(2, 2));
+        assertThat(node(1).health()).as("it may be beyond a partition").isEqualTo(Health.SUSPECTED);
+        feed.pass(2_400);
+        assertThat(node(1).health()).isEqualTo(Health.DEAD);
+    }
+
+    private static NodeStatus auctioneer(int node, long epoch) {
+        return Statuses.of(node, RING, "active", "lamp-3", logOfEpoch(epoch));
+    }
+
     @Test
     void shouldBelieveOneWhoKnowsThatTheProcessHasEnded() {
         feed.pass(100);
