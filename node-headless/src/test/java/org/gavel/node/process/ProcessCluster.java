@@ -29,6 +29,7 @@ import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.TraceEvent;
 
 /** A cluster of real processes of the real jar, on a free port and under a name of its own. Waits for conditions only, generously. */
 final class ProcessCluster implements AutoCloseable {
@@ -150,7 +151,8 @@ final class ProcessCluster implements AutoCloseable {
     /** Waits until a peer has heard this node announce its shutdown, which a killed node cannot do. */
     void awaitGoodbye(Uid node) throws InterruptedException {
         assertThat(watched.await(c -> c.eventsSince(0).stream().anyMatch(event -> node.equals(event.subject()) && event.sentence().contains("announced its shutdown")),
-            PATIENCE_MS)).as("node " + node + " announces its shutdown").isTrue();
+            PATIENCE_MS)).as(() -> "node " + node + " announces its shutdown; heard: " + describe() + "; said of it: "
+                + watched.eventsSince(0).stream().filter(event -> node.equals(event.subject())).map(TraceEvent::sentence).toList()).isTrue();
     }
 
     void awaitAllIdle() throws InterruptedException {
