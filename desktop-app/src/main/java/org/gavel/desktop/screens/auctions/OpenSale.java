@@ -1,16 +1,13 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
-import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.screens.sale.ListReader;
 import org.gavel.desktop.screens.sale.SaleCard;
 import org.gavel.desktop.screens.sale.SaleForm;
@@ -19,7 +16,6 @@ import org.gavel.desktop.screens.sale.SalePage;
 import org.gavel.desktop.screens.sale.SaleStart;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.protocol.client.NoAnswerException;
 
 /**
  * Decides which sale is shown in place of the board. If a sale is the only running auction, it opens automatically,
@@ -38,7 +34,7 @@ final class OpenSale {
     /** Whether the user has chosen to leave the sale, which then does not open automatically. */
     private boolean leftByUser;
 
-    private final Set<String> requested = new HashSet<>();
+    private SaleLookUps lookUps;
 
     /** @param changed called when the screen must be refreshed */
     OpenSale(Desk desk, Runnable changed) {
@@ -118,7 +114,7 @@ final class OpenSale {
 
     void begin(AuctionsModel fresh) {
         auctions = fresh;
-        requested.clear();
+        lookUps = new SaleLookUps(fresh, id -> desk.house().sale(id), desk.ui(), changed);
     }
 
     /** Resets the selection, because another feed has other sales. */
@@ -151,7 +147,7 @@ final class OpenSale {
     void tick() {
         auctions.sales().forEach((id, sale) -> page.tick(sale, auctions.group(id)));
         start.tick(auctions.sales().values());
-        auctions.salesToLookUp().stream().filter(requested::add).forEach(this::lookUp);
+        lookUps.tick(desk.view().get().nowMs());
         openTheOnlyOne();
     }
 
@@ -192,21 +188,5 @@ final class OpenSale {
         } else if (chosen != null) {
             card.show(chosen);
         }
-    }
-
-    private void lookUp(String saleId) {
-        AuctionsModel model = auctions;
-        desk.house()
-                .sale(saleId)
-                .whenCompleteAsync(
-                        (sale, failure) -> {
-                            if (failure == null) {
-                                model.lookedUp(sale, desk.view().get().nowMs());
-                                changed.run();
-                            } else if (Failures.cause(failure) instanceof NoAnswerException) {
-                                requested.remove(saleId);
-                            }
-                        },
-                        desk.ui());
     }
 }

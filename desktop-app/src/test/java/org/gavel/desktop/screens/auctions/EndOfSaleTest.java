@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.SaleInfo;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,5 +73,35 @@ class EndOfSaleTest {
 
         assertThat(model.sales().get(SALE).isOver()).isTrue();
         assertThat(model.salesToLookUp()).isEmpty();
+    }
+
+    @Test
+    void shouldAskAgainUntilTheAnswerIsTheFinalState() {
+        List<CompletableFuture<SaleInfo>> requests = new ArrayList<>();
+        SaleLookUps lookUps = new SaleLookUps(
+                model,
+                id -> {
+                    requests.add(new CompletableFuture<>());
+                    return requests.get(requests.size() - 1);
+                },
+                Runnable::run,
+                () -> {});
+        listener.onEnd(new NoAnswerException("no node answers"));
+        tick("finished");
+        lookUps.tick(nowMs);
+        lookUps.tick(nowMs + SaleLookUps.RETRY_MS);
+        assertThat(requests).as("one request at a time").hasSize(1);
+
+        requests.get(0).complete(lots.info());
+        lookUps.tick(nowMs + SaleLookUps.RETRY_MS);
+        assertThat(requests).as("a pause after an earlier state").hasSize(1);
+        lookUps.tick(nowMs + 2 * SaleLookUps.RETRY_MS);
+        requests.get(1).completeExceptionally(new NoAnswerException("no node answers"));
+        lookUps.tick(nowMs + 3 * SaleLookUps.RETRY_MS);
+        requests.get(2).complete(lots.end(1, "passed").state("finished").info());
+        lookUps.tick(nowMs + 4 * SaleLookUps.RETRY_MS);
+
+        assertThat(model.sales().get(SALE).isOver()).isTrue();
+        assertThat(requests).hasSize(3);
     }
 }
