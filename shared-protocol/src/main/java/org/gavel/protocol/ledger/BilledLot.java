@@ -110,8 +110,7 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
     }
 
     private boolean hasCollected(Guest buyer, Guests guests) {
-        return entries.stream()
-                .anyMatch(one -> one.change() instanceof Change.Collection it && buyer.equals(guests.of(it.guest())));
+        return lastCollector(guests).filter(buyer::equals).isPresent();
     }
 
     /** Returns the guest who collected the lot last, whether or not it is still theirs. */

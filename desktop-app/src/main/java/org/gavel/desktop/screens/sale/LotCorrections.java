@@ -13,7 +13,6 @@ import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Amount;
-import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
@@ -38,18 +37,8 @@ final class LotCorrections {
         form.show(desk, "Correct it", () -> {
             FormDialog.require(buyer, price);
             Change change = correction(source.ledger(), row, buyer.getText(), price.getText());
-            return () -> confirm(doubts(source.ledger(), row, change), recording(change, reason));
+            return () -> confirm(CorrectionDoubts.before(source.ledger(), row, change), recording(change, reason));
         });
-    }
-
-    /** Returns the reasons to suspect a typing mistake in a correction. */
-    static List<String> doubts(Ledger ledger, ResultRow row, Change change) {
-        if (!(change instanceof Change.Correction correction)) {
-            return List.of();
-        }
-        Bidder buyer = correction.buyer();
-        Integer paddle = buyer == null || buyer.paddle() == 0 ? null : buyer.paddle();
-        return CorrectionDoubts.before(ledger, row, paddle, correction.priceCents());
     }
 
     private void confirm(List<String> doubts, Runnable record) {
@@ -106,7 +95,7 @@ final class LotCorrections {
         TextField reason = reason(form);
         form.show(desk, "Void the sale", () -> {
             Change change = source.ledger().changes().voidSale(row.saleId(), row.lot());
-            return () -> confirm(CorrectionDoubts.beforeVoid(source.ledger(), row), recording(change, reason));
+            return () -> confirm(CorrectionDoubts.before(source.ledger(), row, change), recording(change, reason));
         });
     }
 
@@ -118,7 +107,8 @@ final class LotCorrections {
         TextField reason = reason(form);
         form.show(desk, "Sell to the runner-up", () -> {
             Change change = source.ledger().changes().sellToRunnerUp(row.saleId(), row.lot());
-            return () -> confirm(CorrectionDoubts.beforeRunnerUp(row, lot), recording(change, reason));
+            return () -> confirm(
+                    CorrectionDoubts.beforeRunnerUp(source.ledger(), row, change, lot), recording(change, reason));
         });
     }
 
@@ -131,7 +121,7 @@ final class LotCorrections {
         TextField reason = reason(form);
         form.show(desk, "Put it up again", () -> {
             SaleWord command = SaleWord.reoffer(row.lot(), reason.getText().strip());
-            return named(() -> desk.notifyFailure(
+            Runnable reoffer = named(() -> desk.notifyFailure(
                     desk.house()
                             .say(row.saleId(), command)
                             .thenAcceptAsync(
@@ -142,6 +132,7 @@ final class LotCorrections {
                                                             "Not put up again", LedgerModel.sentence(answer.reason()))),
                                     desk.ui()),
                     NOT_CONFIRMED));
+            return () -> confirm(CorrectionDoubts.aboutTakingAway(source.ledger(), row), reoffer);
         });
     }
 

@@ -13,6 +13,7 @@ import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
+import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -81,7 +82,7 @@ class ResultsPaneTest {
 
     private List<String> doubts(String buyer, String price) {
         Ledger ledger = cluster.ledger();
-        return LotCorrections.doubts(ledger, ledger.row(lots.info().saleId(), "1"), correction(buyer, price));
+        return CorrectionDoubts.before(ledger, ledger.row(lots.info().saleId(), "1"), correction(buyer, price));
     }
 
     private Change correction(String buyer, String price) {

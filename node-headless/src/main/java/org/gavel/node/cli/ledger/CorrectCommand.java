@@ -145,21 +145,18 @@ public final class CorrectCommand extends EntryCommand {
     }
 
     private Change change(AuctionHouse house, Ledger ledger, ResultRow row) {
-        if (voided) {
-            Change voiding = ledger.changes().voidSale(row.saleId(), row.lot());
-            confirm(CorrectionDoubts.beforeVoid(ledger, row));
-            return voiding;
-        }
         if (runnerUp) {
             Change sale = ledger.changes().sellToRunnerUp(row.saleId(), row.lot());
             LotInfo lot = await(house.sale(row.saleId())
                     .thenApply(info -> info.lot(row.lot()))
                     .exceptionally(failure -> null));
-            confirm(CorrectionDoubts.beforeRunnerUp(row, lot));
+            confirm(CorrectionDoubts.beforeRunnerUp(ledger, row, sale, lot));
             return sale;
         }
-        Change correction = ledger.changes().correct(row.saleId(), row.lot(), paddle, guest, priceCents);
-        confirm(CorrectionDoubts.before(ledger, row, paddle, priceCents));
+        Change correction = voided
+                ? ledger.changes().voidSale(row.saleId(), row.lot())
+                : ledger.changes().correct(row.saleId(), row.lot(), paddle, guest, priceCents);
+        confirm(CorrectionDoubts.before(ledger, row, correction));
         return correction;
     }
 
@@ -192,6 +189,7 @@ public final class CorrectCommand extends EntryCommand {
                     options.as() + " is not a clerk of " + row.saleId() + "; ask a clerk to put the lot up again");
         }
         if (row.isSold()) {
+            confirm(CorrectionDoubts.aboutTakingAway(ledger, row));
             recordAndShow(house, ledger.changes().voidSale(row.saleId(), row.lot()));
         }
         BidResult result = await(house.say(row.saleId(), SaleWord.reoffer(row.lot(), reason.strip())));

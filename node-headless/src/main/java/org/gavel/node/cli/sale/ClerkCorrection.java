@@ -62,7 +62,7 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
     }
 
     List<String> doubtsIn(Ledger ledger) {
-        return CorrectionDoubts.before(ledger, ledger.row(saleId, lot), paddle, priceCents);
+        return CorrectionDoubts.before(ledger, ledger.row(saleId, lot), changeIn(ledger));
     }
 
     Change changeIn(Ledger ledger) {

@@ -2,8 +2,11 @@ package org.gavel.node.client.prompts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.text.Names;
@@ -21,21 +24,18 @@ public final class CorrectionDoubts {
 
     private CorrectionDoubts() {}
 
-    /**
-     * Returns the doubts about a new buyer or price.
-     *
-     * @param paddle the new paddle, or null
-     * @param priceCents the new price, or null
-     */
-    public static List<String> before(Ledger ledger, ResultRow row, Integer paddle, Long priceCents) {
+    /** Returns the doubts about a correction or a void of this row. */
+    public static List<String> before(Ledger ledger, ResultRow row, Change change) {
+        if (!(change instanceof Change.Correction correction)) {
+            return change instanceof Change.Voiding ? aboutTakingAway(ledger, row) : List.of();
+        }
         List<String> doubts = new ArrayList<>();
-        if (paddle != null && ledger.guests(paddle).isEmpty()) {
-            doubts.add("Paddle " + paddle + " has neither a name nor a bid so far.");
+        Bidder buyer = correction.buyer();
+        if (buyer != null && !(row.isSold() && ledger.guest(buyer).equals(Optional.of(row.buyer())))) {
+            doubts.addAll(aboutBuyer(ledger, row, buyer));
+            doubts.addAll(aboutTakingAway(ledger, row));
         }
-        if (paddle != null) {
-            doubts.addAll(beforeVoid(ledger, row));
-            doubts.addAll(aboutBuyer(ledger, row, paddle));
-        }
+        Long priceCents = correction.priceCents();
         long hammerCents = row.hammer() == null ? 0 : row.hammer().priceCents();
         long presentCents = row.isSold() ? row.priceCents() : hammerCents;
         if (priceCents != null && presentCents > 0 && priceCents >= EXTRA_ZERO * presentCents) {
@@ -46,34 +46,31 @@ public final class CorrectionDoubts {
         return List.copyOf(doubts);
     }
 
-    private static List<String> aboutBuyer(Ledger ledger, ResultRow row, int paddle) {
-        List<String> doubts = new ArrayList<>();
-        if (row.isSold() && ledger.guests(paddle).contains(row.buyer())) {
-            return doubts;
+    private static List<String> aboutBuyer(Ledger ledger, ResultRow row, Bidder buyer) {
+        if (buyer.paddle() != 0 && ledger.guests(buyer.paddle()).isEmpty()) {
+            return List.of("Paddle " + buyer.paddle() + " has neither a name nor a bid so far.");
         }
-        ledger.unmerged().guests(paddle).stream()
+        return ledger.unmerged().guest(buyer).stream()
                 .filter(guest -> !row.seller().isEmpty() && Names.isSame(row.seller(), guest.name()))
-                .forEach(guest -> doubts.add(guest.label() + " is the seller of lot " + row.lot() + "."));
-        doubts.addAll(aboutCollection(row));
-        return doubts;
+                .map(guest -> guest.label() + " is the seller of lot " + row.lot() + ".")
+                .toList();
     }
 
-    private static List<String> aboutCollection(ResultRow row) {
-        return row.collected()
-                ? List.of("Lot " + row.lot() + " was already collected by "
-                        + row.buyer().label() + ".")
-                : List.of();
-    }
-
-    /** Returns the doubt about taking a purchase from its buyer while its sale still counts it as theirs. */
-    public static List<String> beforeVoid(Ledger ledger, ResultRow row) {
-        if (!ledger.hasFixedPrice(row)
-                || row.hammer() == null
-                || ledger.sale(row.saleId()).finished()) {
-            return List.of();
+    /** Returns the doubts about taking a lot off its buyer's bill. */
+    public static List<String> aboutTakingAway(Ledger ledger, ResultRow row) {
+        List<String> doubts = new ArrayList<>();
+        if (ledger.hasFixedPrice(row)
+                && row.hammer() != null
+                && !ledger.sale(row.saleId()).finished()) {
+            doubts.add("The running sale would still count this purchase for "
+                    + row.hammerBuyer().label()
+                    + ", and not offer it again. The clerk's undo takes it back there too.");
         }
-        return List.of("The running sale would still count this purchase for "
-                + row.hammerBuyer().label() + ", and not offer it again. The clerk's undo takes it back there too.");
+        if (row.collected()) {
+            doubts.add("Lot " + row.lot() + " was already collected by "
+                    + row.buyer().label() + ".");
+        }
+        return doubts;
     }
 
     /**
@@ -82,8 +79,8 @@ public final class CorrectionDoubts {
      *
      * @param lot the lot as its sale shows it, or null if that is not available
      */
-    public static List<String> beforeRunnerUp(ResultRow row, LotInfo lot) {
-        List<String> doubts = new ArrayList<>(aboutCollection(row));
+    public static List<String> beforeRunnerUp(Ledger ledger, ResultRow row, Change change, LotInfo lot) {
+        List<String> doubts = new ArrayList<>(before(ledger, row, change));
         if (row.runnerUp() == null || lot == null || lot.reserveMet() == null) {
             return doubts;
         }

@@ -146,7 +146,7 @@ public record PaperBids(List<Line> lines) {
         if (!loss.isEmpty()) {
             return new Line(offer.number, Effect.LOSES, offer.words(ledger) + " " + loss, List.of(), null);
         }
-        List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.paddle, offer.cents));
+        List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.change));
         if (!row.isSold()
                 && offer.cents >= CorrectionDoubts.EXTRA_ZERO * offer.lot.priceCents()
                 && offer.lot.priceCents() > 0) {

@@ -152,13 +152,45 @@ class DeskCommandsTest {
         assertThat(desk.run("checkout")).doesNotContain("was collected");
     }
 
-    @Test
-    void shouldWarnBeforeACollectedLotGoesToTheRunnerUp() {
-        clerk("begin", "#1 5 50", "#1 4 60", "close all");
-        desk.world.run(5_000);
+    @ParameterizedTest
+    @ValueSource(strings = {"--paddle 5", "--guest Miller", "--runner-up"})
+    void shouldWarnOfTheSellerAndOfACollectedLotHoweverTheBuyerIsChosen(String buyer) {
+        clerk("begin", "#1 5 50", "#1 4 60", "close 1");
+        desk.run("guests 5 Miller");
         desk.run("checkout 4 --paid cash --collected");
 
-        assertThat(desk.run("correct fair-1/1 --runner-up")).contains("Lot 1 was already collected by paddle 4.");
+        assertThat(desk.run("correct fair-1/1 " + buyer))
+                .contains("Miller (5) is the seller of lot 1.", "Lot 1 was already collected by paddle 4.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--void", "--again"})
+    void shouldWarnBeforeACollectedLotComesOffItsBill(String option) {
+        clerk("begin", "#1 4 60", "close 1");
+        desk.run("checkout 4 --paid cash --collected");
+
+        assertThat(desk.run("correct fair-1/1 " + option)).contains("Lot 1 was already collected by paddle 4.");
+    }
+
+    @Test
+    void shouldNotWarnOfACollectedLotWhosePriceAloneChanges() {
+        sellTheLamp();
+        desk.run("checkout 4 --paid cash --collected");
+
+        assertThat(desk.run("correct fair-1/1 --paddle 4 --price 70")).doesNotContain("already collected");
+    }
+
+    @Test
+    void shouldWarnOfALotThatReturnsToItsFirstBuyerAfterAnotherHasCollectedIt() {
+        sellTheLamp();
+        desk.run("checkout 4 --paid cash --collected");
+        desk.run("correct fair-1/1 --paddle 5");
+        desk.run("checkout 5 --paid cash --collected");
+        desk.run("correct fair-1/1 --paddle 4");
+
+        assertThat(desk.run("checkout")).contains("Lamp was collected by paddle 5, but is sold to paddle 4.");
+        desk.run("checkout 4 --collected");
+        assertThat(desk.run("checkout")).doesNotContain("was collected");
     }
 
     @Test
