@@ -215,7 +215,9 @@ public final class ClerkCommand extends BidderCommand {
     private boolean correct(Ledger before, ClerkCorrection correction) {
         Change change = correction.changeIn(before);
         String doubts = String.join(" ", correction.doubtsIn(before));
-        if (!doubts.isEmpty() && mayAsk() && !isConfirmed(doubts + " " + CorrectionDoubts.QUESTION)) {
+        if (!doubts.isEmpty() && !mayAsk()) {
+            context.lines().err(Tables.plain(doubts));
+        } else if (!doubts.isEmpty() && !isConfirmed(doubts + " " + CorrectionDoubts.QUESTION)) {
             return refuse(DECLINED);
         }
         return report(ledger.record(change, correction.reason()));

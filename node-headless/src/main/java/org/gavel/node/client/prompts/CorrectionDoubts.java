@@ -47,7 +47,8 @@ public final class CorrectionDoubts {
     }
 
     private static List<String> aboutBuyer(Ledger ledger, ResultRow row, Bidder buyer) {
-        if (buyer.paddle() != 0 && ledger.guests(buyer.paddle()).isEmpty()) {
+        // The ledger does not know the bidders of a sale that is left out of the bills.
+        if (buyer.paddle() != 0 && ledger.guests(buyer.paddle()).isEmpty() && !ledger.isExcluded(row.saleId())) {
             return List.of("Paddle " + buyer.paddle() + " has neither a name nor a bid so far.");
         }
         return ledger.unmerged().guest(buyer).stream()

@@ -173,6 +173,23 @@ class DeskCommandsTest {
     }
 
     @Test
+    void shouldPrintTheWarningsOfAClerksVoidInAScript() {
+        sellTheLamp();
+        desk.run("checkout 4 --paid cash --collected");
+
+        assertThat(desk.run("clerk fair-1 void 1")).contains("Lot 1 was already collected by paddle 4.");
+    }
+
+    @Test
+    void shouldKnowTheRunnerUpOfASaleThatIsLeftOutOfTheBills() {
+        clerk("begin", "#1 5 50", "#1 4 60", "close all");
+        desk.world.run(5_000);
+        desk.run("ledger --exclude fair-1");
+
+        assertThat(desk.run("correct fair-1/1 --runner-up")).doesNotContain("neither a name nor a bid");
+    }
+
+    @Test
     void shouldNotWarnOfACollectedLotWhosePriceAloneChanges() {
         sellTheLamp();
         desk.run("checkout 4 --paid cash --collected");
