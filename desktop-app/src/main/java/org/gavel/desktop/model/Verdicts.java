@@ -57,7 +57,7 @@ final class Verdicts {
     }
 
     /**
-     * Dead if more than half of the others have given it up, or one has and knows that its process ended, or the newest view or its auction goes on without it.
+     * Dead if more than half of the others have given it up, or one has and knows that its process ended, or the newest view or its auction continues without it.
      * In a partition both sides give each other up, while this window hears both: so it must also have been silent here since they began to doubt it, or miss its beat.
      *
      * @param witnesses members that are heard
