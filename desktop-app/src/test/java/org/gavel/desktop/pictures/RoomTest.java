@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.testing.TestWindow;
@@ -19,10 +20,13 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Ledger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
 /** Runs a silent sale with tickets as its clerk and as a buyer, in the window and on a simulated cluster. */
@@ -148,6 +152,28 @@ class RoomTest {
         assertThat(studio.answer(house.sale(sale)).currency()).isEqualTo("$");
         studio.press(Ids.Sale.BACK);
         studio.awaitText(".item-card", "Winter fair");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"results-void", "results-reoffer"})
+    void shouldAskBeforeACollectedLotComesOffItsBill(String dialog) {
+        begin();
+        say(SaleWord.bid("1", 45_00, 17));
+        say(SaleWord.closeLots("1"));
+        Ledger ledger = studio.answer(house.ledger());
+        studio.answer(house.record(ledger.changes().collect(ledger.guest("17")), ""));
+        studio.press(Ids.Sale.part("results"));
+        studio.awaitText("#" + Ids.Sale.RESULTS, "€45");
+        TestWindow.run(() -> ((TableView<?>) studio.app().scene().lookup("#" + Ids.Sale.RESULTS)).getSelectionModel().select(0));
+
+        studio.press(dialog + "-lot");
+        studio.press(Ids.yes(dialog));
+        studio.awaitText("#results-doubt", "Lot 1 was already collected by paddle 17.");
+        assertThat(studio.answer(house.ledger()).row(sale, "1").isSold()).isTrue();
+
+        studio.press(Ids.yes("results-doubt"));
+        studio.pass(2_000);
+        assertThat(studio.answer(house.ledger()).row(sale, "1").isSold()).isFalse();
     }
 
     @Test
