@@ -57,14 +57,15 @@ final class Verdicts {
     }
 
     /**
-     * Dead if more than half of the others have given it up, or one has and knows that its process ended, or the newest view or its auction continues without it.
-     * In a partition both sides give each other up, while this window hears both: so it must also have been silent here since they began to doubt it, or miss its beat.
+     * Returns the other nodes' verdict on a node. It is dead if one of them has seen its process exit. It is also dead if its port is closed or the app
+     * has missed its heartbeat, and a majority has declared it dead, or the newest view excludes it, or another node has taken over its auction.
+     * Otherwise it is only suspected, because in a partition both sides declare each other dead while the app hears both.
      *
      * @param witnesses members that are heard
      * @param overdue   its next heartbeat did not come
-     * @param succeeded it was an auctioneer, and another node now serves its auction in a later epoch
+     * @param replaced  it was an auctioneer, and another node now serves its auction in a later epoch
      */
-    Optional<Verdict> on(NodeReport report, Collection<Uid> witnesses, InstalledView newest, boolean overdue, boolean succeeded) {
+    Optional<Verdict> on(NodeReport report, Collection<Uid> witnesses, InstalledView newest, boolean overdue, boolean replaced) {
         Uid subject = Uid.parseHex(report.status().uid());
         Map<Uid, Doubt> by = doubts.getOrDefault(subject, Map.of());
         long others = witnesses.stream().filter(uid -> !uid.equals(subject)).count();
@@ -96,7 +97,7 @@ final class Verdicts {
         if (gone && newest.isWithout(report.status())) {
             return Optional.of(new Verdict(Health.DEAD, sinceMs, evidence + "the other nodes declared it dead, and view " + newest.id() + " excludes it"));
         }
-        if (gone && succeeded) {
+        if (gone && replaced) {
             return Optional.of(new Verdict(Health.DEAD, sinceMs, evidence + "it was declared dead, and another node has taken over its auction"));
         }
         return Optional.of(new Verdict(gone && 2L * gaveUp > others ? Health.DEAD : Health.SUSPECTED, sinceMs, evidence + gaveUp + " of " + others + " other nodes declared it dead"));

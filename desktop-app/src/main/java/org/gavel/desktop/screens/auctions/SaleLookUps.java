@@ -45,7 +45,7 @@ final class SaleLookUps {
         }
     }
 
-    /** A refusal is final. */
+    /** Allows another request unless the cluster has refused this one, which it would do again. */
     private void onAnswer(String saleId, SaleInfo sale, Throwable failure) {
         if (failure == null || Failures.cause(failure) instanceof NoAnswerException) {
             nextRequestMs.put(saleId, nowMs + RETRY_MS);

@@ -2,7 +2,6 @@ package org.gavel.node.client.prompts;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
@@ -31,7 +30,7 @@ public final class CorrectionDoubts {
         }
         List<String> doubts = new ArrayList<>();
         Bidder buyer = correction.buyer();
-        if (buyer != null && !(row.isSold() && ledger.guest(buyer).equals(Optional.of(row.buyer())))) {
+        if (buyer != null && !hasBought(ledger, buyer, row)) {
             doubts.addAll(aboutBuyer(ledger, row, buyer));
             doubts.addAll(aboutTakingAway(ledger, row));
         }
@@ -44,6 +43,10 @@ public final class CorrectionDoubts {
                     + Amount.format(presentCents, row.currency()) + ".");
         }
         return List.copyOf(doubts);
+    }
+
+    private static boolean hasBought(Ledger ledger, Bidder bidder, ResultRow row) {
+        return row.isSold() && ledger.guest(bidder).filter(row.buyer()::equals).isPresent();
     }
 
     private static List<String> aboutBuyer(Ledger ledger, ResultRow row, Bidder buyer) {
