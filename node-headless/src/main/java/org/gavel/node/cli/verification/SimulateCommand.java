@@ -15,6 +15,7 @@ import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.verification.simulation.campaign.Campaign;
 import org.gavel.node.verification.simulation.campaign.CampaignSettings;
+import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.Run;
 import org.gavel.node.verification.simulation.campaign.RunResult;
 import org.gavel.node.verification.simulation.campaign.RunSpec;
@@ -63,8 +64,17 @@ public final class SimulateCommand extends BoundedCommand {
     @Option(names = "--guests", description = "add guests who bid through web nodes that crash and who may be blocked, and let all bidders use maximum bids and buy now")
     boolean guests;
 
-    @Option(names = "--disasters", description = "also wipe or remove most machines; the cluster may stop, but must neither destroy data nor hide that some is missing")
+    @Option(names = "--mode", paramLabel = "MODE", description = {"faults: faults come and go, and the cluster must recover (default)",
+        "disasters: most machines are wiped or removed; the cluster may stop, but must neither destroy data nor hide that some is missing",
+        "liveness: a majority of the machines is healed and must keep working, while the faults of the others are permanent",
+        "events: the computers of a hosted event join, leave and fail, and what they say about its protection must be true"})
+    Mode chosenMode;
+
+    @Option(names = "--disasters", description = "the same as --mode disasters")
     boolean disasters;
+
+    @Option(names = "--secured", description = "give the cluster a passphrase, so that all datagrams are encrypted")
+    boolean secured;
 
     @Option(names = "--faults", paramLabel = "LIST", description = "inject only these faults of the seed's plan, by number, or 'none' (default: all)")
     String faults;
@@ -127,13 +137,15 @@ public final class SimulateCommand extends BoundedCommand {
         require(sales >= 0 && sales <= AUCTIONS_MAX, "--sales must be 0 to " + AUCTIONS_MAX);
         require(auctions >= (sales == 0 ? 1 : 0) && auctions <= AUCTIONS_MAX, "--auctions must be 1 to " + AUCTIONS_MAX + ", or 0 with --sales");
         require(clients >= 1 && clients <= CLIENTS_MAX, "--clients must be 1 to " + CLIENTS_MAX);
-        require(!disasters || !catalogue, "--disasters cannot be combined with --catalogue; run them one after the other");
+        Mode mode = chosenMode != null ? chosenMode : disasters ? Mode.DISASTERS : Mode.FAULTS;
+        require(!disasters || mode == Mode.DISASTERS, "--disasters cannot be combined with --mode " + mode + "; run them one after the other");
+        require(mode != Mode.DISASTERS || !catalogue, "--disasters cannot be combined with --catalogue; run them one after the other");
         require(events >= 0 && events <= EVENTS_MAX, "--events must be 0 to " + EVENTS_MAX);
         int threads = jobs == null ? Math.min(Campaign.JOBS_MAX, Runtime.getRuntime().availableProcessors()) : jobs;
         require(threads >= 1 && threads <= Campaign.JOBS_MAX, "--jobs must be 1 to " + Campaign.JOBS_MAX);
         require(history == null || seeds.first() == seeds.last(), "--history needs a single seed, such as --seeds 17, because different runs use the same auction names");
         return new CampaignSettings(seeds.first(), seeds.last(), Math.round(minutes * 60_000), (int) nodes.first(), (int) nodes.last(), auctions, clients, faultNumbers(),
-            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales, nodesPerMachine == null ? 0 : nodesPerMachine, catalogue, guests, disasters);
+            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales, nodesPerMachine == null ? 0 : nodesPerMachine, catalogue, guests, mode, secured);
     }
 
     private List<Integer> faultNumbers() {

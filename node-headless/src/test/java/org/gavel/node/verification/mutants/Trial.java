@@ -1,6 +1,7 @@
 package org.gavel.node.verification.mutants;
 
 import org.gavel.node.server.replication.GroupStorm;
+import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.Run;
 import org.gavel.node.verification.simulation.campaign.RunResult;
 import org.gavel.node.verification.simulation.campaign.RunSpec;
@@ -28,9 +29,9 @@ public final class Trial {
             case "seal" -> EncryptionCampaign.run(seed);
             case "cluster" -> cluster(seed);
             case "sales" -> sales(seed);
-            case "guests" -> told(Run.of(new RunSpec(seed, SALES_MS, 9, 1, 2, null, 1, 0, false, true, false)));
-            case "catalogue" -> told(Run.of(new RunSpec(seed, DURATION_MS, 7, 1, 3, null, 0, 0, true, false, false)));
-            case "disasters" -> told(Run.of(new RunSpec(seed, DURATION_MS, 6, 1 - (int) (seed % 2), 2, null, (int) (seed % 2), 2, false, false, true)));
+            case "guests" -> told(Run.of(new RunSpec(seed, SALES_MS, 9, 1, 2, null, 1, 0, false, true, Mode.FAULTS, false)));
+            case "catalogue" -> told(Run.of(new RunSpec(seed, DURATION_MS, 7, 1, 3, null, 0, 0, true, false, Mode.FAULTS, false)));
+            case "disasters" -> told(Run.of(new RunSpec(seed, DURATION_MS, 6, 1 - (int) (seed % 2), 2, null, (int) (seed % 2), 2, false, false, Mode.DISASTERS, false)));
             default -> throw new IllegalArgumentException("there is no profile '" + profile + "'");
         };
     }

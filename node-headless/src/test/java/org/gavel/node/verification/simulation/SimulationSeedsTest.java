@@ -7,6 +7,7 @@ import java.util.List;
 import org.gavel.node.TestProfile;
 import org.gavel.node.verification.simulation.campaign.Campaign;
 import org.gavel.node.verification.simulation.campaign.CampaignSettings;
+import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.RunResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,7 @@ class SimulationSeedsTest {
 
     @Test
     void shouldDestroyNothingAndWarnWhenMostMachinesAreLost() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, DISASTER_SEEDS, 90_000, 6, 6, 1, 2, null, 2, true, 0, 0, 2, false, false, true));
+        Campaign campaign = run(new CampaignSettings(1, DISASTER_SEEDS, 90_000, 6, 6, 1, 2, null, 2, true, 0, 0, 2, false, false, Mode.DISASTERS, false));
         for (String path : List.of("disaster wiped_start_first", "disaster wiped_apart", "disaster gone_for_good", "aftermath: a warning", "aftermath: a complete ledger")) {
             assertThat(campaign.summary().coverage().of(path)).as(path).isPositive();
         }

@@ -93,7 +93,7 @@ public final class Campaign {
 
     /** Required paths that were never met; empty where the campaign is too short to ask for them. */
     public List<String> missing() {
-        boolean asked = settings.seeds() >= COVERED_FROM_SEEDS && settings.durationMs() >= TimeUnit.MINUTES.toMillis(3) && settings.faults() == null && !settings.disasters();
+        boolean asked = settings.seeds() >= COVERED_FROM_SEEDS && settings.durationMs() >= TimeUnit.MINUTES.toMillis(3) && settings.faults() == null && settings.mode() == Mode.FAULTS;
         return asked ? coverage.missing(Paths.required(settings)) : List.of();
     }
 

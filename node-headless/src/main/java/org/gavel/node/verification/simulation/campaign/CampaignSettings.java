@@ -18,14 +18,15 @@ import java.util.List;
  * @param nodesPerMachine see {@link RunSpec}
  * @param catalogue  see {@link RunSpec}
  * @param guests     see {@link RunSpec}
- * @param disasters  see {@link RunSpec}
+ * @param secured    see {@link RunSpec}
  */
 public record CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults,
-                               int jobs, boolean keepGoing, int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue, boolean guests, boolean disasters) {
+                               int jobs, boolean keepGoing, int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue, boolean guests, Mode mode,
+                               boolean secured) {
     /** Stays within the failure model. */
     public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults, int jobs, boolean keepGoing,
                             int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue, boolean guests) {
-        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, nodesPerMachine, catalogue, guests, false);
+        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, nodesPerMachine, catalogue, guests, Mode.FAULTS, false);
     }
 
     /** Has no guests. */
@@ -55,13 +56,13 @@ public record CampaignSettings(long firstSeed, long lastSeed, long durationMs, i
     /** What the seed makes of these. */
     public RunSpec spec(long seed) {
         int nodes = nodesMin + (int) Math.floorMod(seed * 7 + seed / 11, (long) nodesMax - nodesMin + 1);
-        return new RunSpec(seed, durationMs, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, disasters);
+        return new RunSpec(seed, durationMs, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured);
     }
 
     /** How many faults the whole plan of that seed has. */
     public int plannedFaults(long seed) {
         RunSpec spec = spec(seed);
-        return Plan.of(new RunSpec(seed, durationMs, spec.nodes(), auctions, clients, null, sales, nodesPerMachine, catalogue, guests, disasters)).faults().size();
+        return Plan.of(new RunSpec(seed, durationMs, spec.nodes(), auctions, clients, null, sales, nodesPerMachine, catalogue, guests, mode, secured)).faults().size();
     }
 
     long seeds() {

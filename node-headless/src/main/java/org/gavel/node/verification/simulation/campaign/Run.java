@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.gavel.node.server.replication.InvariantViolation;
 import org.gavel.node.verification.simulation.SimulatedDatabase;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.SimulatedSecurity;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.node.verification.simulation.check.DatabaseCheck;
@@ -54,6 +55,9 @@ public final class Run {
         plan = Plan.of(spec);
         world = new World(spec.seed(), WorldSettings.DEFAULTS.withItems(items()).withFounders(plan.founders()).withLasting(spec.disasters() || plan.isLasting(spec.seed()))
             .withExtendWindowMs(spec.seed() % 3 == 0 ? 3_000 : 0).withRecentEvents(recentEvents));
+        if (spec.secured()) {
+            SimulatedSecurity.secure(world);
+        }
         stored = new StoredDataCheck(world, this::onSecondRing);
         invariants = new Invariants(world);
         world.traces(event -> Paths.count(coverage, event));

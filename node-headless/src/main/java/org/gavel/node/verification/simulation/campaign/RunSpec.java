@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
  * @param nodesPerMachine if positive, machines have this many nodes and are lost as a whole; if 0, the seed places the nodes
  * @param catalogue whether the items are in an external catalogue that is slow and fails
  * @param guests whether guests bid through web nodes, and all bidders also use maxima and buy now
- * @param disasters whether faults go beyond the failure model, so that the cluster may stop
+ * @param secured whether the cluster has a passphrase
  */
 public record RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales, int nodesPerMachine,
-                      boolean catalogue, boolean guests, boolean disasters) {
+                      boolean catalogue, boolean guests, Mode mode, boolean secured) {
     /** The quiet end of every run. */
     public static final long HEALING_MS = 30_000;
 
@@ -29,7 +29,7 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
 
     /** Leaves it to the seed how nodes share machines. */
     public RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales) {
-        this(seed, durationMs, nodes, auctions, clients, faults, sales, 0, false, false, false);
+        this(seed, durationMs, nodes, auctions, clients, faults, sales, 0, false, false, Mode.FAULTS, false);
     }
 
     /** Without sales. */
@@ -38,23 +38,27 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
     }
 
     RunSpec withDurationMs(long ms) {
-        return new RunSpec(seed, ms, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, disasters);
+        return new RunSpec(seed, ms, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured);
     }
 
     RunSpec withNodes(int count) {
-        return new RunSpec(seed, durationMs, count, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, disasters);
+        return new RunSpec(seed, durationMs, count, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured);
     }
 
     RunSpec withAuctions(int count) {
-        return new RunSpec(seed, durationMs, nodes, count, clients, faults, sales, nodesPerMachine, catalogue, guests, disasters);
+        return new RunSpec(seed, durationMs, nodes, count, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured);
     }
 
     RunSpec withClients(int count) {
-        return new RunSpec(seed, durationMs, nodes, auctions, count, faults, sales, nodesPerMachine, catalogue, guests, disasters);
+        return new RunSpec(seed, durationMs, nodes, auctions, count, faults, sales, nodesPerMachine, catalogue, guests, mode, secured);
     }
 
     RunSpec withFaults(Collection<Integer> numbers) {
-        return new RunSpec(seed, durationMs, nodes, auctions, clients, List.copyOf(numbers), sales, nodesPerMachine, catalogue, guests, disasters);
+        return new RunSpec(seed, durationMs, nodes, auctions, clients, List.copyOf(numbers), sales, nodesPerMachine, catalogue, guests, mode, secured);
+    }
+
+    boolean disasters() {
+        return mode == Mode.DISASTERS;
     }
 
     /** When the faults stop. */
@@ -68,6 +72,6 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
         String minutes = String.format(Locale.ROOT, "%.5f", durationMs / 60_000.0).replaceAll("\\.?0+$", "");
         return "java -jar gavel-node.jar simulate --seeds " + seed + " --minutes " + minutes + " --nodes " + nodes + " --auctions " + auctions + " --clients "
             + clients + (sales == 0 ? "" : " --sales " + sales) + (nodesPerMachine == 0 ? "" : " --nodes-per-machine " + nodesPerMachine)
-            + (catalogue ? " --catalogue" : "") + (guests ? " --guests" : "") + (disasters ? " --disasters" : "") + only;
+            + (catalogue ? " --catalogue" : "") + (guests ? " --guests" : "") + (mode == Mode.FAULTS ? "" : " --mode " + mode) + (secured ? " --secured" : "") + only;
     }
 }
