@@ -164,7 +164,9 @@ class RoomTest {
         studio.answer(house.record(ledger.changes().collect(ledger.guest("17")), ""));
         studio.press(Ids.Sale.part("results"));
         studio.awaitText("#" + Ids.Sale.RESULTS, "€45");
-        TestWindow.run(() -> ((TableView<?>) studio.app().scene().lookup("#" + Ids.Sale.RESULTS)).getSelectionModel().select(0));
+        TestWindow.run(() -> ((TableView<?>) studio.app().scene().lookup("#" + Ids.Sale.RESULTS))
+                .getSelectionModel()
+                .select(0));
 
         studio.press(dialog + "-lot");
         studio.press(Ids.yes(dialog));
