@@ -141,7 +141,16 @@ public final class World {
 
     /** A client of somebody who is known under this uid elsewhere, too. */
     public SimulatedClient newClient(String name, Uid uid) {
-        SimulatedClient client = new SimulatedClient(this, network.newHost(name), uid, name, clientTimeoutMs);
+        return addClient(network.newHost(name), uid);
+    }
+
+    /** Starts a client on a machine that it shares with nodes, so that the machine's faults affect it too. */
+    public SimulatedClient newClientOn(String name, String machine) {
+        return addClient(network.newHost(name, machine), new Uid(CLIENT_UIDS + clients.size() + 1));
+    }
+
+    private SimulatedClient addClient(SimulatedHost host, Uid uid) {
+        SimulatedClient client = new SimulatedClient(this, host, uid, host.name(), clientTimeoutMs);
         clients.add(client);
         return client;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.gavel.protocol.identity.Address;
@@ -17,6 +18,7 @@ final class Medium {
     private final Routes routes = new Routes();
     private final List<SendHook> hooks = new ArrayList<>();
     private Predicate<Sent> dropped = sent -> false;
+    private BiPredicate<SimulatedHost, SimulatedHost> cutByRule = (from, to) -> false;
     private Faults faults = Faults.NONE;
     private boolean broadcastBlocked;
     private long arrived;
@@ -60,6 +62,10 @@ final class Medium {
         dropped = dropped.or(when);
     }
 
+    void cutWhen(BiPredicate<SimulatedHost, SimulatedHost> when) {
+        cutByRule = cutByRule.or(when);
+    }
+
     void transmit(Sent sent) {
         for (int i = 0; i < hooks.size(); i++) {
             if (hooks.get(i).when().test(sent)) {
@@ -96,7 +102,7 @@ final class Medium {
     private void carry(SimulatedHost from, Address to, byte[] bytes) {
         SimulatedHost target = network.at(to);
         int targetPlace = target == null ? -1 : target.place();
-        if (routes.isCut(from.place(), targetPlace)) {
+        if (routes.isCut(from.place(), targetPlace) || target != null && cutByRule.test(from, target)) {
             cut++;
             return;
         }
@@ -134,7 +140,7 @@ final class Medium {
             target.arrive(from.address(), bytes);
             return;
         }
-        boolean backCut = target != null && (!target.answersUnreachable() || routes.isCut(target.place(), from.place()));
+        boolean backCut = target != null && (!target.answersUnreachable() || routes.isCut(target.place(), from.place()) || cutByRule.test(target, from));
         if (faults.crashHints() && !backCut && !from.isIsolated() && from.watches(to)) {
             hints++;
             network.after(delayNs(), () -> from.hinted(to));

@@ -127,6 +127,11 @@ public final class SimulatedHost implements Host, Executor {
         storeDelayMaxMs = maxMs;
     }
 
+    /** Completes no further write for this long. */
+    public void stallDisk(long ms) {
+        latestCompletionNs = Math.max(latestCompletionNs, network.nowNs() + ms * 1_000_000);
+    }
+
     /** Asked before each write to the disk: true ends the process there and then, of this write on the disk what a torn one leaves; null: no such disk. */
     public void failWrites(BooleanSupplier fails) {
         writeFails = fails;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -186,6 +187,11 @@ public final class SimulatedNetwork {
     /** Loses every datagram that {@code when} picks as it leaves its sender. */
     public void dropWhen(Predicate<Sent> when) {
         medium.dropWhen(when);
+    }
+
+    /** Loses every datagram for whose sender and receiver {@code when} is true, also of hosts that start later. {@link #heal} does not end this. */
+    public void cutWhen(BiPredicate<SimulatedHost, SimulatedHost> when) {
+        medium.cutWhen(when);
     }
 
     /** The host ends when it sends its {@code n}-th datagram from now, before that datagram leaves. */

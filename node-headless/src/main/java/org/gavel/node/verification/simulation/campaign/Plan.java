@@ -28,7 +28,7 @@ record Plan(int nodes, Machines machines, boolean founding, int joining, int fou
 
     static Plan of(RunSpec spec) {
         SplittableRandom dice = new SplittableRandom(spec.seed() ^ STREAM);
-        Machines machines = Machines.values()[dice.nextInt(3)];
+        Machines machines = Machines.values()[dice.nextInt(spec.mode() == Mode.LIVENESS ? 2 : 3)]; // One machine has no minority.
         // With a set number of nodes per machine, even seeds lose nothing but machines, and odd ones do so among other faults.
         boolean onlyMachines = spec.nodesPerMachine() > 0 && spec.seed() % 2 == 0 && !spec.disasters();
         boolean founding = dice.nextInt(3) == 0 && !onlyMachines;

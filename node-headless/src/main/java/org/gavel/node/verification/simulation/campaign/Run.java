@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation.campaign;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.gavel.node.server.replication.InvariantViolation;
@@ -33,6 +34,7 @@ public final class Run {
     /** An auction may end in the last moment of a run, and its result needs this long at most to reach the database. */
     private static final long DATABASE_MS = 2_000;
     private static final long NODE_START_SPREAD_MS = 400;
+    private static final long ONSET_MS_MAX = 3_000;
     private static final int ITEMS = 120;
 
     private final RunSpec spec;
@@ -41,6 +43,7 @@ public final class Run {
     private final Plan plan;
     private final StoredDataCheck stored;
     private final Invariants invariants;
+    private final Tolerance tolerance;
     private final Healing healing;
     private final RunHistory history;
     private final ResumeCheck goesOn;
@@ -66,7 +69,7 @@ public final class Run {
         beforehand.accept(world);
         Customers customers = new Customers(world, spec, coverage);
         invariants.onAuctionOver(customers::over);
-        Tolerance tolerance = new Tolerance(world);
+        tolerance = new Tolerance(world);
         if (spec.disasters()) {
             tolerance.lift();
         }
@@ -179,9 +182,22 @@ public final class Run {
         if (spec.disasters()) {
             world.run(RunSpec.HEALING_MS);
             new Aftermath(world, stored, ledger, results, coverage).judge(oneHistory);
+        } else if (spec.mode() == Mode.LIVENESS) {
+            requireLiveness();
         } else {
             heal();
         }
+    }
+
+    /** The permanent faults meet either a cluster that has recovered from the earlier ones, or one that is still doing so. */
+    private void requireLiveness() {
+        SplittableRandom random = new SplittableRandom(spec.seed());
+        world.run(1 + random.nextLong(ONSET_MS_MAX));
+        if (random.nextBoolean() || world.livingNodes().stream().noneMatch(node -> node.inside().isMember() && node.inside().ringState().founded())) {
+            awaitRecovery();
+        }
+        invariants.disturbed(true);
+        new Liveness(world, spec.seed(), tolerance, ledger, coverage).require();
     }
 
     private Uid uid(int node) {
@@ -189,7 +205,7 @@ public final class Run {
         return new Uid((0x0100L + Math.floorMod(node * 37L + spec.seed() * 11, 97) * 0x0100L << 48) + node);
     }
 
-    private void heal() {
+    private void awaitRecovery() {
         if (!comesWithin(RunSpec.HEALING_MS, healing::isHealed) && !isHealedButForLeftOvers()) {
             throw new Violation(InvariantNames.HEALS, "30 s after the last fault: " + String.join("; ", healing.problems()));
         }
@@ -198,6 +214,10 @@ public final class Run {
         if (spec.nodesPerMachine() > 0 && !comesWithin(RunSpec.HEALING_MS, () -> spread.problems().isEmpty())) {
             throw new Violation(InvariantNames.SURVIVES_A_MACHINE, "30 s after healing: " + String.join("; ", spread.problems()));
         }
+    }
+
+    private void heal() {
+        awaitRecovery();
         world.run(Math.max(0, spec.durationMs() - world.nowMs()));
         invariants.judgeMulticasts();
         coverage.count("verdicts agreed on", invariants.multicastsAgreed());

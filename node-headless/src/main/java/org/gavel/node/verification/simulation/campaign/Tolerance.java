@@ -56,9 +56,7 @@ final class Tolerance {
         if (!left.remove(victim) || left.size() < LIVING_MIN) {
             return false;
         }
-        ReplicatedGroup ring = victim.inside().ringGroup();
-        long foundation = victim.inside().foundation();
-        boolean ringLives = ring == null || survives(left, n -> n.inside().foundation() == foundation && isTakenIn(n) ? lasting(n, Links.RING_GROUP, n.inside().ringGroup()) : null);
+        boolean ringLives = victim.inside().ringGroup() == null || isRingAlive(victim.inside().foundation(), left);
         return ringLives && canStillTell(victim, left) && (victim.inside().auctionId() == null || isAuctionAlive(victim.inside().auctionId(), left));
     }
 
@@ -131,7 +129,17 @@ final class Tolerance {
         return acceptors.stream().filter(a -> among.stream().anyMatch(n -> n.self().sameStart(a.node()))).count();
     }
 
-    private boolean isAuctionAlive(String auctionId, List<SimulatedNode> left) {
+    /** Returns true if these nodes are a quorum of every ring that has had its founders. */
+    boolean hasRingQuorum(List<SimulatedNode> left) {
+        return world.livingNodes().stream().filter(n -> isTakenIn(n) && n.inside().ringState().founded()).map(n -> n.inside().foundation()).distinct()
+            .allMatch(foundation -> isRingAlive(foundation, left));
+    }
+
+    private boolean isRingAlive(long foundation, List<SimulatedNode> left) {
+        return survives(left, n -> n.inside().foundation() == foundation && isTakenIn(n) ? lasting(n, Links.RING_GROUP, n.inside().ringGroup()) : null);
+    }
+
+    boolean isAuctionAlive(String auctionId, List<SimulatedNode> left) {
         return survives(left, n -> auctionId.equals(n.inside().auctionId()) ? lasting(n, n.inside().auctionNumber(), n.inside().auctionGroup()) : null);
     }
 

@@ -36,6 +36,8 @@ public final class InvariantNames {
     public static final String HEALS = "heals-in-time";
     /** Bidding continues while one of three or more machines is away, and acceptors are spread over machines afterwards. */
     public static final String SURVIVES_A_MACHINE = "survives-one-machine";
+    /** Bids, payments and starts succeed in time on a majority of machines that can talk, whatever the others do. */
+    public static final String MAJORITY_PROGRESSES = "majority-makes-progress";
     /** Each view of a foundation is built on the one installed before it (protocol.md section 8). */
     public static final String VIEWS_FOLLOW = "views-follow-each-other";
     /** An auction whose claim was released is never opened, nor the other way about (protocol.md section 8). */

@@ -1,0 +1,76 @@
+package org.gavel.node.verification.simulation.campaign;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import org.gavel.node.verification.simulation.MachineFault;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+
+/**
+ * Chooses a core, which is a majority of the machines with a quorum of the ring, and gives every other machine a
+ * permanent fault. Leaders' machines are left out of the core more often than others, because their faults matter most.
+ */
+final class LastingFaults {
+    private final World world;
+    private final Tolerance tolerance;
+    private final Coverage coverage;
+    private final SplittableRandom random;
+
+    LastingFaults(World world, Tolerance tolerance, Coverage coverage, SplittableRandom random) {
+        this.world = world;
+        this.tolerance = tolerance;
+        this.coverage = coverage;
+        this.random = random;
+    }
+
+    /** Returns the machines of the core. */
+    List<String> inject() {
+        List<String> core = new ArrayList<>(machines(node -> true));
+        int majority = core.size() / 2 + 1;
+        List<String> faulty = new ArrayList<>();
+        for (String machine : inOrderOfFailure(core)) {
+            core.remove(machine);
+            if (core.size() >= majority && tolerance.hasRingQuorum(nodesOn(core))) {
+                faulty.add(machine);
+            } else {
+                core.add(machine);
+            }
+        }
+        for (String machine : faulty) {
+            MachineFault fault = FaultDriver.pick(List.of(MachineFault.values()), random);
+            coverage.count("lasting fault " + fault);
+            fault.inject(world, machine, random.split());
+        }
+        return List.copyOf(core);
+    }
+
+    private List<String> inOrderOfFailure(List<String> machines) {
+        List<String> order = new ArrayList<>();
+        machines.forEach(machine -> order.add(random.nextInt(order.size() + 1), machine));
+        List<String> first =
+                switch (random.nextInt(3)) {
+                    case 0 -> machines(node -> node.inside().isActive());
+                    case 1 -> machines(node -> node.inside().isManager());
+                    default -> List.of();
+                };
+        order.sort(Comparator.comparing(machine -> !first.contains(machine)));
+        return order;
+    }
+
+    private List<String> machines(Predicate<SimulatedNode> running) {
+        return world.livingNodes().stream()
+                .filter(running)
+                .map(SimulatedNode::machine)
+                .distinct()
+                .toList();
+    }
+
+    private List<SimulatedNode> nodesOn(List<String> machines) {
+        return world.livingNodes().stream()
+                .filter(node -> machines.contains(node.machine()))
+                .toList();
+    }
+}
