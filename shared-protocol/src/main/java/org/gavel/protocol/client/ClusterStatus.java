@@ -16,9 +16,10 @@ import org.gavel.protocol.text.Names;
  * @param warning  says that two clusters have this name, and which one answered; else null
  * @param machineRisks the machines whose loss would stop the ring or an auction; empty without a manager, or on a single machine
  * @param catalogue the state of an external catalogue; null if the catalogue is built in
+ * @param quorums  the state of the ring and of the auctions' groups, for programs
  */
 public record ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                            List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue) {
+                            List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums) {
     /**
      * An operator's word.
      *
@@ -26,6 +27,12 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
      * @param said     such as 'kill birch(0600)'
      */
     public record Word(long atMs, String operator, String said) { }
+
+    /** Creates a status that says nothing about quorums. */
+    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
+                         List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue) {
+        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, catalogue, null);
+    }
 
     /** Describes a cluster with a built-in catalogue. */
     public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions,
@@ -59,10 +66,11 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
         nodes = nodes == null ? List.of() : List.copyOf(nodes);
         auctions = auctions == null ? List.of() : List.copyOf(auctions);
         machineRisks = machineRisks == null ? List.of() : List.copyOf(machineRisks);
+        quorums = quorums == null ? Quorums.UNKNOWN : quorums;
     }
 
     ClusterStatus withWarning(String sentence) {
-        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks, catalogue);
+        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks, catalogue, quorums);
     }
 
     /**

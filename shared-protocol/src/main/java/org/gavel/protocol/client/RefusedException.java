@@ -4,8 +4,19 @@ package org.gavel.protocol.client;
 public final class RefusedException extends ClientException {
     private static final long serialVersionUID = 1;
 
+    private final RefusalCode code;
+
     public RefusedException(String reason) {
+        this(RefusalCode.OTHER, reason);
+    }
+
+    public RefusedException(RefusalCode code, String reason) {
         super(reason);
+        this.code = code;
+    }
+
+    public RefusalCode code() {
+        return code;
     }
 
     @Override

@@ -3,7 +3,9 @@ package org.gavel.node.server.api;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.server.auction.ReachableReplicas;
 import org.gavel.node.server.catalogue.ItemPage;
 import org.gavel.node.server.context.NodeContext;
@@ -20,6 +22,7 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.Quorums;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.Duty;
@@ -87,7 +90,34 @@ final class ClusterReporter {
                 operatorCommands(),
                 null,
                 machineRisks(),
-                current.desk().catalogueStatus().orElse(null)));
+                current.desk().catalogueStatus().orElse(null),
+                quorums()));
+    }
+
+    private Quorums quorums() {
+        if (!health.isManagerWithQuorum()) {
+            return new Quorums(false, false, Map.of());
+        }
+        Map<String, List<String>> acceptors = new LinkedHashMap<>();
+        for (DirectoryEntry auction : current.ring().state().auctionsRunning()) {
+            Message.ActiveReport report = replicas.auctioneerReport(auction);
+            if (report != null
+                    && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
+                    && auctioneerOf(auction) != null) {
+                acceptors.put(
+                        auction.auctionId(),
+                        reachableAcceptors(report).stream()
+                                .map(node -> node.uid().toString())
+                                .toList());
+            }
+        }
+        return new Quorums(true, current.manager().otherRings().splitNotice() != null, acceptors);
+    }
+
+    private List<NodeRef> reachableAcceptors(Message.ActiveReport report) {
+        return current.view().nodes().stream()
+                .filter(node -> report.acceptors().contains(node.uid()) && health.isReachable(node))
+                .toList();
     }
 
     private List<MachineRisk> machineRisks() {
@@ -106,9 +136,7 @@ final class ClusterReporter {
                         reachable.stream()
                                 .filter(node -> auction.group().contains(node.uid()))
                                 .toList(),
-                        reachable.stream()
-                                .filter(node -> report.acceptors().contains(node.uid()))
-                                .toList()));
+                        reachableAcceptors(report)));
             }
         }
         List<NodeRef> idle =

@@ -44,7 +44,7 @@ final class Answers {
     /** Says what the log says of this request; false if that is nothing. The refusal of a ring that cannot sell yet is not the last word: another one may. */
     boolean giveDecided(NodeRef client, long requestId) {
         Optional<RingOutcome> decided = ring.state().answerTo(name(requestId));
-        ReplyCode refused = ring.state().founded() ? ReplyCode.REFUSED : ReplyCode.UNFOUNDED;
+        ReplyCode refused = ring.state().founded() ? ReplyCode.of(ring.state().refusalCodeOf(name(requestId))) : ReplyCode.UNFOUNDED;
         int entry = ring.state().ledger().numberOf(name(requestId));
         String done = entry == 0 ? "{}" : "{\"entry\":" + entry + "}";
         decided.ifPresent(o -> give(client, requestId, o.accepted() ? ReplyCode.OK : refused, o.accepted() ? done : o.reason()));

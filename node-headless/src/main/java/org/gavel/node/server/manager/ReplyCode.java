@@ -1,5 +1,6 @@
 package org.gavel.node.server.manager;
 
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.wire.Message;
 
 /** The outcome of a client's request, as a {@link Message.Reply} carries it. */
@@ -8,6 +9,8 @@ public enum ReplyCode {
     OK("ok"),
     /** The request was rejected permanently. */
     REFUSED("refused"),
+    /** The same, because too few nodes are idle. */
+    NO_IDLE_NODES(RefusalCode.NO_IDLE_NODES.word()),
     /** This node cannot answer as the manager at the moment, so the client should ask again. */
     NOT_MANAGER("not-inm"),
     /** The ring has no quorum and answers only queries. */
@@ -23,6 +26,13 @@ public enum ReplyCode {
 
     ReplyCode(String wireName) {
         this.wireName = wireName;
+    }
+
+    static ReplyCode of(RefusalCode refusal) {
+        return switch (refusal) {
+            case NO_IDLE_NODES -> NO_IDLE_NODES;
+            case OTHER -> REFUSED;
+        };
     }
 
     /** Builds a reply with this code. */

@@ -16,6 +16,7 @@ import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -225,9 +226,11 @@ public final class StartAuctionService {
      */
     private boolean decide(RingCommand.Start start, String objection) {
         String refusal = objection == null ? refusal(start) : objection;
-        return refusal == null
-                ? claim(start)
-                : ring.group().propose(new RingCommand.Refuse(start.requestId(), refusal).toBytes(), 0) >= 0;
+        if (refusal == null) {
+            return claim(start);
+        }
+        RefusalCode code = objection == null && lacksOnlyNodes(start) ? RefusalCode.NO_IDLE_NODES : RefusalCode.OTHER;
+        return ring.group().propose(new RingCommand.Refuse(start.requestId(), refusal, code).toBytes(), 0) >= 0;
     }
 
     private boolean claim(RingCommand.Start start) {

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.catalogue.ItemCatalogue;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * What the ring made of the last requests of clients, by request id, but for starts that it accepted: their auctions
@@ -27,7 +29,8 @@ final class RequestAnswers {
      * One answer.
      *
      * @param reason why the request was refused; empty if it was carried out
-     * @param result what the client has to be told about a change of the catalogue; otherwise empty
+     * @param result what the client has to be told about a change of the catalogue, or the code of a refusal that
+     *     has one; otherwise empty
      */
     record Answer(String reason, String result) {}
 
@@ -36,8 +39,12 @@ final class RequestAnswers {
 
     /** Stores the outcome, unless the request already has an answer. */
     void put(String requestId, RingOutcome outcome) {
+        put(requestId, outcome, RefusalCode.OTHER);
+    }
+
+    void put(String requestId, RingOutcome outcome, RefusalCode code) {
         String reason = outcome.reason().length() <= REASON_CHARS_MAX ? outcome.reason() : TOO_LONG;
-        answers.putIfAbsent(requestId, new Answer(reason, ""));
+        answers.putIfAbsent(requestId, new Answer(reason, code == RefusalCode.OTHER ? "" : code.word()));
     }
 
     void putResult(String requestId, String result) {
@@ -53,6 +60,10 @@ final class RequestAnswers {
 
     String resultOf(String requestId) {
         return answers.containsKey(requestId) ? answers.get(requestId).result() : "";
+    }
+
+    RefusalCode refusalCodeOf(String requestId) {
+        return Worded.findOr(RefusalCode.class, resultOf(requestId), RefusalCode.OTHER);
     }
 
     JsonArray toJson() {

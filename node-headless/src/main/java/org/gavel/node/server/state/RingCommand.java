@@ -6,6 +6,7 @@ import java.util.Locale;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
@@ -174,10 +175,14 @@ public sealed interface RingCommand {
     }
 
     /** The INM's no to a request that would change something: its successors must not say yes to a client that was told so. */
-    record Refuse(String requestId, String reason) implements RingCommand {
+    record Refuse(String requestId, String reason, RefusalCode code) implements RingCommand {
+        public Refuse(String requestId, String reason) {
+            this(requestId, reason, RefusalCode.OTHER);
+        }
+
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "requestId", requestId, "reason", reason);
+            Json.add(json, "requestId", requestId, "reason", reason, "code", code == RefusalCode.OTHER ? null : code.word());
         }
     }
 
@@ -327,7 +332,8 @@ public sealed interface RingCommand {
             case "lapse" -> new Lapse(auctionId(in), in.textOr("reason", TEXT_CHARS_MAX, ""));
             case "settle" -> new Settle(auctionId(in), in.text("result", DirectoryEntry.RESULT_CHARS_MAX + DirectoryEntry.RECORD_CHARS_MAX));
             case "retitle" -> new Retitle(auctionId(in), in.text("title", Item.TITLE_CHARS_MAX));
-            case "refuse" -> new Refuse(in.text("requestId", REQUEST_ID_CHARS_MAX), in.text("reason", TEXT_CHARS_MAX));
+            case "refuse" -> new Refuse(in.text("requestId", REQUEST_ID_CHARS_MAX), in.text("reason", TEXT_CHARS_MAX),
+                in.has("code") ? in.word("code", RefusalCode.class) : RefusalCode.OTHER);
             case "release" -> new Release(in.text("itemId", TEXT_CHARS_MAX), in.text("requestId", REQUEST_ID_CHARS_MAX));
             case "freed" -> new Freed(auctionId(in));
             case "name" -> new Name(in.text("requestId", REQUEST_ID_CHARS_MAX), in.flagOr("machine", false), in.flagOr("moved", false), OwnedNames.Owner.fromJson(in.object("owner", "the owner")));

@@ -11,6 +11,7 @@ import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.replication.StateMachine;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -107,7 +108,7 @@ public final class RingState implements StateMachine {
             case "stock" -> once(((RingCommand.Stock) command).requestId(), command, () -> stock((RingCommand.Stock) command));
             case "founded" -> found();
             case "claim" -> once(((RingCommand.Claim) command).start().requestId(), command, () -> claim((RingCommand.Claim) command));
-            case "refuse" -> once(((RingCommand.Refuse) command).requestId(), command, () -> RingOutcome.rejected("refuse", ((RingCommand.Refuse) command).reason()));
+            case "refuse" -> once(((RingCommand.Refuse) command).requestId(), command, () -> refuse((RingCommand.Refuse) command));
             case "release" -> once(((RingCommand.Release) command).requestId(), command, () -> release((RingCommand.Release) command));
             case "elect" -> course.elect((RingCommand.Elect) command);
             case "activated" -> course.activate((RingCommand.Activated) command);
@@ -140,6 +141,17 @@ public final class RingState implements StateMachine {
             answers.put(requestId, outcome);
         }
         return outcome;
+    }
+
+    private RingOutcome refuse(RingCommand.Refuse command) {
+        RingOutcome outcome = RingOutcome.rejected("refuse", command.reason());
+        answers.put(command.requestId(), outcome, command.code());
+        return outcome;
+    }
+
+    /** Returns the code with which a request was refused. */
+    public RefusalCode refusalCodeOf(String requestId) {
+        return answers.refusalCodeOf(requestId);
     }
 
     private RingOutcome fill(RingCommand.Catalogue command) {

@@ -12,6 +12,7 @@ import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
@@ -19,6 +20,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * Requests to the INM: looked up by broadcast, then sent over FIFO links to the INM and the other members that the answer names; the INM answers, the
@@ -283,7 +285,7 @@ public final class ServerCalls {
             case "forming" -> onForming(call, from);
             case "unfounded" -> onRefusedByYoungRing(call, from, reply.body());
             case "undecided" -> onUndecided(call, reply.body());
-            default -> onRefused(call, from, reply.body());
+            default -> onRefused(call, from, Worded.findOr(RefusalCode.class, reply.code(), RefusalCode.OTHER), reply.body());
         }
     }
 
@@ -329,14 +331,14 @@ public final class ServerCalls {
             foundation = 0;
             onTurnedAway(call);
         } else {
-            onRefused(call, from, reason);
+            onRefused(call, from, RefusalCode.OTHER, reason);
         }
     }
 
     /** One ring refuses; another one that was asked before, and is silent, may do it yet. */
-    private void onRefused(Call call, PeerId from, String reason) {
+    private void onRefused(Call call, PeerId from, RefusalCode code, String reason) {
         settle(call, from);
-        finish(call, null, call.asked.isEmpty() ? new RefusedException(reason)
+        finish(call, null, call.asked.isEmpty() ? new RefusedException(code, reason)
                 : new NoAnswerException(reason + "; the request was sent to another cluster earlier and may still take effect there"));
     }
 

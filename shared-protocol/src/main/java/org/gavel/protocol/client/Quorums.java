@@ -1,0 +1,28 @@
+package org.gavel.protocol.client;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The state of a cluster's replicated groups, for programs. The notices of a {@link ClusterStatus} describe it to people.
+ *
+ * @param writable whether the ring has a manager with a quorum
+ * @param split whether another ring of this cluster has also run auctions
+ * @param acceptors the node IDs of each auction's reachable acceptors, by auction ID. An auction is listed only while
+ *     the ring is writable, and its auctioneer is reachable and has reported that it takes bids.
+ */
+public record Quorums(boolean writable, boolean split, Map<String, List<String>> acceptors) {
+    /** Stands in where a status says nothing about its groups. */
+    public static final Quorums UNKNOWN = new Quorums(false, false, Map.of());
+
+    public Quorums {
+        acceptors = acceptors == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(acceptors));
+    }
+
+    /** Returns the reachable acceptors of an auction, or none if it is not listed. */
+    public List<String> acceptorsOf(AuctionInfo auction) {
+        return acceptors.getOrDefault(auction.auctionId(), List.of());
+    }
+}

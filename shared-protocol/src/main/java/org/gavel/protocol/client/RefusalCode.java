@@ -1,0 +1,11 @@
+package org.gavel.protocol.client;
+
+import org.gavel.protocol.wire.Worded;
+
+/** Tells programs why a request was refused, where they may want to react in their own way. */
+public enum RefusalCode implements Worded {
+    /** Too few nodes are idle to run another auction. */
+    NO_IDLE_NODES,
+    /** Only the message gives the reason. */
+    OTHER
+}
