@@ -13,6 +13,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.membership.VerdictWatcher;
 import org.gavel.node.server.membership.Verdicts;
 import org.gavel.node.server.replication.Configuration;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.identity.NodeRef;
@@ -48,6 +49,8 @@ final class RingParticipant implements CurrentRing {
     private final StoredRing storedRing;
     /** The current session, or null while this node has no ring. */
     private RingSession session;
+    /** The ring's state when this node last stopped being a member, or null. */
+    private RingState stateOnLeaving;
 
     private VerdictWatcher verdictWatcher = VerdictWatcher.NOBODY;
 
@@ -266,8 +269,14 @@ final class RingParticipant implements CurrentRing {
         session = new RingSession(context, this, replica, initial, items, verdictWatcher, listener::onStatusChanged);
     }
 
+    /** Returns the ring's state as of the last moment at which this node was a member, or null if it never was. */
+    RingState lastKnownState() {
+        return membership.phase() == Membership.Phase.MEMBER ? session.ring().state() : stateOnLeaving;
+    }
+
     private void closeSession() {
         if (session != null) {
+            stateOnLeaving = lastKnownState();
             session.close();
             storedRing.leave(session.ring());
             session = null;

@@ -380,6 +380,11 @@ public final class ServerNode {
         }
 
         @Override
+        public RingState lastKnownRingState() {
+            return participant.lastKnownState();
+        }
+
+        @Override
         public boolean isKnownEnded(NodeRef node) {
             return participant.membership().phase() == Membership.Phase.MEMBER
                     && participant.ring().isKnownEnded(node);

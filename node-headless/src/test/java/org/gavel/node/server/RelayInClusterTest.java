@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
+import org.gavel.node.server.membership.Membership;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.ReasonCode;
@@ -25,6 +26,7 @@ import org.gavel.protocol.web.WebGuest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests relays that bid for the same guests on nodes that crash. */
 class RelayInClusterTest {
@@ -133,6 +135,28 @@ class RelayInClusterTest {
         evening.await(evening.clerk.client.web().block(anna.paddle(), false));
         cluster.run(1_000);
         assertThat(evening.await(relay.bid(bid(anna, "a", 50_00))).accepted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseABlockedGuestWhileTheAuctioneerIsOutsideTheRing(boolean secured) {
+        beginSale(1, secured);
+        AuctionRelay relay = relay("one");
+        WebGuest anna = checkIn("Anna");
+        WebGuest ben = checkIn("Ben");
+        evening.await(evening.clerk.client.web().block(anna.paddle(), true));
+        cluster.run(1_000);
+        SimulatedCluster.Running auctioneer = cluster.active(SALE);
+        cluster.net.cut(auctioneer.host, cluster.inm().host);
+        auctioneer.host.execute(() -> auctioneer.node.membership().reset("the ring has evicted this node"));
+
+        RelayAnswer blocked = evening.await(relay.bid(bid(anna, "a", 50_00)));
+        RelayAnswer other = evening.await(relay.bid(bid(ben, "b", 60_00)));
+
+        assertThat(auctioneer.node.membership().phase()).isNotEqualTo(Membership.Phase.MEMBER);
+        assertThat(cluster.active(SALE)).isSameAs(auctioneer);
+        assertThat(blocked.hasReason(ReasonCode.GUEST_BLOCKED)).isTrue();
+        assertThat(other.accepted()).isTrue();
     }
 
     @Test

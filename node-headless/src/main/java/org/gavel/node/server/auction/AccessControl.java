@@ -1,7 +1,6 @@
 package org.gavel.node.server.auction;
 
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.RingState;
@@ -22,16 +21,12 @@ import org.gavel.protocol.wire.Message;
 final class AccessControl {
     private final NodeContext context;
     private final AuctionMachine machine;
-    /** Supplies the ring's state, or null while this node is outside the ring. */
-    private final Supplier<RingState> ringState;
+    private final Auctions.Listener node;
 
-    /** The ring's state at the latest check inside the ring, or null. */
-    private RingState lastKnown;
-
-    AccessControl(NodeContext context, AuctionMachine machine, Supplier<RingState> ringState) {
+    AccessControl(NodeContext context, AuctionMachine machine, Auctions.Listener node) {
         this.context = context;
         this.machine = machine;
-        this.ringState = ringState;
+        this.node = node;
     }
 
     /** Returns the reason for refusing the command, or nothing if it is allowed. */
@@ -39,9 +34,7 @@ final class AccessControl {
         if (!context.host().isSealed()) {
             return Optional.empty();
         }
-        RingState current = ringState.get();
-        RingState ring = current == null ? lastKnown : current;
-        lastKnown = ring;
+        RingState ring = node.lastKnownRingState();
         String key = context.links().keyOf(client.peer());
         if (ring != null && ring.people().isOwnedByOther(submit.client(), key)) {
             return Optional.of("this bidder ID belongs to someone on another machine");
@@ -76,7 +69,7 @@ final class AccessControl {
      */
     boolean mustWait(NodeRef client, Message.Submit submit) {
         return context.host().isSealed()
-                && ringState.get() == null
+                && node.ringState() == null
                 && machine.state().isClerk(submit.client())
                 && !context.host().operators().mayOperate(context.links().keyOf(client.peer()));
     }
@@ -84,7 +77,7 @@ final class AccessControl {
     /** Returns the command to append, which depends on what the ring knows about the guest whom it concerns. */
     Message.Submit screened(Message.Submit submit) {
         boolean isRelayed = RelayedBid.isRelayed(submit.bytes(), 0);
-        RingState ring = isRelayed || machine.state().isClerk(submit.client()) ? ringState.get() : null;
+        RingState ring = isRelayed || machine.state().isClerk(submit.client()) ? node.lastKnownRingState() : null;
         if (ring == null) {
             return submit;
         }
@@ -98,6 +91,7 @@ final class AccessControl {
     /**
      * Replaces a relayed bid by its refusal if the guest is blocked or, in a secured cluster, is not in this node's
      * copy of the ring's state. The web node submits the latter again, because the copy may lag behind a check-in.
+     * Outside the ring the copy cannot catch up, so only the block applies there.
      */
     private Message.Submit unlessRefused(Message.Submit submit, RingState ring) throws MalformedException {
         RelayedBid bid = RelayedBid.parse(submit.bytes());
@@ -106,7 +100,8 @@ final class AccessControl {
             return submit.withBytes(bid.refusal(ReasonCode.GUEST_BLOCKED));
         }
         boolean known = guest.filter(one -> one.paddle() == bid.paddle()).isPresent();
-        return known || !context.host().isSealed() ? submit : submit.withBytes(bid.refusal(ReasonCode.UNKNOWN_GUEST));
+        boolean mustBeKnown = context.host().isSealed() && node.ringState() != null;
+        return known || !mustBeKnown ? submit : submit.withBytes(bid.refusal(ReasonCode.UNKNOWN_GUEST));
     }
 
     /**

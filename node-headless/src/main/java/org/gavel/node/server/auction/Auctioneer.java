@@ -108,8 +108,8 @@ public final class Auctioneer {
         clock = replica.clock();
         timers = new Timers<>(context.host(), this::onTimer);
         trace = new BidTrace(context, replica, attached::get);
-        access = new AccessControl(context, replica.machine(), node::ringState);
-        blockedMaximums = new BlockedMaximums(replica, node::ringState);
+        access = new AccessControl(context, replica.machine(), node);
+        blockedMaximums = new BlockedMaximums(replica, node::lastKnownRingState);
     }
 
     // ---------------------------------------------------------------- starting and stopping

@@ -39,6 +39,9 @@ public final class Auctions {
         /** Null while this node is no member of a ring: what it reads on its way up the log is long past. */
         RingState ringState();
 
+        /** Returns the ring's state as of the last moment at which this node was a member, or null if it never was. */
+        RingState lastKnownRingState();
+
         /** What the ring's log says of the auction as far as known here, or null. */
         default DirectoryEntry entry(String auctionId) {
             return ringState() == null ? null : ringState().auction(auctionId).orElse(null);

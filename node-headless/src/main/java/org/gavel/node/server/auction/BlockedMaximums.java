@@ -12,7 +12,7 @@ import org.gavel.protocol.web.WebGuest;
  */
 final class BlockedMaximums {
     private final AuctionReplica replica;
-    /** Supplies the ring's state, or null while this node is outside the ring. */
+    /** Supplies the ring's last known state, or null if this node has not been a member yet. */
     private final Supplier<RingState> ringState;
 
     BlockedMaximums(AuctionReplica replica, Supplier<RingState> ringState) {
