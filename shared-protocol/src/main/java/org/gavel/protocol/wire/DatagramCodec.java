@@ -11,12 +11,14 @@ public final class DatagramCodec {
     public static final short MAGIC = 0x6A7E;
     /** Of datagrams and of all that they carry. Nodes of which some would pass over what others say must not be one cluster: whoever makes them so raises it. */
     public static final byte VERSION = 18;
-    /** Fits an Ethernet frame (1,472) with room for a tunnel's or a seal's bytes. */
-    public static final int DATAGRAM_BYTES_MAX = 1350;
+    /** With the 56 bytes of encryption this makes 1,200, the UDP payload that QUIC also expects every path to carry. It fits an MTU of 1,280 without IP fragments. */
+    public static final int DATAGRAM_BYTES_MAX = 1144;
+    /** Earlier versions send datagrams of up to this length. All versions must agree on their checksum, so that they can refuse each other. */
+    private static final int COMMON_CHECKSUM_BYTES_MAX = 1350;
     /** Between two parties of one machine, where a datagram costs much the same whatever its size. Eight of them fit a socket's buffer as Linux comes. */
     public static final int LOCAL_DATAGRAM_BYTES_MAX = 32 << 10;
-    /** Entries that travel in one message: it fills six datagrams between machines. */
-    public static final int BATCH_BYTES = 7_300;
+    /** Entries that travel in one message: it fills seven datagrams between machines. */
+    public static final int BATCH_BYTES = 7_100;
     /** The longest message frame that travels unsplit everywhere. */
     public static final int WHOLE_MESSAGE_BYTES_MAX = DATAGRAM_BYTES_MAX - DatagramHeader.BYTES - 2;
     public static final int FRAGMENT_HEADER_BYTES = 12;
@@ -96,7 +98,7 @@ public final class DatagramCodec {
      */
     private static long checksum(byte[] datagram, int length) {
         long ofPrefix = Checksum64.of(0, datagram, 0, CHECKSUM_AT);
-        if (length <= DATAGRAM_BYTES_MAX) {
+        if (length <= COMMON_CHECKSUM_BYTES_MAX) {
             return Checksum64.of(ofPrefix, datagram, PREFIX_BYTES, length - PREFIX_BYTES);
         }
         CRC32 ethernet = new CRC32();

@@ -7,7 +7,7 @@
  * <p>States: none.
  * <p>Invariants: a datagram with any one bit changed is dropped by its checksum; decode(encode(m)) equals m; an entry's bytes are never re-encoded; whatever the bytes, decoding ends with a message or a
  * {@link org.gavel.protocol.wire.MalformedException}; a refusal is never answered.
- * <p>Limits: datagram 1,350 bytes, 32 KiB within a machine; {@code MessageCodec.MESSAGE_BYTES_MAX}; JSON nesting 255; of JSON read of late 64 texts of at most 1,024 bytes are remembered, of JSON written the last of each type.
+ * <p>Limits: datagram 1,144 bytes, 32 KiB within a machine; {@code MessageCodec.MESSAGE_BYTES_MAX}; JSON nesting 255; of JSON read of late 64 texts of at most 1,024 bytes are remembered, of JSON written the last of each type.
  * <p>Tested in {@code MessageCodecTest}, {@code DatagramCodecTest}, {@code CodecFuzzTest}.
  */
 package org.gavel.protocol.wire;
