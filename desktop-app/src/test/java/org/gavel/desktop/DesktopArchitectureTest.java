@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
+import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,5 +144,12 @@ class DesktopArchitectureTest {
     @Test
     void shouldLeaveTheLauncherOutsideTheToolkitsClasses() {
         classes().that().haveSimpleName("GavelDesktop").should().notBeAssignableTo(javafx.application.Application.class).check(window);
+    }
+
+    /** Windows refuses a rename or a deletion while a virus scanner has the file open, and only FileNames retries. */
+    @Test
+    void shouldRenameAndDeleteFilesThroughFileNames() {
+        noClasses().should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
+            .orShould().callMethod(Files.class, "delete", Path.class).orShould().callMethod(Files.class, "deleteIfExists", Path.class).check(window);
     }
 }

@@ -189,4 +189,13 @@ class ArchitectureTest {
                     .collect(Collectors.toCollection(TreeSet::new));
         }
     }
+
+    /** Windows refuses a rename or a deletion while a virus scanner has the file open, and only FileNames retries. */
+    @Test
+    void shouldRenameAndDeleteFilesInOnePlace() {
+        noClasses().that().doNotHaveSimpleName("FileNames").and().doNotHaveSimpleName("Fsync").should()
+                .callMethodWhere(describe("Files.move, delete or deleteIfExists",
+                        call -> Set.of("move", "delete", "deleteIfExists").stream().anyMatch(name -> calls(call.getTarget(), "java.nio.file.Files", name))))
+                .check(CLASSES);
+    }
 }

@@ -62,7 +62,7 @@ public final class AtomicFile {
             }
             FileNames.rename(temporary, file, disk);
         } finally {
-            Files.deleteIfExists(temporary);
+            FileNames.delete(temporary);
         }
         try {
             FileNames.force(file, disk);

@@ -10,12 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.function.Consumer;
 import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedJson;
 import org.gavel.node.text.SavedText;
+import org.gavel.protocol.host.disk.FileNames;
+import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -90,7 +91,7 @@ public final class PreferencesFile implements PreferencesStore {
 
     private void putAside() {
         try {
-            Files.move(file, file.resolveSibling(NAME + ".unreadable"), StandardCopyOption.REPLACE_EXISTING);
+            FileNames.rename(file, file.resolveSibling(NAME + ".unreadable"), Fsync.SYSTEM);
         } catch (IOException e) {
             complain.accept(file + " could not be moved aside (" + FileTrouble.reason(e) + ")");
         }

@@ -7,6 +7,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -77,7 +78,7 @@ record Fingerprint(FileId directory, FileId checkpoint, FileId logs, String acce
             Files.setLastModifiedTime(probe, FileTime.from(laterUs, TimeUnit.MICROSECONDS));
             return createdUs > 0 && createdUs(probe) == createdUs;
         } finally {
-            Files.delete(probe);
+            FileNames.delete(probe);
         }
     }
 

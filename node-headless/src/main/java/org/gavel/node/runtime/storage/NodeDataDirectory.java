@@ -25,6 +25,7 @@ import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.Checkpoint;
+import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.host.disk.NewerFormatException;
@@ -204,7 +205,8 @@ public final class NodeDataDirectory implements AutoCloseable {
     private void setLogsAside(long nowMs) throws IOException {
         Path logs = directory.resolve(LOGS);
         if (Files.exists(logs)) {
-            Path aside = Files.move(logs, directory.resolve(LOGS + ".former-" + nowMs));
+            Path aside = directory.resolve(LOGS + ".former-" + nowMs);
+            FileNames.rename(logs, aside, Fsync.SYSTEM);
             notices.add(SystemText.name(directory.resolve(NODE_FILE)) + " is missing, so this node starts as a new "
                     + "one; the earlier logs are kept in " + SystemText.name(aside));
         }

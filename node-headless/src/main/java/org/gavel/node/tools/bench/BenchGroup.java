@@ -34,6 +34,7 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
@@ -213,7 +214,7 @@ final class BenchGroup implements AutoCloseable {
     private void removeData() {
         try (Stream<Path> all = Files.walk(data)) {
             for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+                FileNames.delete(file);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete the benchmark's data folder " + data, e);

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.gavel.node.catalogue.pictures.PictureSize;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.text.AtomicFile;
+import org.gavel.protocol.host.disk.FileNames;
 
 /**
  * Keeps pictures as files, one for each size. The folder is created with the first picture, and files with other names
@@ -91,7 +92,7 @@ final class PictureStore {
 
     synchronized void remove(String id) throws IOException {
         for (PictureSize size : PictureSize.values()) {
-            Files.deleteIfExists(file(id, size));
+            FileNames.delete(file(id, size));
         }
     }
 
@@ -110,7 +111,7 @@ final class PictureStore {
 
     private synchronized void removeUnfinished() throws IOException {
         for (Path file : list(folder, UNFINISHED_GLOB)) {
-            Files.deleteIfExists(file);
+            FileNames.delete(file);
         }
     }
 
@@ -146,7 +147,7 @@ final class PictureStore {
             for (String id : ids()) {
                 remove(id);
             }
-            Files.deleteIfExists(folder);
+            FileNames.delete(folder);
         }
     }
 

@@ -60,8 +60,9 @@ public final class FileNames {
         return retry(() -> FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
 
-    static void delete(Path file) throws IOException {
-        retry(() -> Files.deleteIfExists(file));
+    /** Deletes a file or an empty directory, and returns false if there was none. */
+    public static boolean delete(Path file) throws IOException {
+        return retry(() -> Files.deleteIfExists(file));
     }
 
     private static <T> T retry(Operation<T> operation) throws IOException {

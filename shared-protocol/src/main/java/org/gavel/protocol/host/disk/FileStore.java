@@ -252,8 +252,9 @@ public final class FileStore implements Store, AutoCloseable {
 
     private void load(Path file, Consumer<String> onDamage) throws IOException {
         long group = groupOf(file);
-        String problem;
-        try (JournalReader reader = JournalReader.open(file)) {
+        JournalReader reader = JournalReader.open(file);
+        // Windows cannot replace or rename an open file, so the reader is closed before either happens.
+        try (reader) {
             for (JournalChange change = reader.next(); change != null; change = reader.next()) {
                 if (change.kind() == JournalChange.Kind.FACT) {
                     cacheFact(change.text(0), change.parts().size() > 1 ? change.text(1) : null);
@@ -261,21 +262,19 @@ public final class FileStore implements Store, AutoCloseable {
                     change.applyTo(memory, group);
                 }
             }
-            if (reader.end() == JournalReader.End.DAMAGED) {
-                problem = file + " is corrupted (at byte " + reader.offset() + ")";
-            } else if (group != FACTS && reader.store() != number) {
-                problem = file + " does not belong to the node.log beside it, which is newer";
-            } else {
-                number = reader.store();
-                Journal journal = Journal.open(file, reader, disk);
-                journals.put(group, journal);
-                if (reader.isOfEarlierFormat()) {
-                    journal.rewrite(whole(group));
-                }
-                return;
+        }
+        if (reader.end() == JournalReader.End.DAMAGED) {
+            setAsideDamaged(file, group, file + " is corrupted (at byte " + reader.offset() + ")", onDamage);
+        } else if (group != FACTS && reader.store() != number) {
+            setAsideDamaged(file, group, file + " does not belong to the node.log beside it, which is newer", onDamage);
+        } else {
+            number = reader.store();
+            Journal journal = Journal.open(file, reader, disk);
+            journals.put(group, journal);
+            if (reader.isOfEarlierFormat()) {
+                journal.rewrite(whole(group));
             }
         }
-        setAsideDamaged(file, group, problem, onDamage);
     }
 
     private void setAsideDamaged(Path file, long group, String problem, Consumer<String> onDamage) throws IOException {

@@ -342,6 +342,22 @@ class FileStoreTest {
         assertThat(damages).isEmpty();
     }
 
+    @Test
+    void shouldMigrateFilesWhereAnOpenFileCannotBeReplaced() throws Exception {
+        try (FileStore store = open()) {
+            writeTwoBids(store);
+        }
+        for (Path file : FileStore.files(directory)) {
+            inFormat(JournalHeader.FORMAT - 1, file);
+        }
+        WindowsDisk disk = new WindowsDisk(0);
+
+        try (FileStore again = FileStore.open(directory, disk, completions::add, damages::add, failure -> {})) {
+            assertThat(texts(again.recover(GROUP).orElseThrow())).containsExactly("one", "two", "three");
+        }
+        assertThat(disk.events()).contains("move node.log", "move group-7.log");
+    }
+
     /** Rewrites a file's header with another format number, and recomputes the chained checksums. */
     private static byte[] inFormat(int format, Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);

@@ -4,13 +4,15 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
- * Behaves like a disk under Windows: it cannot fsync a directory, and a scanner makes the first attempts at a rename
- * fail.
+ * Behaves like a disk under Windows: it cannot fsync a directory or rename an open file, and a scanner makes the first
+ * attempts at a rename fail.
  */
 final class WindowsDisk implements Fsync {
     private final List<String> events = new CopyOnWriteArrayList<>();
@@ -39,8 +41,30 @@ final class WindowsDisk implements Fsync {
                     : new FileSystemException(from.toString(), to.toString(), "used by another process");
         }
         failures = 0;
+        if (isOpen(from) || isOpen(to)) {
+            throw new AccessDeniedException(to.toString());
+        }
         Fsync.super.move(from, to);
         events.add("move " + to.getFileName());
+    }
+
+    /** Only Linux lists this process's open files. Windows itself refuses the rename. */
+    private static boolean isOpen(Path file) throws IOException {
+        Path descriptors = Path.of("/proc/self/fd");
+        if (!Files.isDirectory(descriptors)) {
+            return false;
+        }
+        try (Stream<Path> open = Files.list(descriptors)) {
+            return open.anyMatch(descriptor -> isSameFile(descriptor, file));
+        }
+    }
+
+    private static boolean isSameFile(Path descriptor, Path file) {
+        try {
+            return Files.isSameFile(descriptor, file);
+        } catch (IOException e) {
+            return false; // The descriptor was closed meanwhile, or the file does not exist yet.
+        }
     }
 
     @Override
