@@ -1,15 +1,19 @@
 package org.gavel.node.runtime.storage;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.SystemText;
 
 /**
@@ -67,6 +71,11 @@ public record FolderLocation(String machine, String path, long madeUs) {
                         .toString(); // hashed, because the system's ID is confidential
             }
         }
+        return storedId(folder);
+    }
+
+    /** Returns the ID of a machine whose system has none. */
+    static String storedId(Path folder) {
         Path own = folder.resolve(MACHINE_FILE);
         return own.isAbsolute() ? read(own).or(() -> createRandom(own)).orElse("") : "";
     }
@@ -79,11 +88,20 @@ public record FolderLocation(String machine, String path, long madeUs) {
         }
     }
 
-    private static Optional<String> createRandom(Path file) {
+    /** Creates the ID under a file lock, because the nodes of one machine start together and must get the same one. */
+    private static synchronized Optional<String> createRandom(Path file) {
         try {
             Files.createDirectories(file.getParent());
-            Files.writeString(file, UUID.randomUUID() + "\n");
-            return read(file);
+            try (FileChannel channel = FileChannel.open(
+                            file.resolveSibling(MACHINE_FILE + ".lock"),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.WRITE);
+                    FileLock lock = channel.lock()) {
+                if (lock.isValid() && read(file).isEmpty()) {
+                    AtomicFile.write(file, UUID.randomUUID() + "\n");
+                }
+                return read(file);
+            }
         } catch (IOException e) {
             return Optional.empty(); // an ID that cannot be stored would change at the next start
         }
