@@ -10,9 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.node.cli.bidding.ListCommand;
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.event.EventCommands;
 import org.gavel.node.cli.ledger.CheckoutCommand;
 import org.gavel.node.cli.options.Settings;
 import org.gavel.node.cli.sale.SellCommand;
@@ -25,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Tests how a computer remembers its events. */
 class SavedEventsTest {
@@ -124,5 +131,30 @@ class SavedEventsTest {
                         folder.passphraseFile().toString(),
                         "£");
         assertThat(defaults.apply(new CheckoutCommand()).apply("--currency")).isNull();
+    }
+
+    @Test
+    void shouldGiveEventSetTheConnectionButNoValueThatWasNotTyped() {
+        EventFolder folder = save("fair-2345", "Fair");
+        CommandContext context = new CommandContext(null, null, false, Map.of(), null, null, null);
+        CommandSpec set =
+                EventCommands.group(context).getSubcommands().get("set").getCommandSpec();
+        CommandSpec anyClient = new CommandLine(new ListCommand()).getCommandSpec();
+        List<OptionSpec> values = set.options().stream()
+                .filter(option -> anyClient.findOption(option.longestName()) == null)
+                .toList();
+        Map<String, String> variables = values.stream()
+                .map(option -> "GAVEL_"
+                        + Settings.name(option).toUpperCase(Locale.ROOT).replace('-', '_'))
+                .collect(Collectors.toMap(name -> name, name -> "other"));
+
+        Settings settings = new Settings(variables, "Linux", home.toString(), "event", "set", "--event=fair");
+
+        assertThat(values)
+                .isNotEmpty()
+                .filteredOn(option -> settings.given(option) != null)
+                .isEmpty();
+        assertThat(settings.defaultValue(set.findOption("--passphrase-file")))
+                .isEqualTo(folder.passphraseFile().toString());
     }
 }

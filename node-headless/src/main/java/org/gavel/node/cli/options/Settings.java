@@ -71,7 +71,8 @@ public final class Settings implements IDefaultValueProvider {
     /**
      * Options that share a setting's name but mean something else, and so never take its value: a sale's name, a
      * scratch folder, histories that are overwritten instead of appended to, the sizes of clusters made for one run, a
-     * simulated catalogue, and an item's new values.
+     * simulated catalogue, the new values of an item or an event, and the passphrase of an event that is not joined
+     * yet.
      */
     private static final Set<String> OTHER_MEANING = Set.of(
             "sell --name",
@@ -80,6 +81,14 @@ public final class Settings implements IDefaultValueProvider {
             "edit --start-price",
             "edit --increment",
             "edit --reserve",
+            "event set --title",
+            "event set --currency",
+            "event set --organisation",
+            "event set --goal",
+            "event set --payment-note",
+            "event set --wifi",
+            "event set --contact",
+            "event join --passphrase-file",
             "bench --data",
             "bench --history",
             "demo --history",
@@ -237,10 +246,7 @@ public final class Settings implements IDefaultValueProvider {
         if (!(argument instanceof OptionSpec option)) {
             return null;
         }
-        if (option.hidden()
-                || isForOnce(option)
-                || OTHER_MEANING.contains(option.command().name() + " " + option.longestName())
-                || isEventsPassphrase(option)) {
+        if (option.hidden() || isForOnce(option) || OTHER_MEANING.contains(withCommand(option))) {
             return null;
         }
         String name = name(option);
@@ -258,10 +264,11 @@ public final class Settings implements IDefaultValueProvider {
                 .orElse(fromFiles.get(name));
     }
 
-    /** The settings' passphrase is that of another cluster, such as the one that the machine's service runs. */
-    private static boolean isEventsPassphrase(OptionSpec option) {
+    /** The subcommands of {@code event} are named with their group, because there are two commands called join. */
+    private static String withCommand(OptionSpec option) {
         CommandSpec parent = option.command().parent();
-        return parent != null && parent.name().equals("event") && name(option).equals("passphrase-file");
+        String group = parent != null && parent.name().equals("event") ? "event " : "";
+        return group + option.command().name() + " " + option.longestName();
     }
 
     private Given fromEnvironment(String name) {
