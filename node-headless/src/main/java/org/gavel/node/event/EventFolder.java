@@ -16,6 +16,7 @@ import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedJson;
 import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -33,6 +34,11 @@ public final class EventFolder {
 
     Path path() {
         return path;
+    }
+
+    /** Returns all events of this user, including this one. */
+    SavedEvents siblings() {
+        return new SavedEvents(path.getParent());
     }
 
     public Path passphraseFile() {
@@ -176,7 +182,7 @@ public final class EventFolder {
 
     /** Deletes what an earlier service has left behind. */
     void resetService() throws IOException {
-        Files.deleteIfExists(stopFile());
-        Files.deleteIfExists(stateFile());
+        FileNames.delete(stopFile());
+        FileNames.delete(stateFile());
     }
 }

@@ -118,7 +118,8 @@ final class EventNodes implements AutoCloseable {
             options.add("--moved");
         }
         if (number == 1) {
-            options.add("--web=" + WebPorts.free(event.webPort(), bind));
+            options.add(
+                    "--web=" + WebPorts.choose(event.name(), folder.siblings().all(message -> {}), bind));
         }
         return options;
     }

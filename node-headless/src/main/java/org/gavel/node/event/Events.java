@@ -82,7 +82,7 @@ public final class Events {
         return folder;
     }
 
-    private static SavedEvent newEvent(
+    private SavedEvent newEvent(
             String name, String title, String currency, SavedEvent.Role role, EventNetwork network) {
         return new SavedEvent(
                 name,
@@ -92,7 +92,7 @@ public final class Events {
                 EventClients.newId(),
                 network,
                 System.currentTimeMillis(),
-                WebPorts.free(WebPorts.FIRST, network.availableBind()));
+                WebPorts.choose(name, saved.all(message -> {}), network.availableBind()));
     }
 
     /** Two events of one title could not be told apart in a list, and the second is usually a mistake. */
