@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.ClusterFeed;
-import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
@@ -198,7 +197,7 @@ final class Connection implements Feeds {
                 .whenCompleteAsync(
                         (bidder, failure) -> {
                             if (failure != null) {
-                                desk.notify(Notice.warning("Your name was not changed", Failures.message(failure)));
+                                desk.notify(Notice.failure("Your name was not changed", failure));
                             } else {
                                 settings = settings.withBidder(bidder, name);
                                 if (feed != current) {
@@ -267,7 +266,7 @@ final class Connection implements Feeds {
                         (opened, failure) -> {
                             pending--;
                             if (failure != null) {
-                                desk.notify(Notice.warning("Could not open the cluster", Failures.message(failure)));
+                                desk.notify(Notice.failure("Could not open the cluster", failure));
                             } else {
                                 replace(opened);
                                 onOpen.run();

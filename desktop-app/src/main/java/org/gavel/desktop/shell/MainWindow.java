@@ -335,7 +335,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         if (preferences.get().sound()) {
             Chime.play();
         }
-        String plain = notice.warning() && !front().id().isTechnical() ? explain(notice.sentence()) : notice.sentence();
+        String plain = notice.cause() != null && !front().id().isTechnical() ? explain(notice.cause(), notice.sentence()) : notice.sentence();
         toasts.show(plain.equals(notice.sentence()) ? notice : Notice.warning(notice.title(), plain));
     }
 

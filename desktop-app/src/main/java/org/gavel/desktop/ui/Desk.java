@@ -12,7 +12,6 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.gavel.desktop.feed.ClusterFeed;
-import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.PhoneStatus;
@@ -83,9 +82,9 @@ public interface Desk {
     default void openEvent(KnownEvent event) {
     }
 
-    /** Returns a message of the cluster in the words of the open workspace. */
-    default String explain(String message) {
-        return event().map(event -> event.explain(message)).orElse(message);
+    /** Describes a failure, which may be null, in the words of the open event, or returns the given message if the event does not explain it. */
+    default String explain(Throwable failure, String message) {
+        return event().flatMap(event -> event.explain(failure)).orElse(message);
     }
 
     /** Shows the start screen, which lists the clusters in reach. */
@@ -109,7 +108,7 @@ public interface Desk {
     default void notifyFailure(CompletableFuture<?> done, String title) {
         done.whenCompleteAsync((nothing, failure) -> {
             if (failure != null) {
-                notify(Notice.warning(title, Failures.message(failure)));
+                notify(Notice.failure(title, failure));
             }
         }, ui());
     }

@@ -95,10 +95,7 @@ public final class TaskDialog<T> {
 
     private void finish(T result, Throwable failure) {
         if (!open) {
-            desk.notify(
-                    failure == null
-                            ? task.whenHidden().apply(result)
-                            : Notice.warning(heading, Failures.message(failure)));
+            desk.notify(failure == null ? task.whenHidden().apply(result) : Notice.failure(heading, failure));
         } else if (failure == null) {
             overlay.close();
             task.onDone().accept(result);

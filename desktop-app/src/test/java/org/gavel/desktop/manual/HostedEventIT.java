@@ -122,7 +122,7 @@ class HostedEventIT {
     }
 
     private static void checkOut(Laptop desk) throws Exception {
-        desk.awaitText("Desk 1 is off: bidding continues");
+        desk.awaitText("Desk 1 is off or unreachable: bidding continues");
         showBill(desk, "To pay");
         desk.click("Paid cash");
         desk.read("Total .*130.*, paid .*130.* \\(cash\\)");

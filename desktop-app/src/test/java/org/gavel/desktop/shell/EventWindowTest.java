@@ -30,7 +30,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.event.Protection;
+import org.gavel.node.client.event.Protection;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
@@ -100,7 +100,7 @@ class EventWindowTest {
     }
 
     private void awaitOverview() {
-        awaitText("#overview-protection", FakeEvent.PROTECTED.sentence());
+        awaitText("#overview-protection", "Protected: any one computer may fail");
         awaitText("#ready-computers-detail", "3 computers are connected");
     }
 
@@ -221,8 +221,8 @@ class EventWindowTest {
     void shouldSayOnEveryScreenWhatIsWrongWithoutTechnicalTerms() {
         try (CssWarnings warnings = new CssWarnings()) {
             openEvent();
-            event.report(new Protection(Protection.Level.PAUSED, "Desk 2 is off: bidding is paused", "Switch it on."));
-            awaitText("#overview-protection", "Desk 2 is off: bidding is paused");
+            event.report(event.withoutDesk2(Protection.Kind.BIDDING_PAUSED));
+            awaitText("#overview-protection", "Desk 2 is off or unreachable: bidding is paused");
             for (ScreenId screen : List.of(ScreenId.AUCTIONS, ScreenId.GUESTS, ScreenId.CHECKOUT, ScreenId.OVERVIEW)) {
                 open(screen);
                 assertThat(TestWindow.call(() -> texts(".gavel")))

@@ -20,10 +20,12 @@ import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.shell.FeedSource;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.Waiting;
+import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.EventProblem;
+import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.web.WebLinks;
-import org.gavel.node.event.EventHealth;
 import org.gavel.node.event.EventNetwork;
-import org.gavel.node.event.Protection;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
@@ -32,6 +34,7 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
@@ -54,8 +57,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     public static final String TITLE = "Spring auction";
     public static final String WORDS = "amber kite lemon otter wire";
     public static final String URL = "http://192.168.1.20:8080";
-    public static final Protection PROTECTED =
-            new Protection(Protection.Level.PROTECTED, "Protected: any one computer may fail", "");
+    public static final Protection PROTECTED = Protection.of(Protection.Kind.PROTECTED);
     public static final FeedSettings SETTINGS =
             new FeedSettings("gavel", 45_454, "loopback", List.of(), new Uid(7), "Robin", null);
 
@@ -77,7 +79,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     private EventProfile profile = EventProfile.NONE;
     private WebDirectory directory = WebDirectory.empty("7KQ2MXP4R9");
     private Protection protection = PROTECTED;
-    private List<String> findings = List.of();
+    private List<EventProblem> findings = List.of();
     private long version;
 
     /** Creates an event of three computers, which this computer does not know yet. */
@@ -91,7 +93,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     public static KnownEvent known(String name, String title, boolean running, String bind) {
         long usedMs = Instant.parse("2025-12-12T12:00:00Z").toEpochMilli();
         SavedEvent saved =
-                new SavedEvent(name, title, "€", SavedEvent.Role.MEMBER, new Uid(1), EventNetwork.DEFAULT, usedMs, 0);
+                new SavedEvent(name, title, "€", ComputerRole.MEMBER, new Uid(1), EventNetwork.DEFAULT, usedMs, 0);
         return new KnownEvent(saved, Phrase.parse(WORDS), bind, running, List.of());
     }
 
@@ -113,7 +115,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
         start = result;
     }
 
-    public synchronized void report(Protection now, String... problems) {
+    public synchronized void report(Protection now, EventProblem... problems) {
         protection = now;
         findings = List.of(problems);
     }
@@ -214,6 +216,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
             case "startSale" ->
                 CompletableFuture.failedFuture(
                         new RefusedException(
+                                RefusalCode.NO_IDLE_NODES,
                                 "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; start more nodes"));
             case "status" -> CompletableFuture.completedFuture(market().status());
             case "say" -> {
@@ -270,6 +273,15 @@ public final class FakeEvent implements EventAccess, FeedSource {
     public KnownEvent stop(String name) {
         calls.add("stop " + name);
         return remember(false, "lan");
+    }
+
+    /** Returns a state of the event that names its second computer. */
+    public Protection withoutDesk2(Protection.Kind kind) {
+        return Protection.of(kind, List.of(desk2()));
+    }
+
+    public synchronized Computer desk2() {
+        return profile.computers().get(1);
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.NodeSupervisor;
@@ -20,8 +22,7 @@ import org.gavel.protocol.identity.Uid;
  * resumes by itself once a full disk has room again.
  */
 final class EventNodes implements AutoCloseable {
-    /** A manager and the three nodes of a sale let one computer work alone. */
-    static final int COUNT = 4;
+    static final int COUNT = Enrolment.NODES_PER_COMPUTER;
 
     private static final Pattern READY = Pattern.compile("ready uid=([0-9a-f]{16}) .*");
 
@@ -53,7 +54,7 @@ final class EventNodes implements AutoCloseable {
 
     /** Returns true once each node has either started or failed. A member can do without some, but not without all. */
     boolean haveStarted() {
-        return event.role() == SavedEvent.Role.MEMBER
+        return event.role() == ComputerRole.MEMBER
                 ? nodes.stream().allMatch(node -> node.id != null || !node.problem.isEmpty())
                         && nodes.stream().anyMatch(node -> node.id != null)
                 : !ids().isEmpty();
@@ -111,7 +112,7 @@ final class EventNodes implements AutoCloseable {
         if (!event.network().peers().isEmpty()) {
             options.add("--peer=" + event.network().peersOption());
         }
-        if (event.role() != SavedEvent.Role.CREATING) {
+        if (event.role() != ComputerRole.CREATING) {
             options.add("--no-bootstrap");
         }
         if (moved) {

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.function.Consumer;
 import org.gavel.node.client.GavelClient;
+import org.gavel.node.client.Waiting;
+import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.Enrolment;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.web.Computer;
 
@@ -101,7 +104,7 @@ public final class EventService {
         for (long ms = 0; isWanted() && outdatedMs <= limitMs; ms += TICK_MS) {
             if (phase != ServiceState.Phase.RUNNING && nodes.haveStarted()) {
                 listeningMs += TICK_MS;
-                phase = event.role() == SavedEvent.Role.MEMBER
+                phase = event.role() == ComputerRole.MEMBER
                         ? ServiceState.Phase.RUNNING
                         : listeningMs < ADMISSION_MS ? ServiceState.Phase.JOINING : ServiceState.Phase.NOT_ADMITTED;
             } else if (phase != ServiceState.Phase.RUNNING) {
@@ -133,9 +136,11 @@ public final class EventService {
             while (own.ids().isEmpty()) {
                 Thread.sleep(TICK_MS);
             }
+            Enrolment enrolment =
+                    new Enrolment(event.computer(), platform, own.ids(), event.role(), event.title(), event.currency());
             while (event.runsNodes()) {
                 try (GavelClient client = EventClients.open(event.name(), folder.passphrase(), event.network(), bind)) {
-                    serve(new Enrolment(folder, client, platform), own);
+                    serve(enrolment, client, own);
                 } catch (ClientException | EventException e) {
                     log.accept("the event has not answered: " + e.getMessage());
                     Thread.sleep(CHECK_MS);
@@ -146,10 +151,24 @@ public final class EventService {
         }
     }
 
-    private void serve(Enrolment enrolment, EventNodes own) throws InterruptedException {
+    private void serve(Enrolment enrolment, GavelClient client, EventNodes own) throws InterruptedException {
         while (event.runsNodes()) {
-            event = event.withRole(enrolment.update(own.ids(), own::set, () -> Thread.sleep(CHECK_MS)));
-            Thread.sleep(event.role() == SavedEvent.Role.MEMBER ? CHECK_MS : TICK_MS);
+            try {
+                Waiting.on(enrolment.check(client));
+            } finally {
+                follow(enrolment, own);
+            }
+            Thread.sleep(enrolment.pauseMs());
         }
+    }
+
+    /** Saves what the enrolment has decided, and then stops or starts nodes. */
+    private void follow(Enrolment enrolment, EventNodes own) {
+        SavedEvent wanted = event.withRole(enrolment.role()).describedAs(enrolment.title(), enrolment.currency());
+        if (!wanted.equals(event)) {
+            folder.write(folder.read().withRole(wanted.role()).describedAs(wanted.title(), wanted.currency()));
+            event = wanted;
+        }
+        own.ids().forEach(node -> own.set(node, !enrolment.stoppedNodes().contains(node)));
     }
 }

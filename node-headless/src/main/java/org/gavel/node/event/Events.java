@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.gavel.node.client.ClusterSearch;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
+import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.tools.processes.OwnProgram;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.ClientException;
@@ -76,14 +77,14 @@ public final class Events {
         EventFolder folder = saved.folder(name);
         LocalChecks.requireRoomAndPort(folder, network);
         folder.create(
-                newEvent(name, title, currency, SavedEvent.Role.CREATING, network),
+                newEvent(name, title, currency, ComputerRole.CREATING, network),
                 Phrase.draw(new SecureRandom()::nextInt));
         service.start(folder, false);
         return folder;
     }
 
     private SavedEvent newEvent(
-            String name, String title, String currency, SavedEvent.Role role, EventNetwork network) {
+            String name, String title, String currency, ComputerRole role, EventNetwork network) {
         return new SavedEvent(
                 name,
                 title,
@@ -180,7 +181,7 @@ public final class Events {
                 requireRoom(profile);
                 LocalChecks.requireRoomAndPort(folder, network);
             }
-            SavedEvent.Role role = withNodes ? SavedEvent.Role.JOINING : SavedEvent.Role.DESK;
+            ComputerRole role = withNodes ? ComputerRole.JOINING : ComputerRole.DESK;
             service.stop(folder);
             folder.create(
                     newEvent(listing.name(), listing.title(), profile.get(EventField.CURRENCY), role, network),

@@ -1,12 +1,12 @@
 package org.gavel.node.event;
 
 import com.google.gson.JsonObject;
+import org.gavel.node.client.event.ComputerRole;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Worded;
 
 /**
  * What this computer remembers about an event, apart from its passphrase. The title and the currency are copies, for
@@ -21,7 +21,7 @@ public record SavedEvent(
         String name,
         String title,
         String currency,
-        Role role,
+        ComputerRole role,
         Uid computer,
         EventNetwork network,
         long lastUsedMs,
@@ -32,23 +32,11 @@ public record SavedEvent(
     private static final int TEXT_CHARS_MAX = 256;
     private static final int PEERS_MAX = 128;
 
-    /** This computer's part in the event. */
-    public enum Role implements Worded {
-        /** It has created the event, and has yet to bootstrap the ring and describe the event to it. */
-        CREATING,
-        /** It has yet to add itself to the event's computers. */
-        JOINING,
-        /** It is one of the event's computers. */
-        MEMBER,
-        /** It runs no nodes, and serves only as a desk or a projector. */
-        DESK
-    }
-
     public boolean runsNodes() {
-        return role != Role.DESK;
+        return role != ComputerRole.DESK;
     }
 
-    SavedEvent withRole(Role other) {
+    SavedEvent withRole(ComputerRole other) {
         return new SavedEvent(name, title, currency, other, computer, network, lastUsedMs, webPort);
     }
 
@@ -94,7 +82,7 @@ public record SavedEvent(
                 in.text("name", TEXT_CHARS_MAX),
                 in.text("title", TEXT_CHARS_MAX),
                 in.text("currency", TEXT_CHARS_MAX),
-                in.word("role", Role.class),
+                in.word("role", ComputerRole.class),
                 in.uid("computer"),
                 new EventNetwork(
                         in.text("bind", TEXT_CHARS_MAX),

@@ -3,19 +3,23 @@ package org.gavel.node.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.EventSettings;
 import org.gavel.node.client.PrintedAddress;
+import org.gavel.node.client.event.ComputerRemoval;
+import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.SimulatedEvent.Laptop;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.RefusalCode;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
@@ -25,7 +29,6 @@ import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,14 +39,11 @@ class HostedEventTest {
     private static final long BID_WAIT_MS = 10_000;
     private static final String ALONE = "Runs on this computer only";
 
-    @TempDir
-    Path root;
-
     private SimulatedEvent event;
     private long priceCents = 100_000;
 
-    private Laptop host(long seed) throws InterruptedException {
-        event = new SimulatedEvent(seed, root);
+    private Laptop host(long seed) {
+        event = new SimulatedEvent(seed);
         Laptop first = event.add();
         first.client("robin").start(StartRequest.of("lamp", 3_600_000)).join();
         return first;
@@ -61,7 +61,7 @@ class HostedEventTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void shouldSurviveAnyOneComputerOnceItSaysSo(int failing) throws InterruptedException {
+    void shouldSurviveAnyOneComputerOnceItSaysSo(int failing) {
         Laptop first = host(failing + 1);
         first.await(ALONE);
         Laptop second = event.add();
@@ -73,13 +73,14 @@ class HostedEventTest {
 
         Laptop witness = laptops.get((failing + 1) % 3);
         assertThat(takesABid(witness)).isTrue();
-        witness.await("Desk " + (failing + 1) + " is off: bidding continues, but a second failure would pause it");
+        witness.await("Desk " + (failing + 1)
+                + " is off or unreachable: bidding continues, but a second failure would pause it");
         laptops.get(failing).switchOn();
         witness.await(PROTECTED);
     }
 
     @Test
-    void shouldShareTheTitleAndTheCurrency() throws InterruptedException {
+    void shouldShareTheTitleAndTheCurrency() {
         host(1);
         Laptop second = event.add();
 
@@ -89,7 +90,7 @@ class HostedEventTest {
     }
 
     @Test
-    void shouldRememberAChangedTitleAndCurrency() throws InterruptedException {
+    void shouldRememberAChangedTitleAndCurrency() {
         host(1);
         Laptop second = event.add();
         EventSettings before = event.await(EventSettings.read(second.house)).join();
@@ -100,12 +101,12 @@ class HostedEventTest {
         event.world.run(2_000);
         second.update();
 
-        assertThat(List.of(second.folder.read().title(), second.folder.read().currency()))
+        assertThat(List.of(second.enrolment.title(), second.enrolment.currency()))
                 .containsExactly("Gala", "CHF");
     }
 
     @Test
-    void shouldNameTheComputerThatEndsAPauseAfterASecondFailure() throws InterruptedException {
+    void shouldNameTheComputerThatEndsAPauseAfterASecondFailure() {
         Laptop first = host(4);
         Laptop second = event.add();
         Laptop third = event.add();
@@ -116,18 +117,17 @@ class HostedEventTest {
 
         first.await("This computer is cut off from the others");
         assertThat(takesABid(first)).isFalse();
-        Protection atADesk =
-                Protection.of(first.house.status().join(), first.profile().computers(), Uid.NOBODY);
-        assertThat(atADesk.sentence()).isEqualTo("Desk 2 and Desk 3 are off: bidding is paused");
-        assertThat(atADesk.advice()).startsWith("Switch on Desk 3,");
+        Protection atADesk = first.health(List.of(), Uid.NOBODY).protection();
+        assertThat(EventSentences.of(atADesk)).isEqualTo("Desk 2 and Desk 3 are off or unreachable: bidding is paused");
+        assertThat(EventSentences.advice(atADesk)).startsWith("Switch on Desk 3,");
 
         third.switchOn();
-        first.await("Desk 2 is off: bidding continues, but a second failure would pause it");
+        first.await("Desk 2 is off or unreachable: bidding continues, but a second failure would pause it");
         assertThat(takesABid(first)).isTrue();
     }
 
     @Test
-    void shouldLetStaffUseTheirNameOnAnyComputer() throws InterruptedException {
+    void shouldLetStaffUseTheirNameOnAnyComputer() {
         host(5);
         AuctionHouse elsewhere = event.add().client("robin");
 
@@ -137,19 +137,18 @@ class HostedEventTest {
 
     @ParameterizedTest
     @ValueSource(longs = {6, 7, 8, 9})
-    void shouldHandTheSaleOverWhenARunningComputerIsRemoved(long seed) throws InterruptedException {
+    void shouldHandTheSaleOverWhenARunningComputerIsRemoved(long seed) {
         Laptop first = host(seed);
         Laptop second = event.add();
         assertThat(takesABid(first)).isTrue();
-        ComputerRemoval removal =
-                ComputerRemoval.plan(second.house.status().join(), second.profile(), first.computer());
-        assertThat(removal.mayLoseData()).isFalse();
-        removal.run(second.house).join();
+        ComputerRemoval removal = second.plan(first.computer());
+        assertThat(removal.kind()).isEqualTo(ComputerRemoval.Kind.HAND_OVER);
+        second.run(removal);
         event.world.run(1_000);
 
         second.await("Desk 1 is handing over its copies");
 
-        assertThat(first.update()).isEqualTo(SavedEvent.Role.DESK);
+        assertThat(first.handOver()).isEqualTo(ComputerRole.DESK);
         second.await(ALONE);
         assertThat(takesABid(second)).isTrue();
         event.world.run(5_000);
@@ -157,28 +156,27 @@ class HostedEventTest {
     }
 
     @Test
-    void shouldAskForAComputerThatIsSwitchedOffBeforeItHasHandedOver() throws InterruptedException {
+    void shouldAskForAComputerThatIsSwitchedOffBeforeItHasHandedOver() {
         Laptop first = host(14);
         Laptop second = event.add();
-        ComputerRemoval.plan(first.house.status().join(), first.profile(), second.computer())
-                .run(first.house)
-                .join();
+        first.run(first.plan(second.computer()));
         second.switchOff();
 
-        assertThat(first.await("Desk 2 is off: bidding is paused").advice()).startsWith("Switch on Desk 2");
+        assertThat(EventSentences.advice(first.await("Desk 2 is off or unreachable: bidding is paused")))
+                .startsWith("Switch on Desk 2");
     }
 
     @Test
-    void shouldStayIfTheSalesNeedItsNodes() throws InterruptedException {
+    void shouldStayIfTheSalesNeedItsNodes() {
         Laptop first = host(15);
         Laptop second = event.add();
         first.client("robin").start(StartRequest.of("globe", 3_600_000)).join();
-        assertThatThrownBy(() -> ComputerRemoval.plan(first.house.status().join(), first.profile(), second.computer()))
+        assertThatThrownBy(() -> Removals.plan(first.house, second.computer()).join())
                 .hasMessageContaining("Each sale needs a computer");
         first.house.changeEvent(second.computer().setLeaving(true)).join();
         event.world.run(1_000);
 
-        assertThat(second.update()).isEqualTo(SavedEvent.Role.MEMBER);
+        assertThat(second.handOver()).isEqualTo(ComputerRole.MEMBER);
 
         first.await("Two computers: if either fails, bidding pauses");
         assertThat(second.nodes()).allMatch(SimulatedNode::isAlive);
@@ -186,28 +184,28 @@ class HostedEventTest {
     }
 
     @Test
-    void shouldContinueWithoutAComputerThatIsPermanentlyOff() throws InterruptedException {
+    void shouldContinueWithoutAComputerThatIsPermanentlyOff() {
         Laptop first = host(10);
         Laptop second = event.add();
         Computer gone = second.computer();
         second.switchOff();
-        first.await("Desk 2 is off: bidding is paused");
+        first.await("Desk 2 is off or unreachable: bidding is paused");
 
-        ComputerRemoval removal = ComputerRemoval.plan(first.house.status().join(), first.profile(), gone);
-        assertThat(removal.mayLoseData()).isTrue();
-        event.await(removal.run(first.concurrentClient(""))).join();
+        ComputerRemoval removal = first.plan(gone);
+        assertThat(removal.kind()).isEqualTo(ComputerRemoval.Kind.GIVE_UP);
+        first.run(removal);
 
         first.await(ALONE);
         assertThat(takesABid(first)).isTrue();
         second.switchOn();
         event.world.run(30_000);
-        assertThat(second.update()).as("it learns of its removal").isEqualTo(SavedEvent.Role.DESK);
+        assertThat(second.handOver()).as("it learns of its removal").isEqualTo(ComputerRole.DESK);
         first.await(ALONE);
     }
 
     @Test
-    void shouldLetAPreparedSaleWaitForWeeks() throws InterruptedException {
-        event = new SimulatedEvent(13, root);
+    void shouldLetAPreparedSaleWaitForWeeks() {
+        event = new SimulatedEvent(13);
         AuctionHouse house = event.add().client("robin");
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL);
         house.startSale(SaleRequest.of("sale", "Live sale", terms)).join();
@@ -216,20 +214,22 @@ class HostedEventTest {
         assertThat(house.status().join().auctions().get(0).endsInMs()).isGreaterThan(TimeUnit.DAYS.toMillis(29));
     }
 
-    /** The app recognises this refusal by its words, and tells the organiser to connect another computer. */
+    /** The app recognises this refusal by its code, and tells the organiser to connect another computer. */
     @Test
-    void shouldRefuseASecondSaleOnOneComputerForLackOfIdleNodes() throws InterruptedException {
+    void shouldRefuseASecondSaleOnOneComputerForLackOfIdleNodes() {
         AuctionHouse house = host(16).client("robin");
 
         assertThatThrownBy(() -> house.start(StartRequest.of("globe", 60_000)).join())
-                .hasMessageContaining("idle nodes");
+                .cause()
+                .isInstanceOfSatisfying(RefusedException.class, refusal -> assertThat(refusal.code())
+                        .isEqualTo(RefusalCode.NO_IDLE_NODES));
     }
 
     @Test
-    void shouldKeepTheOnlyComputer() throws InterruptedException {
+    void shouldKeepTheOnlyComputer() {
         Laptop first = host(11);
 
-        assertThatThrownBy(() -> ComputerRemoval.plan(first.house.status().join(), first.profile(), first.computer()))
+        assertThatThrownBy(() -> Removals.plan(first.house, first.computer()).join())
                 .hasMessageContaining("only computer");
         assertThatThrownBy(() -> first.house
                         .changeEvent(
@@ -239,7 +239,7 @@ class HostedEventTest {
     }
 
     @Test
-    void shouldNameABlockedComputerAndAnOutdatedPrintedAddress() throws InterruptedException {
+    void shouldNameABlockedComputerAndAnOutdatedPrintedAddress() {
         Laptop first = host(12);
         Laptop second = event.add();
         first.house.announceWebAddress(first.ids.get(0), "http://10.0.0.1:8080").join();
@@ -265,11 +265,8 @@ class HostedEventTest {
     }
 
     private static List<String> problems(Laptop laptop, List<String> living) {
-        return EventHealth.of(
-                        laptop.house.status().join(),
-                        laptop.house.currentWebDirectory().join(),
-                        living,
-                        laptop.folder.read().computer())
-                .problems();
+        return laptop.health(living, laptop.id).problems().stream()
+                .map(EventSentences::of)
+                .toList();
     }
 }

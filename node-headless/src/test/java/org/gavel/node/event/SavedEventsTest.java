@@ -21,6 +21,7 @@ import org.gavel.node.cli.event.EventCommands;
 import org.gavel.node.cli.ledger.CheckoutCommand;
 import org.gavel.node.cli.options.Settings;
 import org.gavel.node.cli.sale.SellCommand;
+import org.gavel.node.client.event.ComputerRole;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
@@ -47,7 +48,7 @@ class SavedEventsTest {
     private EventFolder save(String name, String title) {
         EventNetwork network = new EventNetwork("loopback", 4711, List.of(Address.parse("127.0.0.2:0")));
         EventFolder folder = events().folder(name);
-        folder.create(new SavedEvent(name, title, "£", SavedEvent.Role.MEMBER, new Uid(7), network, 5, 8081), WORDS);
+        folder.create(new SavedEvent(name, title, "£", ComputerRole.MEMBER, new Uid(7), network, 5, 8081), WORDS);
         return folder;
     }
 

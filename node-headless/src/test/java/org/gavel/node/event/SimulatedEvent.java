@@ -3,7 +3,6 @@ package org.gavel.node.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -12,6 +11,11 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.client.event.ComputerRemoval;
+import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.Enrolment;
+import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.Protection;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -29,27 +33,26 @@ import org.gavel.protocol.web.EventProfile;
 final class SimulatedEvent {
     static final long PATIENCE_MS = 60_000;
 
+    private static final int CHECKS_MAX = 100;
     private static final Phrase WORDS = Phrase.parse("amber kite lemon otter wire");
     private static final ClusterKey KEY = ClusterKey.of(WORDS, WorldSettings.DEFAULTS.cluster());
 
     final World world;
-    private final Path root;
     private final Random random;
     private int added;
 
-    SimulatedEvent(long seed, Path root) {
-        this.root = root;
+    SimulatedEvent(long seed) {
         world = new World(seed, WorldSettings.DEFAULTS.withLasting(true).withFounders(EventNodes.COUNT));
         random = new Random(seed);
     }
 
     /** Adds a computer, and returns it once the event lists it. */
-    Laptop add() throws InterruptedException {
+    Laptop add() {
         Laptop laptop = new Laptop(++added);
         do {
             world.run(2_000);
             assertThat(world.nowMs()).isLessThan(10 * PATIENCE_MS);
-        } while (laptop.update() != SavedEvent.Role.MEMBER);
+        } while (laptop.update() != ComputerRole.MEMBER);
         return laptop;
     }
 
@@ -60,26 +63,30 @@ final class SimulatedEvent {
         return call;
     }
 
+    private CompletableFuture<Void> after(long ms) {
+        CompletableFuture<Void> passed = new CompletableFuture<>();
+        world.in(ms, () -> passed.complete(null));
+        return passed;
+    }
+
     /** One computer, with its own key. */
     final class Laptop {
-        final EventFolder folder;
+        final Uid id;
         final List<Uid> ids = new ArrayList<>();
         final AuctionHouse house;
-        private final Enrolment enrolment;
+        final Enrolment enrolment;
         private final IdentityKey key = IdentityKey.make();
 
         Laptop(int number) {
-            folder = new EventFolder(root.resolve("laptop-" + number));
-            SavedEvent.Role role = number == 1 ? SavedEvent.Role.CREATING : SavedEvent.Role.JOINING;
-            folder.create(
-                    new SavedEvent("fair-2345", "Fair", "€", role, new Uid(number), EventNetwork.DEFAULT, 0, 0), WORDS);
+            id = new Uid(number);
+            ComputerRole role = number == 1 ? ComputerRole.CREATING : ComputerRole.JOINING;
             useKey();
             for (int i = 0; i < EventNodes.COUNT; i++) {
                 ids.add(world.startNode(new Uid(random.nextLong() | 1), "laptop-" + number)
                         .uid());
             }
             house = client("");
-            enrolment = new Enrolment(folder, house, Computer.Platform.WINDOWS);
+            enrolment = new Enrolment(id, Computer.Platform.WINDOWS, ids, role, "Fair", "€");
         }
 
         private void useKey() {
@@ -109,8 +116,31 @@ final class SimulatedEvent {
         }
 
         /** Does what the background service does every few seconds. */
-        SavedEvent.Role update() throws InterruptedException {
-            return enrolment.update(ids, this::set, () -> world.run(2_000));
+        ComputerRole update() {
+            enrolment.check(house).exceptionally(unanswered -> null).join();
+            ids.forEach(node -> set(node, !enrolment.stoppedNodes().contains(node)));
+            return enrolment.role();
+        }
+
+        /** Runs the background service until the computer has left the event, or has given that up. */
+        ComputerRole handOver() {
+            for (int checks = 0; checks < CHECKS_MAX && update() != ComputerRole.DESK; checks++) {
+                world.run(enrolment.pauseMs());
+                if (checks > 0 && !computer().leaving()) {
+                    break;
+                }
+            }
+            return enrolment.role();
+        }
+
+        ComputerRemoval plan(Computer chosen) {
+            return ComputerRemoval.plan(house, chosen).join();
+        }
+
+        void run(ComputerRemoval removal) {
+            SimulatedEvent.this
+                    .await(removal.run(concurrentClient(""), SimulatedEvent.this::after))
+                    .join();
         }
 
         private void set(Uid id, boolean on) {
@@ -139,12 +169,16 @@ final class SimulatedEvent {
         }
 
         Computer computer() {
-            return profile().computer(folder.read().computer()).orElseThrow();
+            return profile().computer(id).orElseThrow();
         }
 
         Protection protection() {
-            return Protection.of(
-                    house.status().join(), profile().computers(), folder.read().computer());
+            return health(List.of(), id).protection();
+        }
+
+        EventHealth health(List<String> livingUrls, Uid own) {
+            return EventHealth.of(
+                    house.status().join(), house.currentWebDirectory().join(), livingUrls, own);
         }
 
         /** Waits until this computer shows the sentence. */
@@ -153,13 +187,13 @@ final class SimulatedEvent {
             while (world.nowMs() < deadlineMs && !shows(sentence)) {
                 world.run(1_000);
             }
-            assertThat(protection().sentence()).isEqualTo(sentence);
+            assertThat(EventSentences.of(protection())).isEqualTo(sentence);
             return protection();
         }
 
         private boolean shows(String sentence) {
             try {
-                return protection().sentence().equals(sentence);
+                return EventSentences.of(protection()).equals(sentence);
             } catch (CompletionException unanswered) {
                 return false;
             }

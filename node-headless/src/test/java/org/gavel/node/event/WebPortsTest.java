@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.gavel.node.client.event.ComputerRole;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 
 /** Checks that an event keeps the port that its printed cards name. */
 class WebPortsTest {
     private static SavedEvent saved(String name, int port) {
-        return new SavedEvent(name, name, "", SavedEvent.Role.MEMBER, new Uid(1), EventNetwork.DEFAULT, 0, port);
+        return new SavedEvent(name, name, "", ComputerRole.MEMBER, new Uid(1), EventNetwork.DEFAULT, 0, port);
     }
 
     @Test
@@ -39,7 +40,7 @@ class WebPortsTest {
 
     @Test
     void shouldKeepNoPortForADesk() {
-        SavedEvent desk = saved("gala", 8080).withRole(SavedEvent.Role.DESK);
+        SavedEvent desk = saved("gala", 8080).withRole(ComputerRole.DESK);
 
         assertThat(WebPorts.choose("rehearsal", List.of(desk), port -> true)).isEqualTo(8080);
     }

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The state of a cluster's replicated groups, for programs. The notices of a {@link ClusterStatus} describe it to people.
+ * The state of a cluster's replicated groups, for programs. The notices of a {@link ClusterStatus} describe it to
+ * people.
  *
  * @param writable whether the ring has a manager with a quorum
  * @param split whether another ring of this cluster has also run auctions

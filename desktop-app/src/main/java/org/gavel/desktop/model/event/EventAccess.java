@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.event.EventHealth;
+import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
@@ -37,6 +38,6 @@ public interface EventAccess {
 
     /** Asks an event how its computers are doing. */
     default CompletableFuture<EventHealth> health(AuctionHouse house, Uid own) {
-        return EventHealth.read(house, own);
+        return EventHealth.read(house, own, WebAddresses::living);
     }
 }

@@ -2,9 +2,13 @@ package org.gavel.desktop.model.event;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import org.gavel.node.event.EventHealth;
-import org.gavel.node.event.Protection;
+import org.gavel.desktop.feed.Failures;
+import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.EventSentences;
+import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.RefusalCode;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
 
@@ -17,14 +21,10 @@ import org.gavel.protocol.web.EventProfile;
  */
 public record EventStatus(
         KnownEvent local, String title, EventProfile profile, Optional<EventHealth> health, List<String> problems) {
-    private static final Protection CONNECTING =
-            new Protection(Protection.Level.UNPROTECTED, "Connecting to the event…", "");
-    private static final Protection STOPPED = new Protection(
-            Protection.Level.PAUSED,
-            "The event is not running on this computer",
-            "Resume it on the Overview. Nothing has been lost.");
-    private static final Pattern TECHNICAL =
-            Pattern.compile("\\b(nodes?|clusters?|quorum|ring|manager|INM|replicas?|electing|read-only)\\b");
+    private static final Protection CONNECTING = Protection.of(Protection.Kind.CONNECTING);
+    private static final Protection STOPPED = Protection.of(Protection.Kind.STOPPED);
+    private static final String NO_ROOM =
+            "The connected computers have no room for another sale. Connect another computer, or end a sale first.";
 
     /** Returns the currency of new sales. */
     public String currency() {
@@ -50,16 +50,17 @@ public record EventStatus(
     public Optional<String> alarm() {
         Protection protection = local.isStopped() ? STOPPED : protection();
         return switch (protection.level()) {
-            case PAUSED, DEGRADED -> Optional.of(protection.sentence() + ". " + protection.advice());
+            case PAUSED, DEGRADED -> Optional.of(EventSentences.withAdvice(protection));
             case PROTECTED, UNPROTECTED -> Optional.empty();
         };
     }
 
-    /** Rewords a message of the cluster if it speaks of nodes and quorums, and the event's state explains it. */
-    public String explain(String message) {
-        if (message.contains("idle nodes")) {
-            return "The connected computers have no room for another sale. Connect another computer, or end a sale first.";
+    /** Describes a failure of the cluster in an organiser's words, if the event's state explains it. */
+    public Optional<String> explain(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
+        if (cause instanceof RefusedException refusal) {
+            return refusal.code() == RefusalCode.NO_IDLE_NODES ? Optional.of(NO_ROOM) : Optional.empty();
         }
-        return isPaused() && TECHNICAL.matcher(message).find() ? alarm().orElse(message) : message;
+        return cause instanceof ClientException && isPaused() ? alarm() : Optional.empty();
     }
 }

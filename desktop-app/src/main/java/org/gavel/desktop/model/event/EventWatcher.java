@@ -10,7 +10,9 @@ import java.util.concurrent.Executor;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.event.EventHealth;
+import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.EventProblem;
+import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.web.WebDirectory;
 
@@ -29,7 +31,7 @@ public final class EventWatcher {
     private EventProfile profile = EventProfile.NONE;
     private Optional<EventHealth> health = Optional.empty();
     /** For how many checks in a row each finding has been made. */
-    private Map<String, Integer> findings = Map.of();
+    private Map<EventProblem, Integer> findings = Map.of();
 
     private long checkedMs = -CHECK_MS;
     private boolean reading;
@@ -52,7 +54,7 @@ public final class EventWatcher {
         }
         findings.forEach((finding, checks) -> {
             if (checks >= LASTING_CHECKS) {
-                problems.add(finding);
+                problems.add(EventSentences.of(finding));
             }
         });
         return new EventStatus(local, title, profile, health, List.copyOf(problems));
@@ -109,7 +111,7 @@ public final class EventWatcher {
 
     private void accept(EventHealth read) {
         health = Optional.of(read);
-        Map<String, Integer> counted = new LinkedHashMap<>();
+        Map<EventProblem, Integer> counted = new LinkedHashMap<>();
         read.problems().forEach(finding -> counted.put(finding, findings.getOrDefault(finding, 0) + 1));
         findings = counted;
     }

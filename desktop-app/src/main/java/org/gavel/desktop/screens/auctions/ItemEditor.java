@@ -10,7 +10,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
-import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.screens.auctions.ItemEditorModel.Field;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
@@ -125,7 +124,7 @@ final class ItemEditor {
             model.failed(failure);
             refresh();
         } else if (failure != null) {
-            desk.notify(Notice.warning("Could not save the item", Failures.message(failure)));
+            desk.notify(Notice.failure("Could not save the item", failure));
         } else if (open) {
             overlay.close();
             onSaved.accept(saved);

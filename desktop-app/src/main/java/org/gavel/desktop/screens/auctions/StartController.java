@@ -155,7 +155,7 @@ final class StartController {
         desk.notify(
                 Failures.cause(failure) instanceof NoAnswerException
                         ? Notice.of("The start is not confirmed yet", outcome(failure))
-                        : Notice.warning("Could not start the auction", Failures.message(failure)));
+                        : Notice.failure("Could not start the auction", failure));
     }
 
     private static String outcome(Throwable failure) {

@@ -58,6 +58,8 @@ final class CheckoutModel {
     private StyledText outcome = StyledText.NONE;
     /** Whether the outcome is a failure, which the answer to another entry in flight must not replace. */
     private boolean failed;
+    /** The failure of the cluster that the outcome describes, or null. */
+    private Throwable cause;
 
     /**
      * @param withName runs an action once the cashier has a name, and not at all if the cashier declines to give one
@@ -78,6 +80,7 @@ final class CheckoutModel {
         pending.clear();
         ownEntries.clear();
         outcome = StyledText.NONE;
+        cause = null;
         type("");
     }
 
@@ -290,6 +293,7 @@ final class CheckoutModel {
         try {
             record(prepare.get(), "");
         } catch (LedgerException e) {
+            cause = null;
             outcome = StyledText.bad(LedgerModel.sentence(e));
             onChange.run();
         }
@@ -298,6 +302,7 @@ final class CheckoutModel {
     /** Sends a desk's admission, which must be answered on the UI thread, and reports what became of it. */
     void admit(Supplier<CompletableFuture<BidResult>> send) {
         withName.accept(() -> send.get().whenComplete((answer, failure) -> {
+            cause = failure;
             outcome = failure == null && answer.accepted()
                     ? StyledText.good("The desk is admitted, and can now record payments.")
                     : StyledText.bad(
@@ -319,12 +324,18 @@ final class CheckoutModel {
         recordAll(List.of(change), reason);
     }
 
+    /** Returns the failure that the outcome describes, or null. */
+    Throwable cause() {
+        return cause;
+    }
+
     private CompletableFuture<Ledger> send(Change change, String reason) {
         Guest guest = guest();
         chosen = guest == null ? null : guest.reference();
         String description = describe(change);
         pending.add(change);
         failed = false;
+        cause = null;
         outcome = StyledText.plain("Recording: " + description + "…");
         onChange.run();
         return source.record(change, reason).whenComplete((written, failure) -> {
@@ -338,6 +349,7 @@ final class CheckoutModel {
     private void report(Change change, String description, Ledger written, Throwable failure) {
         if (failure != null) {
             failed = true;
+            cause = failure;
             outcome = StyledText.bad(subject(change, description) + " " + LedgerModel.fate(failure) + ". "
                     + LedgerModel.sentence(failure));
             return;

@@ -348,7 +348,7 @@ public final class CheckoutScreen implements Screen {
 
     private void refresh() {
         title.setText(ReadingOrder.leftToRight(model.title()));
-        trouble.setText(desk.explain(source.trouble()));
+        trouble.setText(source.trouble(desk));
         admit.setVisible(desk.event().isEmpty());
         toAuctions.setText(desk.event().isPresent() ? "Go to Sales" : "Go to the auctions");
         Visibility.show(!source.trouble().isEmpty(), trouble);

@@ -154,8 +154,8 @@ public final class GuestsScreen implements Screen {
         cards.setDisable(source.ledger().guests().isEmpty());
         rename.setDisable(!writable || !model.allows(CheckoutKey.NAME));
         phone.setDisable(!writable || !model.allows(CheckoutKey.PHONE));
-        StyledText last = source.trouble().isEmpty() ? model.outcome() : StyledText.warning(source.trouble());
-        outcome.setText(ReadingOrder.leftToRight(desk.explain(last.text())));
+        StyledText last = source.trouble().isEmpty() ? model.outcome() : StyledText.warning(source.trouble(desk));
+        outcome.setText(ReadingOrder.leftToRight(desk.explain(model.cause(), last.text())));
         outcome.getStyleClass().setAll("label", "small", last.style() + "-text");
     }
 

@@ -91,7 +91,12 @@ public final class EventSettingsDialog {
                 .whenCompleteAsync(
                         (saved, failure) -> {
                             if (failure != null) {
-                                show(desk, before, wanted, Focus.TITLE, desk.explain(LedgerModel.sentence(failure)));
+                                show(
+                                        desk,
+                                        before,
+                                        wanted,
+                                        Focus.TITLE,
+                                        desk.explain(failure, LedgerModel.sentence(failure)));
                             }
                         },
                         desk.ui());

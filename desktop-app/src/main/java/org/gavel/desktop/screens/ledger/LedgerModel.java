@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.ui.Desk;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Amount;
@@ -24,6 +25,9 @@ public final class LedgerModel {
     private Ledger ledger = Ledger.EMPTY;
     private boolean loaded;
     private String trouble = "";
+    /** The failure that the trouble describes, or null. */
+    private Throwable troubleCause;
+
     private long dueMs;
     /** The read whose answer is awaited, or null. The answer to any other read is out of date. */
     private CompletableFuture<Ledger> reading;
@@ -51,6 +55,11 @@ public final class LedgerModel {
         return trouble;
     }
 
+    /** Returns the same in the words of the open workspace. */
+    public String trouble(Desk desk) {
+        return trouble.isEmpty() ? "" : desk.explain(troubleCause, trouble);
+    }
+
     /** Reads the ledger if that is due and no read is in flight. */
     public void poll(long nowMs) {
         if (reading != null || nowMs < dueMs) {
@@ -70,6 +79,7 @@ public final class LedgerModel {
                     } else {
                         trouble = "The ledger cannot be read" + (loaded ? ", so these figures may be out of date" : "")
                                 + ". " + sentence(failure);
+                        troubleCause = failure;
                         onChange.run();
                     }
                 },

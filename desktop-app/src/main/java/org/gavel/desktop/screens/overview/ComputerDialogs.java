@@ -1,10 +1,14 @@
 package org.gavel.desktop.screens.overview;
 
 import javafx.scene.control.TextField;
+import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
-import org.gavel.node.event.ComputerRemoval;
+import org.gavel.desktop.ui.Notice;
+import org.gavel.node.client.event.ComputerRemoval;
+import org.gavel.node.event.EventSentences;
+import org.gavel.node.event.Removals;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventProfile;
@@ -39,22 +43,33 @@ final class ComputerDialogs {
 
     void remove() {
         desk.notifyFailure(
-                desk.house()
-                        .status()
-                        .thenAcceptAsync(
-                                status -> confirm(ComputerRemoval.plan(status, profile(), computer)), desk.ui()),
+                Removals.plan(desk.house(), computer).thenAcceptAsync(this::confirm, desk.ui()),
                 computer.name() + " cannot be removed now");
     }
 
     private void confirm(ComputerRemoval removal) {
+        boolean several = removal.computers().size() > 1;
         Dialogs.confirm(
                 desk,
                 new Dialogs.Question(
                         "computer-remove",
-                        "Remove " + computer.name() + " permanently?",
-                        removal.consequences(),
-                        "Remove it",
-                        "Keep it"),
-                () -> desk.notifyFailure(removal.run(desk.house()), computer.name() + " was not removed"));
+                        "Remove " + EventSentences.names(removal.computers()) + " permanently?",
+                        Removals.consequences(removal),
+                        several ? "Remove them" : "Remove it",
+                        several ? "Keep them" : "Keep it"),
+                () -> run(removal));
+    }
+
+    private void run(ComputerRemoval removal) {
+        Removals.run(desk.house(), removal)
+                .whenCompleteAsync(
+                        (nothing, failure) -> {
+                            if (failure != null) {
+                                desk.notify(Notice.warning("The removal is not complete", Failures.message(failure)));
+                            } else if (removal.kind() != ComputerRemoval.Kind.HAND_OVER) {
+                                desk.notify(Notice.of("The removal is complete", Removals.outcome(removal)));
+                            }
+                        },
+                        desk.ui());
     }
 }

@@ -19,8 +19,9 @@ import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.event.EventHealth;
-import org.gavel.node.event.Protection;
+import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.web.Computer;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -120,10 +121,10 @@ final class ComputersCard extends VBox {
                     case UNPROTECTED -> Feather.INFO;
                     case DEGRADED, PAUSED -> Feather.ALERT_TRIANGLE;
                 });
-        sentence.setText(ReadingOrder.leftToRight(protection.sentence()));
+        sentence.setText(ReadingOrder.leftToRight(EventSentences.of(protection)));
         sentence.getStyleClass().setAll("label", "strong", tone + "-text");
-        advice.setText(protection.advice());
-        Visibility.show(!protection.advice().isEmpty(), advice);
+        advice.setText(EventSentences.advice(protection));
+        Visibility.show(!advice.getText().isEmpty(), advice);
     }
 
     private Node row(EventHealth.Row row) {

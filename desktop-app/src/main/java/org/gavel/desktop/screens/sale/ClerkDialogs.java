@@ -254,7 +254,8 @@ final class ClerkDialogs {
                             desk.notify(
                                     failure == null && result.accepted()
                                             ? Notice.of(target.info().title(), text)
-                                            : Notice.warning("The command failed", text));
+                                            : Notice.warning("The command failed", text)
+                                                    .causedBy(failure));
                         },
                         desk.ui());
     }

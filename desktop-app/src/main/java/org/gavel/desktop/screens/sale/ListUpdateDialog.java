@@ -139,8 +139,9 @@ final class ListUpdateDialog {
                                 failure == null && result.accepted()
                                         ? Notice.of("Lot list updated", counts)
                                         : Notice.warning(
-                                                "The command failed",
-                                                failure == null ? result.reason() : Failures.message(failure))),
+                                                        "The command failed",
+                                                        failure == null ? result.reason() : Failures.message(failure))
+                                                .causedBy(failure)),
                         desk.ui());
     }
 

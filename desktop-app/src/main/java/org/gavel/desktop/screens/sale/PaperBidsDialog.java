@@ -84,7 +84,7 @@ final class PaperBidsDialog {
                             } else {
                                 desk.notify(Notice.warning(
                                         "Not all paper bids were confirmed",
-                                        desk.explain(LedgerModel.sentence(failure))));
+                                        desk.explain(failure, LedgerModel.sentence(failure))));
                                 show(desk, source, sale, text);
                             }
                         },

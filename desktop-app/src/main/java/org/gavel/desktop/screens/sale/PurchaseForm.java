@@ -156,7 +156,10 @@ final class PurchaseForm extends VBox {
                             answer = failure != null ? trouble(failure) : outcome(from, purchase, result);
                             if (!isShowing(from, lot)) {
                                 String title = "Your purchase of " + lot.name();
-                                desk.notify(failed ? Notice.warning(title, answer) : Notice.of(title, answer));
+                                desk.notify(
+                                        failed
+                                                ? Notice.warning(title, answer).causedBy(failure)
+                                                : Notice.of(title, answer));
                                 answer = "";
                             }
                             wanted = failed ? wanted : 1;

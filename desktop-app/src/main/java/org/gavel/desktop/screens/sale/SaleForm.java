@@ -271,7 +271,7 @@ public final class SaleForm extends VBox {
     void failed(String sentence) {
         progress = "";
         refresh();
-        showMessage(desk.explain(sentence), true);
+        showMessage(sentence, true);
     }
 
     SaleDraft draft() {

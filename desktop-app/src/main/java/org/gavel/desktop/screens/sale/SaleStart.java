@@ -64,7 +64,7 @@ public final class SaleStart {
                                     unanswered = attempt;
                                     form.failed(NO_ANSWER);
                                 } else {
-                                    form.failed(Failures.message(failure));
+                                    form.failed(desk.explain(failure, Failures.message(failure)));
                                 }
                             },
                             desk.ui());

@@ -2,10 +2,16 @@ package org.gavel.desktop.model.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.CompletionException;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.testing.FakeEvent;
 import org.gavel.desktop.testing.FakeFeed;
-import org.gavel.node.event.Protection;
+import org.gavel.node.client.event.EventProblem;
+import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.EventSentences;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.RefusalCode;
+import org.gavel.protocol.client.RefusedException;
 import org.junit.jupiter.api.Test;
 
 class EventWatcherTest {
@@ -27,45 +33,57 @@ class EventWatcherTest {
 
     @Test
     void shouldReportAFindingOnlyWhileItLasts() {
-        event.report(FakeEvent.PROTECTED, "Phones cannot reach Desk 2.");
+        event.report(FakeEvent.PROTECTED, new EventProblem.PageBlocked(event.desk2()));
         for (int i = 1; i < EventWatcher.LASTING_CHECKS; i++) {
             assertThat(check().problems()).isEmpty();
         }
-        assertThat(check().problems()).containsExactly("Phones cannot reach Desk 2.");
+        assertThat(check().problems()).singleElement().asString().startsWith("Phones cannot reach Desk 2.");
 
         event.report(FakeEvent.PROTECTED);
         assertThat(check().problems()).isEmpty();
-        event.report(FakeEvent.PROTECTED, "Phones cannot reach Desk 2.");
+        event.report(FakeEvent.PROTECTED, new EventProblem.PageBlocked(event.desk2()));
         assertThat(check().problems()).isEmpty();
     }
 
     @Test
     void shouldRaiseTheAlarmOnlyOnceSomethingHasFailed() {
         assertThat(watcher.status().alarm()).isEmpty();
-        event.report(new Protection(Protection.Level.UNPROTECTED, "Runs on this computer only", "Add more."));
+        event.report(Protection.of(Protection.Kind.ONLY_HERE));
         assertThat(check().alarm()).isEmpty();
-        event.report(new Protection(Protection.Level.DEGRADED, "Desk 2 is off", "Switch it on."));
-        assertThat(check().alarm()).contains("Desk 2 is off. Switch it on.");
+        event.report(event.withoutDesk2(Protection.Kind.VULNERABLE));
+        assertThat(check().alarm().orElseThrow())
+                .startsWith("Desk 2 is off or unreachable: bidding continues")
+                .contains("Switch on Desk 2", "firewall");
     }
 
     @Test
     void shouldNotWaitForATimeoutWhenNoNodeIsHeard() {
         check();
         feed.pass(60_000);
-        assertThat(look().protection().sentence()).isEqualTo("This computer is cut off from the others");
+        assertThat(EventSentences.of(look().protection())).isEqualTo("This computer is cut off from the others");
 
         event.remember(false, "lan");
         feed.pass(EventWatcher.CHECK_MS);
-        assertThat(look().protection().sentence()).isEqualTo("The event is not running on this computer");
+        assertThat(EventSentences.of(look().protection())).isEqualTo("The event is not running on this computer");
     }
 
     @Test
     void shouldRewordOnlyWhatThePauseExplains() {
-        String technical = "the ring has no quorum";
-        assertThat(check().explain(technical)).isEqualTo(technical);
-        event.report(new Protection(Protection.Level.PAUSED, "Desk 2 is off", "Switch it on."));
-        assertThat(check().explain(technical)).isEqualTo("Desk 2 is off. Switch it on.");
-        assertThat(check().explain("Lot 3 is an earring")).isEqualTo("Lot 3 is an earring");
+        Throwable unanswered = new CompletionException(new NoAnswerException("the ring has no quorum"));
+        assertThat(check().explain(unanswered)).isEmpty();
+        event.report(event.withoutDesk2(Protection.Kind.BIDDING_PAUSED));
+        assertThat(check().explain(unanswered).orElseThrow())
+                .startsWith("Desk 2 is off or unreachable: bidding is paused.");
+        assertThat(check().explain(new RefusedException("lot 3 is a ring"))).isEmpty();
+    }
+
+    @Test
+    void shouldRecogniseALackOfNodesByItsCode() {
+        assertThat(check().explain(new RefusedException("'idle nodes' is the title of another lot")))
+                .isEmpty();
+        assertThat(check().explain(new RefusedException(RefusalCode.NO_IDLE_NODES, "any wording"))
+                        .orElseThrow())
+                .contains("no room for another sale");
     }
 
     @Test

@@ -10,7 +10,7 @@ import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.testing.FakeEvent;
 import org.gavel.desktop.testing.SampleSale;
-import org.gavel.node.event.Protection;
+import org.gavel.node.client.event.Protection;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.EventChange;
@@ -40,7 +40,7 @@ class ReadyStepTest {
 
     @Test
     void shouldTickEachStepWhenItHasHappened() {
-        event.report(new Protection(Protection.Level.UNPROTECTED, "Runs on this computer only", ""));
+        event.report(Protection.of(Protection.Kind.ONLY_HERE));
         assertThat(done()).containsOnly(false);
         SampleSale sale = SampleSale.waiting("silent", 3, SampleSale.ME).state("prepared");
         event.put("silent-1", "Silent sale", sale);

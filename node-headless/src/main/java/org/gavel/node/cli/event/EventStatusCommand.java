@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
+import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.Protection;
+import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.event.EventClients;
 import org.gavel.node.event.EventFolder;
-import org.gavel.node.event.EventHealth;
+import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.LocalChecks;
-import org.gavel.node.event.Protection;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
@@ -25,12 +27,12 @@ final class EventStatusCommand extends SavedEventCommand {
     void run(Events events, EventFolder folder) throws InterruptedException {
         EventHealth health = read(folder);
         List<String> problems = new ArrayList<>(LocalChecks.problems(folder));
-        problems.addAll(health.problems());
+        health.problems().forEach(problem -> problems.add(EventSentences.of(problem)));
         Protection protection = health.protection();
-        List<String> lines = new ArrayList<>(List.of((protection.sentence() + ". " + protection.advice()).strip()));
+        List<String> lines = new ArrayList<>(List.of(EventSentences.withAdvice(protection)));
         for (EventHealth.Row row : health.computers()) {
             lines.add("  " + row.computer().name() + (row.own() ? " (this computer)" : "") + ": "
-                    + (row.connected() ? "connected" : "off"));
+                    + (row.connected() ? "connected" : "not connected"));
         }
         lines.addAll(problems);
         print(
@@ -39,7 +41,7 @@ final class EventStatusCommand extends SavedEventCommand {
                         "protection",
                         protection.level().word(),
                         "sentence",
-                        protection.sentence(),
+                        EventSentences.of(protection),
                         "computers",
                         Json.array(health.computers(), EventStatusCommand::rowJson),
                         "problems",
@@ -54,7 +56,7 @@ final class EventStatusCommand extends SavedEventCommand {
     private static EventHealth read(EventFolder folder) throws InterruptedException {
         SavedEvent event = folder.read();
         try (GavelClient client = EventClients.open(folder)) {
-            return Waiting.on(EventHealth.read(client, event.computer()));
+            return Waiting.on(EventHealth.read(client, event.computer(), WebAddresses::living));
         } catch (NoClusterException | NoAnswerException e) {
             if (event.runsNodes() && !folder.isRunning()) {
                 throw new NoClusterException(

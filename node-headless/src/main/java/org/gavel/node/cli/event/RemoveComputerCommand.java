@@ -6,13 +6,14 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
-import org.gavel.node.event.ComputerRemoval;
+import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.event.EventClients;
 import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.Events;
+import org.gavel.node.event.Removals;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
-import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,20 +37,23 @@ final class RemoveComputerCommand extends SavedEventCommand {
     @Override
     void run(Events events, EventFolder folder) throws InterruptedException {
         try (GavelClient client = EventClients.open(folder)) {
-            EventProfile profile = Waiting.on(client.currentWebDirectory()).event();
-            String typed = String.join(" ", computer);
-            Computer chosen = profile.named(typed)
-                    .orElseThrow(() -> new CliException(
-                            ExitCode.REFUSED,
-                            "the event has no computer '" + PlainText.line(typed) + "'; 'event status' lists them"));
-            ComputerRemoval removal = ComputerRemoval.plan(Waiting.on(client.status()), profile, chosen);
-            if (removal.mayLoseData() && !yes) {
-                Question.ask(context, removal.consequences(), "Continue without them?");
+            ComputerRemoval removal = Waiting.on(Removals.plan(client, find(client)));
+            if (removal.kind() == ComputerRemoval.Kind.GIVE_UP && !yes) {
+                Question.ask(
+                        context,
+                        Removals.consequences(removal),
+                        "Continue without " + EventSentences.names(removal.computers()) + "?");
             }
-            Waiting.on(removal.run(client));
-            print(
-                    Json.object("removed", Json.array(removal.computers(), Computer::name)),
-                    removal.mayLoseData() ? "The event continues." : removal.consequences());
+            Waiting.on(Removals.run(client, removal));
+            print(Json.object("removed", Json.array(removal.computers(), Computer::name)), Removals.outcome(removal));
         }
+    }
+
+    private Computer find(GavelClient client) throws InterruptedException {
+        String typed = String.join(" ", computer);
+        return Waiting.on(Removals.find(client, typed))
+                .orElseThrow(() -> new CliException(
+                        ExitCode.REFUSED,
+                        "the event has no computer '" + PlainText.line(typed) + "'; 'event status' lists them"));
     }
 }

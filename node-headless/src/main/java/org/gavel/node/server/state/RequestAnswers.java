@@ -29,8 +29,8 @@ final class RequestAnswers {
      * One answer.
      *
      * @param reason why the request was refused; empty if it was carried out
-     * @param result what the client has to be told about a change of the catalogue, or the code of a refusal that
-     *     has one; otherwise empty
+     * @param result what the client has to be told about a change of the catalogue, or the code of a refusal that has
+     *     one; otherwise empty
      */
     record Answer(String reason, String result) {}
 

@@ -139,8 +139,7 @@ final class Liveness {
         while (world.nowMs() < endMs || isAnybodyWaiting()) {
             Map<String, Boolean> running = runningAuctions();
             running.forEach((auctionId, isSale) -> bidders.computeIfAbsent(
-                    auctionId,
-                    id -> new User("a bid in " + id, BOUND_MS, client -> bid(client, id, isSale))));
+                    auctionId, id -> new User("a bid in " + id, BOUND_MS, client -> bid(client, id, isSale))));
             bidders.forEach((auctionId, bidder) -> bidder.step(running.containsKey(auctionId)));
             payer.step(true);
             seller.step(coreNodes().stream()
@@ -183,8 +182,7 @@ final class Liveness {
     /** Takes the items from the end of the catalogue, which the other clients do not reach. */
     private CompletableFuture<?> start(SimulatedClient client) {
         List<Item> items = world.settings().items();
-        return client.start(
-                items.get(Math.floorMod(-++starts, items.size())).id(), AUCTION_MS);
+        return client.start(items.get(Math.floorMod(- ++starts, items.size())).id(), AUCTION_MS);
     }
 
     private CompletableFuture<?> pay(SimulatedClient client) {

@@ -1,0 +1,82 @@
+package org.gavel.node.client.event;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventField;
+import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.web.WebDirectory;
+
+/** How an event's computers are doing, as one of them sees it. */
+public record EventHealth(Protection protection, List<Row> computers, List<EventProblem> problems) {
+    /**
+     * One computer.
+     *
+     * @param own whether it is this computer
+     */
+    public record Row(Computer computer, boolean own, boolean connected) {}
+
+    /**
+     * Describes an event that does not answer.
+     *
+     * @param lastKnown the profile as it was last read
+     */
+    public static EventHealth unreachable(EventProfile lastKnown, Uid own) {
+        List<Row> rows = lastKnown.computers().stream()
+                .map(one -> new Row(one, one.id().equals(own), false))
+                .toList();
+        Protection.Kind kind = rows.stream().allMatch(Row::own) ? Protection.Kind.SILENT : Protection.Kind.CUT_OFF;
+        return new EventHealth(Protection.of(kind), rows, List.of());
+    }
+
+    /**
+     * Asks the event. It fails if the event does not answer.
+     *
+     * @param livingUrls tries the directory's web addresses, and returns those that answer
+     */
+    public static CompletableFuture<EventHealth> read(
+            AuctionHouse house, Uid own, Function<WebDirectory, CompletableFuture<List<String>>> livingUrls) {
+        return house.webDirectory()
+                .thenCompose(directory -> livingUrls.apply(directory).thenCompose(living -> house.status()
+                        .thenApply(status -> of(status, directory, living, own))));
+    }
+
+    /**
+     * Judges an event.
+     *
+     * @param livingUrls the web addresses that have just answered this computer
+     * @param own this computer's ID
+     */
+    public static EventHealth of(ClusterStatus status, WebDirectory directory, List<String> livingUrls, Uid own) {
+        Presence presence = new Presence(status);
+        List<Computer> computers = presence.computers(directory.event());
+        List<Row> rows = computers.stream()
+                .map(one -> new Row(one, one.id().equals(own), presence.isUp(one)))
+                .toList();
+        List<EventProblem> problems = new ArrayList<>();
+        if (status.quorums().split()) {
+            problems.add(new EventProblem.Split());
+        }
+        for (Row row : rows) {
+            boolean isBlocked = directory.addresses().stream()
+                    .anyMatch(address -> row.computer().nodes().contains(address.node())
+                            && presence.isUp(address.node())
+                            && !livingUrls.contains(address.url()));
+            if (isBlocked && !row.own()) {
+                problems.add(new EventProblem.PageBlocked(row.computer()));
+            }
+        }
+        String printed = directory.event().get(EventField.PRINTED_URL);
+        if (!printed.isEmpty()
+                && !directory.urls().isEmpty()
+                && !directory.urls().contains(printed)) {
+            problems.add(new EventProblem.PrintedAddressGone(printed));
+        }
+        return new EventHealth(Protection.judge(presence, computers, own), rows, List.copyOf(problems));
+    }
+}

@@ -1,0 +1,145 @@
+package org.gavel.node.client.event;
+
+import java.util.List;
+import org.gavel.protocol.client.AuctionStatus;
+import org.gavel.protocol.identity.MachineId;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.wire.Worded;
+
+/**
+ * Says whether an event takes bids, and which failures it survives.
+ *
+ * @param computers the computers that the kind is about
+ * @param awaited those of them that should be switched on
+ */
+public record Protection(Kind kind, List<Computer> computers, List<Computer> awaited) {
+    /** An event survives the loss of any one computer if it runs on this many. */
+    public static final int COMPUTERS_MIN = 3;
+
+    /** How safe the event is. */
+    public enum Level implements Worded {
+        /** Any one computer may fail. */
+        PROTECTED,
+        /** Bidding works, but the failure of a computer could pause it. */
+        UNPROTECTED,
+        /** The same, and a computer has already failed. */
+        DEGRADED,
+        /** Bidding or the checkout has stopped. */
+        PAUSED
+    }
+
+    /** The state of the event. */
+    public enum Kind {
+        /** All computers are on, and any one may fail. */
+        PROTECTED(Level.PROTECTED),
+        /** The computers are off, and one more may fail. */
+        STILL_PROTECTED(Level.PROTECTED),
+        /** There are enough computers, but the replicas are not spread over them yet. */
+        COPYING(Level.UNPROTECTED),
+        TWO_COMPUTERS(Level.UNPROTECTED),
+        ONLY_HERE(Level.UNPROTECTED),
+        /** The event runs on the named computer alone, and this one is a desk. */
+        ONLY_THERE(Level.UNPROTECTED),
+        /** The event has not been asked yet. */
+        CONNECTING(Level.UNPROTECTED),
+        /** The computer is leaving. */
+        HANDING_OVER(Level.DEGRADED),
+        /** The computers are off. Bidding continues, but the next failure may pause it. */
+        VULNERABLE(Level.DEGRADED),
+        /** The computers are off. The sales take bids, but the ring records nothing. */
+        ONLY_BIDDING(Level.PAUSED),
+        /** The computers are off, and nobody can bid. */
+        BIDDING_PAUSED(Level.PAUSED),
+        /** Enough computers are on, and they are electing their leaders. */
+        RECONNECTING(Level.PAUSED),
+        /** This computer reaches none of the others. */
+        CUT_OFF(Level.PAUSED),
+        /** The event does not answer, and no other computer is known. */
+        SILENT(Level.PAUSED),
+        /** The user has stopped the event on this computer. */
+        STOPPED(Level.PAUSED);
+
+        private final Level level;
+
+        Kind(Level level) {
+            this.level = level;
+        }
+    }
+
+    /** Returns a state in which all the named computers are awaited. */
+    public static Protection of(Kind kind, List<Computer> computers) {
+        return new Protection(kind, computers, computers);
+    }
+
+    /** Returns a state that names no computer. */
+    public static Protection of(Kind kind) {
+        return of(kind, List.of());
+    }
+
+    public Level level() {
+        return kind.level;
+    }
+
+    /**
+     * Judges an event.
+     *
+     * @param own this computer's ID
+     */
+    static Protection judge(Presence presence, List<Computer> computers, Uid own) {
+        List<Computer> on = computers.stream().filter(presence::isUp).toList();
+        List<Computer> off = computers.stream().filter(one -> !on.contains(one)).toList();
+        if (!presence.isWritable() || presence.isAnySalePaused()) {
+            return paused(presence, on, off, own);
+        }
+        List<Computer> leaving = on.stream().filter(Computer::leaving).toList();
+        if (!leaving.isEmpty()) {
+            return new Protection(Kind.HANDING_OVER, leaving, List.of());
+        }
+        if (survivesAnyOne(presence)) {
+            return of(off.isEmpty() ? Kind.PROTECTED : Kind.STILL_PROTECTED, off);
+        }
+        return off.isEmpty() ? unprotected(presence, on, own) : of(Kind.VULNERABLE, off);
+    }
+
+    /** The status lists no risk for a sale whose acceptors are unknown or already too few, so they are counted here. */
+    private static boolean survivesAnyOne(Presence presence) {
+        return presence.machines().size() >= COMPUTERS_MIN
+                && presence.hasAcceptors(Presence.ACCEPTORS)
+                && presence.status().machineRisks().isEmpty();
+    }
+
+    private static Protection unprotected(Presence presence, List<Computer> on, Uid own) {
+        int machines = presence.machines().size();
+        if (machines > 1) {
+            return of(machines >= COMPUTERS_MIN ? Kind.COPYING : Kind.TWO_COMPUTERS);
+        }
+        return on.isEmpty() || on.stream().anyMatch(one -> one.id().equals(own))
+                ? of(Kind.ONLY_HERE)
+                : new Protection(Kind.ONLY_THERE, on, List.of());
+    }
+
+    private static Protection paused(Presence presence, List<Computer> on, List<Computer> off, Uid own) {
+        if (off.isEmpty() || !presence.isWritable() && presence.hasMajority()) {
+            return of(Kind.RECONNECTING);
+        }
+        // One silent computer may simply be off, unless this one has no network at all.
+        boolean isAlone = on.size() == 1 && on.get(0).id().equals(own);
+        if (isAlone && (off.size() > 1 || presence.machines().stream().allMatch(MachineId::isLocal))) {
+            return of(Kind.CUT_OFF);
+        }
+        // A computer that the ring has evicted has no current replica, so it cannot restore the ring's quorum.
+        List<Computer> counted =
+                off.stream().filter(one -> !presence.missing(one).isEmpty()).toList();
+        return new Protection(
+                takesBids(presence) ? Kind.ONLY_BIDDING : Kind.BIDDING_PAUSED,
+                off,
+                presence.isWritable() || counted.isEmpty() ? off : counted);
+    }
+
+    /** A sale needs only two of its own acceptors, so it may outlast the ring's quorum. */
+    private static boolean takesBids(Presence presence) {
+        return !presence.sales().isEmpty()
+                && presence.sales().stream().allMatch(sale -> sale.status() == AuctionStatus.RUNNING);
+    }
+}

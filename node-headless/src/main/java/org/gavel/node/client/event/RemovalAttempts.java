@@ -1,0 +1,80 @@
+package org.gavel.node.client.event;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongFunction;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventProfile;
+
+/**
+ * Carries a confirmed removal out. Each attempt reads the event's state and does what is still missing, because an
+ * election can outlast any one request, and a node that has been told to forget the others may itself restart.
+ */
+final class RemovalAttempts {
+    private static final long TIMEOUT_MS = 60_000;
+    private static final long PAUSE_MS = 1_000;
+
+    private final ComputerRemoval removal;
+    private final AuctionHouse house;
+    private final LongFunction<CompletableFuture<Void>> timer;
+    private final CompletableFuture<Void> deadline;
+
+    RemovalAttempts(ComputerRemoval removal, AuctionHouse house, LongFunction<CompletableFuture<Void>> timer) {
+        this.removal = removal;
+        this.house = house;
+        this.timer = timer;
+        deadline = timer.apply(TIMEOUT_MS);
+    }
+
+    CompletableFuture<Void> run() {
+        return attempt().exceptionallyCompose(failure -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (!(cause instanceof ClientException)) {
+                return CompletableFuture.failedFuture(cause);
+            }
+            if (deadline.isDone()) {
+                throw new RemovalException(RemovalException.Obstacle.UNFINISHED, removal.computers());
+            }
+            return timer.apply(PAUSE_MS).thenCompose(nothing -> run());
+        });
+    }
+
+    private CompletableFuture<Void> attempt() {
+        return switch (removal.kind()) {
+            case HAND_OVER -> house.currentWebDirectory().thenCompose(directory -> markAsLeaving(directory.event()));
+            case UNLIST -> unlist();
+            case GIVE_UP ->
+                house.status()
+                        .thenCompose(status -> forget(new Presence(status)))
+                        .thenCompose(nothing -> unlist());
+        };
+    }
+
+    /** The computer may have left while the user was reading the question, and must not be listed again. */
+    private CompletableFuture<Void> markAsLeaving(EventProfile profile) {
+        return profile.computer(removal.computers().get(0).id())
+                .map(listed -> house.changeEvent(listed.setLeaving(true)))
+                .orElse(completedFuture(null));
+    }
+
+    /** Forgets all nodes at once, because the ring evicts the rest as soon as it has a quorum again. */
+    private CompletableFuture<Void> forget(Presence presence) {
+        return CompletableFuture.allOf(removal.computers().stream()
+                .flatMap(computer -> presence.missing(computer).stream())
+                .map(node -> house.forget(node.uid()))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletableFuture<Void> unlist() {
+        CompletableFuture<Void> done = completedFuture(null);
+        for (Computer computer : removal.computers()) {
+            done = done.thenCompose(nothing -> house.changeEvent(new EventChange.RemoveComputer(computer.id())));
+        }
+        return done;
+    }
+}

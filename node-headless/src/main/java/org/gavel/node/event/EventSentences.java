@@ -1,0 +1,85 @@
+package org.gavel.node.event;
+
+import java.util.List;
+import org.gavel.node.client.event.EventProblem;
+import org.gavel.node.client.event.Protection;
+import org.gavel.protocol.web.Computer;
+
+/** Describes an event's state to an organiser. The sentences name computers, and never nodes. */
+public final class EventSentences {
+    private EventSentences() {}
+
+    /** Says in one sentence, without a full stop, which failures the event survives. */
+    public static String of(Protection protection) {
+        List<Computer> computers = protection.computers();
+        return switch (protection.kind()) {
+            case PROTECTED -> "Protected: any one computer may fail";
+            case STILL_PROTECTED -> areOff(computers) + ": bidding continues, and one more computer may fail";
+            case COPYING -> "Not protected yet: the event is being copied";
+            case TWO_COMPUTERS -> "Two computers: if either fails, bidding pauses";
+            case ONLY_HERE -> "Runs on this computer only";
+            case ONLY_THERE -> "Runs on " + names(computers) + " only";
+            case CONNECTING -> "Connecting to the event…";
+            case HANDING_OVER -> names(computers) + " is handing over its copies";
+            case VULNERABLE ->
+                areOff(computers) + ": bidding continues, but " + (computers.size() == 1 ? "a second" : "another")
+                        + " failure would pause it";
+            case ONLY_BIDDING -> areOff(computers) + ": bidding continues, but check-in and payments are paused";
+            case BIDDING_PAUSED -> areOff(computers) + ": bidding is paused";
+            case RECONNECTING -> "The computers are reconnecting";
+            case CUT_OFF -> "This computer is cut off from the others";
+            case SILENT -> "The event does not answer";
+            case STOPPED -> "The event is not running on this computer";
+        };
+    }
+
+    /** Says what would improve matters, or returns an empty string. */
+    public static String advice(Protection protection) {
+        return switch (protection.kind()) {
+            case PROTECTED, CONNECTING -> "";
+            case STILL_PROTECTED, VULNERABLE, ONLY_BIDDING, BIDDING_PAUSED ->
+                "Switch on " + names(protection.awaited()) + ", and resume the event there. If it is running there,"
+                        + " check the network, and that the firewalls there and here allow Gavel.";
+            case COPYING -> "This takes less than a minute.";
+            case TWO_COMPUTERS -> "Add a third computer.";
+            case ONLY_HERE, ONLY_THERE -> "That is enough to prepare. For the evening, add two more computers.";
+            case HANDING_OVER -> "Leave it on until it is no longer listed.";
+            case RECONNECTING -> "This takes a few seconds.";
+            case CUT_OFF ->
+                "Check its network connection, that its firewall allows Gavel, and that the event is running on the"
+                        + " other computers.";
+            case SILENT -> "It needs half a minute to start, or to move to another network.";
+            case STOPPED -> "Resume it on the Overview. Nothing has been lost.";
+        };
+    }
+
+    /** Returns the sentence, followed by the advice. */
+    public static String withAdvice(Protection protection) {
+        return (of(protection) + ". " + advice(protection)).strip();
+    }
+
+    /** Describes a problem and its remedy. */
+    public static String of(EventProblem problem) {
+        if (problem instanceof EventProblem.PageBlocked blocked) {
+            String name = blocked.computer().name();
+            return "Phones cannot reach " + name + ". To let them through, "
+                    + Firewalls.advice(blocked.computer().platform(), name) + ".";
+        } else if (problem instanceof EventProblem.PrintedAddressGone gone) {
+            return "The printed cards and posters lead to " + gone.url().replaceFirst("^http://", "")
+                    + ", which no computer has now. Switch that computer on, or print them again on this network.";
+        }
+        return "Another computer runs this event separately, because one of them was removed while it was in use."
+                + " Save the results on both, and stop the event on one.";
+    }
+
+    /** Lists computers, such as "Desk 1, Desk 2 and Stage". */
+    public static String names(List<Computer> computers) {
+        List<String> names = computers.stream().map(Computer::name).toList();
+        int last = names.size() - 1;
+        return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
+    }
+
+    private static String areOff(List<Computer> off) {
+        return names(off) + (off.size() == 1 ? " is" : " are") + " off or unreachable";
+    }
+}

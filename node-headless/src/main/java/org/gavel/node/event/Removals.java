@@ -1,0 +1,98 @@
+package org.gavel.node.event;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.event.ComputerRemoval;
+import org.gavel.node.client.event.RemovalException;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.NoClusterException;
+import org.gavel.protocol.web.Computer;
+
+/**
+ * Removes computers for the terminal and the app, on the real clock and in an organiser's words. The message of any
+ * failure can be shown as it is.
+ */
+public final class Removals {
+    private static final String NO_ANSWER =
+            "The event does not answer. Resume it on a computer that stays, and try again.";
+
+    private Removals() {}
+
+    /** Finds a computer by the name that the event's status shows. */
+    public static CompletableFuture<Optional<Computer>> find(AuctionHouse house, String name) {
+        return worded(ComputerRemoval.find(house, name));
+    }
+
+    public static CompletableFuture<ComputerRemoval> plan(AuctionHouse house, Computer chosen) {
+        return worded(ComputerRemoval.plan(house, chosen));
+    }
+
+    public static CompletableFuture<Void> run(AuctionHouse house, ComputerRemoval removal) {
+        return worded(removal.run(
+                house, ms -> new CompletableFuture<Void>().completeOnTimeout(null, ms, TimeUnit.MILLISECONDS)));
+    }
+
+    /** Says what the removal will do, for the user to confirm. */
+    public static String consequences(ComputerRemoval removal) {
+        String names = EventSentences.names(removal.computers());
+        return switch (removal.kind()) {
+            case HAND_OVER ->
+                names + " hands its copies to the other computers. Leave it on until it is no longer listed, which"
+                        + " takes about a minute.";
+            case UNLIST -> "The event stops waiting for " + names + ". Nothing is lost.";
+            case GIVE_UP ->
+                "The event continues without " + names
+                        + ". Do this only if nobody is using Gavel there, or the event splits in two."
+                        + " The latest bids and payments may exist only there, and would be lost. If you can, reconnect "
+                        + names + " instead, or save the results first.";
+        };
+    }
+
+    /** Says what the removal has done. */
+    public static String outcome(ComputerRemoval removal) {
+        if (removal.kind() == ComputerRemoval.Kind.HAND_OVER) {
+            return consequences(removal);
+        }
+        return EventSentences.names(removal.computers()) + (removal.computers().size() == 1 ? " was" : " were")
+                + " removed. The event continues.";
+    }
+
+    private static <T> CompletableFuture<T> worded(CompletableFuture<T> step) {
+        return step.exceptionallyCompose(failure -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            return CompletableFuture.failedFuture(explain(cause));
+        });
+    }
+
+    /** Each failure keeps its class, which decides the exit code. */
+    private static Throwable explain(Throwable failure) {
+        if (failure instanceof RemovalException refusal) {
+            return refusal.obstacle() == RemovalException.Obstacle.UNFINISHED
+                    ? new NoAnswerException(sentence(refusal))
+                    : new EventException(EventException.Kind.REFUSED, sentence(refusal), refusal);
+        } else if (failure instanceof NoClusterException) {
+            return new NoClusterException(NO_ANSWER);
+        }
+        return failure instanceof NoAnswerException ? new NoAnswerException(NO_ANSWER) : failure;
+    }
+
+    private static String sentence(RemovalException refusal) {
+        String names = EventSentences.names(refusal.computers());
+        return switch (refusal.obstacle()) {
+            case ONLY_COMPUTER -> names + " is the only computer that runs the event. Add or switch on another first.";
+            case OTHER_LEAVING ->
+                names + " is still handing over. Wait until it is no longer listed, or remove it if it is off.";
+            case PAUSED -> "The event is paused. Switch on or remove " + names + " first.";
+            case RECONNECTING -> "The computers are reconnecting. Try again in a few seconds.";
+            case NO_ROOM ->
+                "Each sale needs a computer until it has ended. End a sale or add a computer before you remove " + names
+                        + ".";
+            case UNFINISHED ->
+                "The event has not confirmed the removal of " + names
+                        + ". Check that the other computers are on and connected, and try again.";
+        };
+    }
+}
