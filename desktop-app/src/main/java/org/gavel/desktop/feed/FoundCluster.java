@@ -16,11 +16,11 @@ public record FoundCluster(ClusterListing listing, String bind) {
     /** Searches one network for about a second. A network that this computer does not have has no clusters. */
     public static List<FoundCluster> search(String bind, FeedSettings settings) {
         try {
-            BindAddress network = BindAddress.resolve(bind);
+            List<BindAddress> networks = BindAddress.candidates(bind);
             List<Address> peers = settings.peers().stream()
-                    .filter(peer -> peer.host().startsWith("127.") == network.isLoopback())
+                    .filter(peer -> peer.host().startsWith("127.") == networks.get(0).isLoopback())
                     .toList();
-            return ClusterSearch.find(network, settings.port(), peers).stream()
+            return ClusterSearch.find(networks, settings.port(), peers).stream()
                     .map(listing -> new FoundCluster(listing, bind))
                     .toList();
         } catch (IOException | IllegalArgumentException e) {

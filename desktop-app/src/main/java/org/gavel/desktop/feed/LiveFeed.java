@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.gavel.node.cli.IdentityKeyFile;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClusterSearch;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.AuctionList;
@@ -81,11 +82,11 @@ public final class LiveFeed implements ClusterFeed {
      * @throws IllegalArgumentException with a sentence if there is no such card or address
      */
     public static LiveFeed open(FeedSettings settings, LocalNodes localNodes) throws IOException {
-        BindAddress bind = BindAddress.resolve(settings.bind());
+        BindAddress bind = locate(settings);
         AtomicBoolean turnedAway = new AtomicBoolean();
         ClusterKey key = settings.words() == null ? null : ClusterKey.of(settings.words(), settings.cluster());
         Admission admission = Admission.to(settings.cluster(), key, new Operators(List.of(), key == null ? null : IdentityKeyFile.of(SystemText.environment()).key()), () -> turnedAway.set(true));
-        GavelClient house = client(settings, admission);
+        GavelClient house = client(bind, settings, admission);
         try {
             UdpHost host = UdpHost.open(UdpHostSettings.of(bind, settings.port()).withPeers(settings.peers()).withDaemon(true).withAdmission(admission));
             return new LiveFeed(settings, host, house, localNodes, admission, turnedAway);
@@ -95,8 +96,12 @@ public final class LiveFeed implements ClusterFeed {
         }
     }
 
-    private static GavelClient client(FeedSettings settings, Admission admission) throws IOException {
-        return GavelClient.open(BindAddress.resolve(settings.bind()), settings.port(), settings.peers(),
+    private static BindAddress locate(FeedSettings settings) {
+        return ClusterSearch.locate(settings.bind(), settings.cluster(), settings.port(), settings.peers());
+    }
+
+    private static GavelClient client(BindAddress bind, FeedSettings settings, Admission admission) throws IOException {
+        return GavelClient.open(bind, settings.port(), settings.peers(),
             ClientSettings.defaults(settings.cluster(), settings.bidder(), settings.name()), admission, sentence -> { });
     }
 
@@ -138,7 +143,7 @@ public final class LiveFeed implements ClusterFeed {
             return;
         }
         try {
-            renamable.switchTo(client(next, admission), !bidder.equals(settings.bidder()));
+            renamable.switchTo(client(locate(next), next, admission), !bidder.equals(settings.bidder()));
         } catch (IOException e) {
             throw new UncheckedIOException("the new name could not be used: " + e.getMessage(), e);
         }

@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClusterSearch;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.verification.simulation.World;
@@ -18,7 +19,6 @@ import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.host.Host;
-import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -68,7 +68,7 @@ public final class RivalBidder {
         GavelClient client;
         try {
             client = GavelClient.open(
-                    BindAddress.resolve(settings.bind()),
+                    ClusterSearch.locate(settings.bind(), settings.cluster(), settings.port(), settings.peers()),
                     settings.port(),
                     settings.peers(),
                     ClientSettings.defaults(settings.cluster(), uid, NAME));

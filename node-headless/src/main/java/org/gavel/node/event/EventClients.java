@@ -3,11 +3,11 @@ package org.gavel.node.event;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import org.gavel.node.client.ClusterSearch;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.identity.PersonalKeyFile;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.ClientSettings;
-import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
@@ -29,7 +29,7 @@ public final class EventClients {
                 List.of(), PersonalKeyFile.of(SystemText.environment()).key());
         try {
             return GavelClient.open(
-                    BindAddress.resolve(bind),
+                    ClusterSearch.locate(bind, name, network.port(), network.peers()),
                     network.port(),
                     network.peers(),
                     ClientSettings.defaults(name, newId(), ""),

@@ -41,10 +41,15 @@ public record EventNetwork(String bind, int port, List<Address> peers) {
         return used.equals(LOOPBACK) && !bind.equals(LOOPBACK);
     }
 
-    private static boolean exists(String network) {
+    /** Returns the same settings with another preferred network. */
+    public EventNetwork withBind(String other) {
+        return new EventNetwork(other, port, peers);
+    }
+
+    /** Phones cannot reach a virtual adapter or a self-assigned address, but named peers may be behind a tunnel. */
+    private boolean exists(String network) {
         try {
-            BindAddress.resolve(network);
-            return true;
+            return !BindAddress.resolve(network).provisional() || !network.equals(LAN) || !peers.isEmpty();
         } catch (IllegalArgumentException e) {
             return false;
         }

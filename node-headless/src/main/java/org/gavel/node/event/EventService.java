@@ -17,9 +17,6 @@ import org.gavel.protocol.web.Computer;
 public final class EventService {
     private static final long TICK_MS = 200;
     private static final long CHECK_MS = 2_000;
-    /** The nodes wait out a shorter loss of the network, because restarting them takes longer. */
-    private static final long NETWORK_LOSS_MS = 20_000;
-
     private static final long ADMISSION_MS = 45_000;
     /** Another program holds the lock for a moment whenever it looks for this service. */
     private static final int LOCK_ATTEMPTS = 10;
@@ -27,6 +24,7 @@ public final class EventService {
     private final EventFolder folder;
     private final Consumer<String> log;
     private final Computer.Platform platform = Computer.Platform.of(System.getProperty("os.name"));
+    private final NetworkChoice networks;
     private volatile EventNodes nodes;
     private volatile SavedEvent event;
     private boolean moved;
@@ -40,6 +38,7 @@ public final class EventService {
     public EventService(EventFolder folder, boolean moved, Consumer<String> log) {
         this.moved = moved;
         event = folder.read();
+        networks = new NetworkChoice(event.name(), event.network());
         this.folder = folder;
         this.log = log;
     }
@@ -51,7 +50,7 @@ public final class EventService {
                 Runtime.getRuntime().addShutdownHook(new Thread(this::stopNodes, "stop-nodes"));
                 try (StayAwake awake = new StayAwake(platform)) {
                     while (isWanted()) {
-                        runOn(event.network().availableBind(), awake);
+                        runOn(networks.bind(), awake);
                     }
                 }
             }
@@ -89,19 +88,17 @@ public final class EventService {
         enrolment.setDaemon(true);
         enrolment.start();
         try {
-            watch(event.network(), bind, awake);
+            watch(bind, awake);
         } finally {
             enrolment.interrupt();
             stopNodes();
         }
     }
 
-    private void watch(EventNetwork network, String bind, StayAwake awake) throws InterruptedException {
+    private void watch(String bind, StayAwake awake) throws InterruptedException {
         long listeningMs = 0;
-        long outdatedMs = 0;
-        long limitMs = network.isFallback(bind) ? CHECK_MS : NETWORK_LOSS_MS;
         ServiceState.Phase phase = ServiceState.Phase.STARTING;
-        for (long ms = 0; isWanted() && outdatedMs <= limitMs; ms += TICK_MS) {
+        for (long ms = 0; isWanted(); ms += TICK_MS) {
             if (phase != ServiceState.Phase.RUNNING && nodes.haveStarted()) {
                 listeningMs += TICK_MS;
                 phase = event.role() == ComputerRole.MEMBER
@@ -111,8 +108,8 @@ public final class EventService {
                 phase = nodes.haveFailed() ? ServiceState.Phase.FAILED : ServiceState.Phase.STARTING;
             }
             report(new ServiceState(phase, bind, awake.isWorking(), nodes.problem()));
-            if (ms % CHECK_MS == 0) {
-                outdatedMs = network.availableBind().equals(bind) ? 0 : outdatedMs + CHECK_MS;
+            if (ms % CHECK_MS == 0 && networks.mustLeave(bind, CHECK_MS)) {
+                return;
             }
             Thread.sleep(TICK_MS);
         }

@@ -114,7 +114,7 @@ public final class Events {
     /** Searches the network for about a second, and returns the events that answer. */
     public List<ClusterListing> search(EventNetwork network) throws InterruptedException {
         try {
-            return ClusterSearch.find(BindAddress.resolve(network.availableBind()), network.port(), network.peers())
+            return ClusterSearch.find(BindAddress.candidates(network.availableBind()), network.port(), network.peers())
                     .stream()
                     .filter(listing -> listing.isEvent() && SavedEvents.isName(listing.name()))
                     .toList();

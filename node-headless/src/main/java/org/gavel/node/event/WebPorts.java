@@ -45,9 +45,11 @@ final class WebPorts {
     }
 
     private static boolean isFree(int port, String bind) {
-        try (ServerSocket probe =
-                new ServerSocket(port, 1, BindAddress.resolve(bind).local())) {
-            return probe.isBound();
+        try {
+            for (BindAddress network : BindAddress.candidates(bind)) {
+                new ServerSocket(port, 1, network.local()).close();
+            }
+            return true;
         } catch (IOException | IllegalArgumentException e) {
             return false;
         }

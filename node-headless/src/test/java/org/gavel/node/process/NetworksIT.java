@@ -2,8 +2,6 @@ package org.gavel.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -18,31 +16,6 @@ class NetworksIT {
     @TempDir
     Path home;
 
-    private static void awaitOutput(VirtualLan lan, VirtualLan.Running running, String text)
-            throws InterruptedException {
-        lan.await("'" + text + "' is printed", () -> {
-            try {
-                return running.output().contains(text);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
-    }
-
-    private static void awaitRing(VirtualLan lan, int machine, int members, String options)
-            throws InterruptedException {
-        lan.await("a ring of " + members, () -> {
-            try {
-                return lan.run(machine, "status --json " + options).out().split("\"incarnation\"", -1).length
-                        == members + 1;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } catch (InterruptedException e) {
-                throw new AssertionError(e);
-            }
-        });
-    }
-
     /** Loopback behaves like this on macOS. The ring must form whichever address family Java prefers. */
     @Test
     void shouldMakeARingOnOneMachineWhereLoopbackBroadcastsReachNobody() throws Exception {
@@ -56,7 +29,7 @@ class NetworksIT {
                     List.of("preferIPv6Addresses=true", "preferIPv4Stack=true", "preferIPv4Stack=false")) {
                 lan.start(1, List.of("-Djava.net." + preference), "node");
             }
-            awaitRing(lan, 1, 3, "");
+            lan.awaitRing(1, 3, "");
 
             ProcessCluster.Ended unconnected = lan.run(1, "node --bind away");
             assertThat(unconnected.exitCode()).isEqualTo(2);
@@ -89,15 +62,15 @@ class NetworksIT {
                     lan.start(1, List.of(), "node --bind lan"),
                     lan.start(1, List.of(), "node --bind lan"));
             for (VirtualLan.Running node : nodes) {
-                awaitOutput(lan, node, "address=10.77.0.1:454");
+                lan.awaitOutput(node, "address=10.77.0.1:454");
                 assertThat(node.output())
                         .contains("--bind lan uses the network interface eth0")
                         .contains("--bind wlan0")
                         .doesNotContain("docker0");
             }
             // This process binds last, so it alone receives the unicasts sent to this machine's shared discovery port.
-            awaitOutput(lan, lan.start(1, List.of(), "node --bind lan --cluster another"), "ready");
-            awaitRing(lan, 2, 4, "--bind lan --peer 10.77.0.1:45454");
+            lan.awaitOutput(lan.start(1, List.of(), "node --bind lan --cluster another"), "ready");
+            lan.awaitRing(2, 4, "--bind lan --peer 10.77.0.1:45454");
 
             ProcessCluster.Ended unheard = lan.run(2, "status --bind lan --timeout 1s");
             assertThat(unheard.exitCode()).isEqualTo(3);
@@ -110,23 +83,23 @@ class NetworksIT {
             ProcessCluster.Ended started = lan.run(2, "start lamp --duration 5m --as selma" + there);
             assertThat(started.exitCode()).as(started.err()).isZero();
             VirtualLan.Running watching = lan.start(2, List.of(), "join lamp-1 --as tove" + there);
-            awaitOutput(lan, watching, "tove joined");
+            lan.awaitOutput(watching, "tove joined");
             assertThat(lan.run(2, "bid lamp-1 45 --as mika" + there).exitCode()).isZero();
-            awaitOutput(lan, watching, "mika bids 45.00");
+            lan.awaitOutput(watching, "mika bids 45.00");
 
             lan.address(2, "10.77.0.102");
-            awaitOutput(lan, watching, " to 10.77.0.102");
+            lan.awaitOutput(watching, " to 10.77.0.102");
             assertThat(lan.run(2, "bid lamp-1 55 --as mika" + there).exitCode()).isZero();
-            awaitOutput(lan, watching, "mika bids 55.00");
+            lan.awaitOutput(watching, "mika bids 55.00");
 
             lan.noFirewall(2);
             lan.address(1, "10.77.0.101");
             for (VirtualLan.Running node : nodes) {
-                awaitOutput(lan, node, " to 10.77.0.101");
+                lan.awaitOutput(node, " to 10.77.0.101");
             }
             assertThat(lan.run(2, "bid lamp-1 65 --as mika --bind lan").exitCode())
                     .isZero();
-            awaitOutput(lan, watching, "mika bids 65.00");
+            lan.awaitOutput(watching, "mika bids 65.00");
         }
     }
 }

@@ -3,8 +3,10 @@ package org.gavel.node.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.gavel.node.tools.processes.JvmFlags;
 
 /**
@@ -69,10 +72,37 @@ final class VirtualLan implements AutoCloseable {
     /** Creates a machine with an interface on the bridge. */
     void machine(int number, String address) throws IOException, InterruptedException {
         machine(number);
+        cable(number, address);
+    }
+
+    /** Connects a machine to the bridge. */
+    void cable(int number, String address) throws IOException, InterruptedException {
         run("ip link add eth0 netns %s type veth peer name v%d netns %s", name(number), number, bridge());
         run("ip -n %s link set v%d master br0 up", bridge(), number);
         run("ip -n %s link set eth0 up", name(number));
         address(number, address);
+    }
+
+    /** Takes the link from a machine's cable, or gives it back. The machine keeps its address. */
+    void link(int number, boolean up) throws IOException, InterruptedException {
+        run("ip -n %s link set v%d %s", bridge(), number, up ? "up" : "down");
+    }
+
+    /** Gives a machine the address 10.88.0.NUMBER and its default route on a network that it has to itself. */
+    void wifi(int number) throws IOException, InterruptedException {
+        ip(number, "link add wlan0 type veth peer name air");
+        ip(number, "addr add 10.88.0." + number + "/24 brd + dev wlan0");
+        ip(number, "link set wlan0 up");
+        ip(number, "link set air up");
+        ip(number, "route add default via 10.88.0.254");
+    }
+
+    /** Loads nftables rules on a machine. Skips the test without nftables. */
+    void rules(int machine, String rules) throws IOException, InterruptedException {
+        List<String> nft = List.of("ip", "netns", "exec", name(machine), "nft");
+        String refusal = attempt(with(nft, "list", "ruleset"), "");
+        assumeTrue(refusal.isEmpty(), "this needs nftables, and here they cannot be had: " + refusal.strip());
+        assertThat(attempt(with(nft, "-f", "-"), rules)).isEmpty();
     }
 
     /** Replaces the address of the machine's interface. */
@@ -90,14 +120,8 @@ final class VirtualLan implements AutoCloseable {
      * Installs a firewall that admits replies and whatever these nftables rules allow. Skips the test without nftables.
      */
     void firewall(int machine, String alsoLetIn) throws IOException, InterruptedException {
-        List<String> nft = List.of("ip", "netns", "exec", name(machine), "nft");
-        String refusal = attempt(with(nft, "list", "ruleset"), "");
-        assumeTrue(refusal.isEmpty(), "this needs nftables, and here they cannot be had: " + refusal.strip());
-        assertThat(attempt(
-                        with(nft, "-f", "-"),
-                        "table inet guard {\nchain incoming {\ntype filter hook input priority 0; policy drop;\niif lo accept\n"
-                                + "ct state established,related accept\n" + alsoLetIn + "\n}\n}\n"))
-                .isEmpty();
+        rules(machine, "table inet guard {\nchain incoming {\ntype filter hook input priority 0; policy drop;\niif lo accept\n"
+                                + "ct state established,related accept\n" + alsoLetIn + "\n}\n}\n");
     }
 
     private static List<String> with(List<String> command, String... arguments) {
@@ -146,7 +170,8 @@ final class VirtualLan implements AutoCloseable {
         File out = Files.createTempFile(home, "out", ".txt").toFile();
         File err = Files.createTempFile(home, "err", ".txt").toFile();
         ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(out).redirectError(err);
-        builder.environment().putAll(Map.of("XDG_CONFIG_HOME", home.toString(), "XDG_STATE_HOME", home.toString()));
+        String state = home.resolve("machine-" + machine).toString();
+        builder.environment().putAll(Map.of("XDG_CONFIG_HOME", home.toString(), "XDG_STATE_HOME", state));
         Process process = builder.start();
         processes.add(process);
         return new Running(process, out.toPath(), err.toPath());
@@ -164,6 +189,44 @@ final class VirtualLan implements AutoCloseable {
         }
     }
 
+    /** An event's service and its nodes outlive the command that started them. */
+    private static void endBackgroundProcesses(String namespace) throws IOException {
+        try (BufferedReader ids = new ProcessBuilder("ip", "netns", "pids", namespace).start().inputReader()) {
+            List<ProcessHandle> left =
+                    ids.lines().flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream()).toList();
+            left.forEach(ProcessHandle::destroyForcibly);
+            left.forEach(process -> process.onExit().join());
+        }
+    }
+
+    /** Waits until a process has printed a text. */
+    void awaitOutput(Running running, String text) throws InterruptedException {
+        await("'" + text + "' is printed", () -> {
+            try {
+                return running.output().contains(text);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    /** Repeats a command until what it prints satisfies a condition. */
+    void awaitAnswer(int machine, String line, Predicate<String> condition) throws InterruptedException {
+        await("the expected answer to '" + line + "'", () -> {
+            try {
+                return condition.test(run(machine, line).out());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InterruptedException e) {
+                throw new AssertionError(e);
+            }
+        });
+    }
+
+    void awaitRing(int machine, int members, String options) throws InterruptedException {
+        awaitAnswer(machine, "status --json " + options, out -> out.split("\"incarnation\"", -1).length == members + 1);
+    }
+
     @Override
     public void close() throws IOException {
         try {
@@ -171,6 +234,7 @@ final class VirtualLan implements AutoCloseable {
                 process.destroyForcibly().waitFor();
             }
             for (String namespace : namespaces) {
+                endBackgroundProcesses(namespace);
                 run("ip netns del %s", namespace);
             }
         } catch (InterruptedException e) {

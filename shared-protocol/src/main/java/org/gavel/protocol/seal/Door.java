@@ -2,6 +2,7 @@ package org.gavel.protocol.seal;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.wire.ClusterListing;
 
@@ -52,6 +53,11 @@ public interface Door {
     /** Returns the clusters that have answered {@link #survey} so far, sorted by name. */
     default List<ClusterListing> surveyed() {
         return List.of();
+    }
+
+    /** Returns the IPv4 addresses from which nodes of this cluster have answered {@link #survey}. */
+    default Set<Integer> respondents(String cluster) {
+        return Set.of();
     }
 
     /** Returns the number of rejected datagrams. */

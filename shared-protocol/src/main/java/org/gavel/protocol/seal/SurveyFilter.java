@@ -2,8 +2,10 @@ package org.gavel.protocol.seal;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.SurveyCodec;
@@ -18,11 +20,15 @@ final class SurveyFilter implements Door {
     /** Answers for further clusters are ignored. */
     static final int CLUSTERS_MAX = 64;
 
+    /** A few machines are enough to tell on which network a cluster is. */
+    private static final int RESPONDENTS_MAX = 32;
+
     private record Key(String name, boolean secured, boolean compatible) {}
 
     private final Door inner;
     private final Sides sides;
     private final Map<Key, ClusterListing> heard = new HashMap<>();
+    private final Map<String, Set<Integer>> respondents = new HashMap<>();
     /** Is 0 until this host has asked. */
     private long nonce;
 
@@ -47,7 +53,7 @@ final class SurveyFilter implements Door {
         } else if (SurveyCodec.isQuestion(datagram, length)) {
             answer(from, SurveyCodec.nonce(datagram));
         } else if (nonce != 0 && SurveyCodec.nonce(datagram) == nonce) {
-            SurveyCodec.listing(datagram, length).ifPresent(this::note);
+            SurveyCodec.listing(datagram, length).ifPresent(listing -> note(from, listing));
         } else {
             refused++;
         }
@@ -72,10 +78,14 @@ final class SurveyFilter implements Door {
     }
 
     /** Every node answers, and the one that reaches the most members describes its cluster best. */
-    private void note(ClusterListing listing) {
+    private void note(Address from, ClusterListing listing) {
         Key key = new Key(listing.name(), listing.secured(), listing.compatible());
         if (heard.size() < CLUSTERS_MAX || heard.containsKey(key)) {
             heard.merge(key, listing, (one, other) -> other.nodes() > one.nodes() ? other : one);
+            Set<Integer> senders = respondents.computeIfAbsent(listing.name(), name -> new HashSet<>());
+            if (senders.size() < RESPONDENTS_MAX) {
+                senders.add(from.ipv4());
+            }
         }
     }
 
@@ -93,6 +103,11 @@ final class SurveyFilter implements Door {
                         .thenComparing(ClusterListing::secured)
                         .thenComparing(ClusterListing::compatible))
                 .toList();
+    }
+
+    @Override
+    public Set<Integer> respondents(String cluster) {
+        return Set.copyOf(respondents.getOrDefault(cluster, Set.of()));
     }
 
     @Override

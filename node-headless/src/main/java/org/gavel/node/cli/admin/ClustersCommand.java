@@ -36,17 +36,17 @@ public final class ClustersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        BindAddress bind;
+        List<BindAddress> networks;
         List<ClusterListing> found;
         try {
-            bind = BindAddress.resolve(where.bind);
-            found = ClusterSearch.find(bind, where.port(), where.peers());
+            networks = BindAddress.candidates(where.bind);
+            found = ClusterSearch.find(networks, where.port(), where.peers());
         } catch (IOException | IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }
         if (found.isEmpty()) {
             throw new NoClusterException("no cluster answered on port " + where.port()
-                    + (bind.isLoopback()
+                    + (networks.get(0).isLoopback()
                             ? " of this machine; use --bind lan to search the network"
                             : "; if a firewall or the network drops broadcasts, name a machine with --peer HOST"));
         }

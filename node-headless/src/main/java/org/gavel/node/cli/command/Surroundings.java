@@ -9,6 +9,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.StandardLines;
 import org.gavel.node.cli.output.StandardStream;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClusterSearch;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.identity.IdentityException;
 import org.gavel.node.client.identity.IdentityFile;
@@ -57,7 +58,7 @@ public final class Surroundings {
     /** @throws CliException with a sentence if there is no such card or address */
     public static BindAddress bind(ClusterOptions options) {
         try {
-            return BindAddress.resolve(options.bind);
+            return ClusterSearch.locate(options.bind, options.cluster(), options.port(), options.peers());
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }

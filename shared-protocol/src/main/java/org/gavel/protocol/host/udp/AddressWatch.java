@@ -7,9 +7,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
- * Detects that the machine has lost the host's address, and finds its replacement. It runs on its own thread, because
+ * Detects that the machine has lost the host's address, finds its replacement, and returns to the
+ * former network when that is back. It runs on its own thread, because
  * some systems are slow to list their network interfaces.
  */
 final class AddressWatch {
@@ -27,20 +29,28 @@ final class AddressWatch {
 
     private final Executor hostThread;
     private final Mover mover;
+    private final IntSupplier lastSender;
     private final Consumer<String> onNotice;
+    private final NetworkFailover failover = new NetworkFailover();
     private volatile BindAddress current;
+    /** The address at the previous check. */
+    private BindAddress checked;
+
     private int failedChecks;
     private String lastError = "";
 
     /**
      * Creates a watch.
      *
+     * @param lastSender supplies the address of the last other machine that sent to the host
      * @param onNotice receives messages for the user
      */
-    AddressWatch(BindAddress current, Executor hostThread, Mover mover, Consumer<String> onNotice) {
+    AddressWatch(BindAddress current, Executor hostThread, Mover mover, IntSupplier lastSender, Consumer<String> onNotice) {
         this.current = current;
         this.hostThread = hostThread;
         this.mover = mover;
+        this.lastSender = lastSender;
+        checked = current;
         this.onNotice = onNotice;
     }
 
@@ -65,12 +75,18 @@ final class AddressWatch {
 
     private void check() {
         BindAddress now = current;
+        failover.onMoved(checked, now);
+        checked = now;
+        if (now.isInSubnet(lastSender.getAsInt())) {
+            failover.onPeerHeard();
+        }
         if (isAvailable(now)) {
             if (failedChecks > 0) {
                 onNotice.accept("this machine has its address " + now.where() + " again; resuming");
             }
             failedChecks = 0;
-            scheduleMove(now, now.provisional() ? now.better() : null);
+            BindAddress back = failover.isAway() ? failover.wayBack(now.alternatives()) : null;
+            scheduleMove(now, back == null && now.provisional() ? now.better() : back);
             return;
         }
         failedChecks++;

@@ -2,6 +2,7 @@ package org.gavel.protocol.host.udp;
 
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.gavel.protocol.host.udp.NetworkInterfaces.Nic;
@@ -16,11 +17,34 @@ import org.gavel.protocol.identity.Address;
  * @param card        the network card's name, for people
  * @param rivals      other cards that may have been meant
  * @param provisional taken for want of a better one: that is taken as soon as it is there
+ * @param prefixLength the number of leading bits that the addresses of its subnet share
  */
-public record BindAddress(String wanted, InetAddress local, List<InetAddress> broadcasts, String card, List<String> rivals, boolean provisional) {
+public record BindAddress(String wanted, InetAddress local, List<InetAddress> broadcasts, String card, List<String> rivals, boolean provisional,
+                          int prefixLength) {
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
     private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("127(\\." + OCTET + "){3}");
     private static final String LAN = "lan";
+
+    /** Creates an address whose subnet is unknown. */
+    public BindAddress(String wanted, InetAddress local, List<InetAddress> broadcasts, String card, List<String> rivals, boolean provisional) {
+        this(wanted, local, broadcasts, card, rivals, provisional, Integer.SIZE);
+    }
+
+    /**
+     * Returns every network that the text can mean, the most likely one first. Only {@code lan} can mean several.
+     *
+     * @throws IllegalArgumentException like {@link #resolve}
+     */
+    public static List<BindAddress> candidates(String text) {
+        List<BindAddress> networks = text.equals(LAN) ? localNetworks() : List.of();
+        return networks.isEmpty() ? List.of(resolve(text)) : networks;
+    }
+
+    /** Returns this machine's LANs, the most likely one first. Tunnels, virtual adapters and self-assigned addresses do not count. */
+    public static List<BindAddress> localNetworks() {
+        List<Nic> real = NetworkInterfaces.rankedForLan().stream().filter(nic -> !NetworkInterfaces.isProvisional(nic)).toList();
+        return real.stream().map(nic -> of(LAN, nic, real.stream().filter(other -> other != nic).toList(), false)).toList();
+    }
 
     /**
      * Understands {@code loopback}; {@code lan}: the card that leads to the machines around; an interface name; an IPv4 address of this machine.
@@ -35,14 +59,15 @@ public record BindAddress(String wanted, InetAddress local, List<InetAddress> br
             return loopback(text);
         }
         if (text.equals(LAN)) {
-            List<Nic> cards = NetworkInterfaces.rankedForLan();
-            if (!cards.isEmpty()) {
-                return of(LAN, cards.get(0), NetworkInterfaces.alternatives(cards), NetworkInterfaces.isProvisional(cards.get(0)));
+            Optional<BindAddress> best = localNetworks().stream().findFirst()
+                .or(() -> NetworkInterfaces.rankedForLan().stream().findFirst().map(nic -> of(LAN, nic, List.of(), true)));
+            if (best.isPresent()) {
+                return best.get();
             }
         }
         List<Nic> cards = NetworkInterfaces.all();
         return cards.stream().filter(card -> card.isCalled(text) || card.address().getHostAddress().equals(text)).findFirst()
-            .map(card -> of(text, card, List.of(), false)).orElseThrow(() -> new IllegalArgumentException(mistake(text) + "; this machine has "
+            .map(card -> of(text, card, List.of(), card.isSelfAssigned())).orElseThrow(() -> new IllegalArgumentException(mistake(text) + "; this machine has "
                 + (cards.isEmpty() ? "no active network interface" : cards.stream().map(Nic::toString).collect(Collectors.joining(", ")))
                 + ". Use --bind with loopback, lan, an interface name or one of these addresses."));
     }
@@ -61,6 +86,25 @@ public record BindAddress(String wanted, InetAddress local, List<InetAddress> br
         return local.isLoopbackAddress();
     }
 
+    /** Returns the local address in the form of {@link Address#ipv4}. */
+    public int ipv4() {
+        return AddressCache.toBits(local);
+    }
+
+    /** Returns whether an address is reached from here without a router. */
+    public boolean isInSubnet(int otherIpv4) {
+        return Integer.numberOfLeadingZeros(otherIpv4 ^ ipv4()) >= Math.max(1, prefixLength);
+    }
+
+    /** Returns the networks that {@link #wanted} can mean now, which may be none. */
+    List<BindAddress> alternatives() {
+        try {
+            return candidates(wanted);
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+
     /** An address was asked for, not a card: then no other one will do. */
     boolean isLiteral() {
         return wanted.equals(local.getHostAddress());
@@ -68,8 +112,10 @@ public record BindAddress(String wanted, InetAddress local, List<InetAddress> br
 
     /** What the card has instead of this address; null if it has nothing, or nothing else will do. */
     BindAddress onTheSameCard() {
-        return isLiteral() ? null : NetworkInterfaces.all().stream().filter(other -> other.device().getName().equals(card)).findFirst()
-            .map(other -> new BindAddress(wanted, other.address(), other.broadcasts(), card, rivals, provisional)).orElse(null);
+        return isLiteral() ? null : NetworkInterfaces.all().stream().filter(other -> other.device().getName().equals(card))
+            .filter(other -> provisional || !other.isSelfAssigned()).findFirst()
+            .map(other -> new BindAddress(wanted, other.address(), other.broadcasts(), card, rivals, provisional && other.isSelfAssigned() == local.isLinkLocalAddress(),
+                other.prefixLength())).orElse(null);
     }
 
     /** What the same wish leads to now; null if that is nothing, this very address, or only for want of a better one. */
@@ -98,7 +144,7 @@ public record BindAddress(String wanted, InetAddress local, List<InetAddress> br
             return loopback(card.address().getHostAddress());
         }
         return new BindAddress(wanted, card.address(), card.broadcasts(), card.device().getName(),
-            rivals.stream().map(Nic::toString).toList(), provisional);
+            rivals.stream().map(Nic::toString).toList(), provisional, card.prefixLength());
     }
 
     private static BindAddress loopback(String address) {

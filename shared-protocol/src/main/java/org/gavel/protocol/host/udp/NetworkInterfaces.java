@@ -32,17 +32,17 @@ final class NetworkInterfaces {
      * Matches tunnel names. A tunnel takes the default route from the physical interface but does not reach the LAN.
      */
     private static final Pattern TUNNEL = Pattern.compile(
-            "\\b(tun\\d|utun|tap\\d|tap-|wg\\d|ppp|ipsec|gpd|tailscale|zerotier|zt\\w{8}|wireguard|wintun|openvpn|vpn|anyconnect|pangp|fortinet)");
+            "\\b(tun\\d|utun|tap\\d|tap-|wg\\d|ppp|ipsec|gpd|tailscale|zerotier|zt\\w{8}|wireguard|wintun|openvpn|vpn|anyconnect|pangp|fortinet|nordlynx|hamachi)");
     /** Matches interfaces that connect this machine to its own containers and virtual machines. */
     private static final Pattern INTERNAL = Pattern.compile(
-            "\\b(docker|podman|br-|virbr|lxcbr|lxdbr|incusbr|cni|flannel|cali|veth|vmnet|vboxnet|vnet\\d|bridge1\\d\\d|virtualbox|vmware|vethernet|hyper-v virtual)");
+            "\\b(docker|podman|br-|virbr|lxcbr|lxdbr|incusbr|cni|flannel|cali|veth|vmnet|vboxnet|vnet\\d|bridge1\\d\\d|virtualbox|vmware|vethernet|hyper-v virtual|vnic\\d|parallels|npcap|km-test)");
 
     /**
      * One IPv4 address of an interface that is up.
      *
      * @param broadcast the network's broadcast address, or null if it has none
      */
-    record Nic(NetworkInterface device, InetAddress address, InetAddress broadcast) {
+    record Nic(NetworkInterface device, InetAddress address, int prefixLength, InetAddress broadcast) {
         /** Returns the destinations of broadcasts on this interface. */
         List<InetAddress> broadcasts() {
             return broadcast == null ? List.of() : List.of(broadcast);
@@ -65,9 +65,14 @@ final class NetworkInterfaces {
             }
         }
 
-        /** Returns whether the interface leads to other machines, judging by its name. */
+        /** Returns whether the interface leads to a LAN, judging by its name and its address. */
         private boolean isReal() {
-            return !isTunnel() && !looksLike(INTERNAL);
+            return !isTunnel() && !looksLike(INTERNAL) && !isSelfAssigned();
+        }
+
+        /** A system picks an address in 169.254.0.0/16 when no router has given it one. */
+        boolean isSelfAssigned() {
+            return address.isLinkLocalAddress();
         }
 
         @Override
@@ -78,7 +83,7 @@ final class NetworkInterfaces {
 
     private NetworkInterfaces() {}
 
-    /** Returns every IPv4 address of every interface that is up. */
+    /** Returns every IPv4 address of every interface that is up. Self-assigned addresses come last. */
     static List<Nic> all() {
         List<Nic> found = new ArrayList<>();
         try {
@@ -88,7 +93,7 @@ final class NetworkInterfaces {
                             .filter(Objects::nonNull)
                             .filter(address -> address.getAddress() instanceof Inet4Address)
                             .forEach(address ->
-                                    found.add(new Nic(device, address.getAddress(), broadcast(device, address))));
+                                    found.add(new Nic(device, address.getAddress(), address.getNetworkPrefixLength(), broadcast(device, address))));
                 }
             }
         } catch (SocketException e) {
@@ -97,6 +102,7 @@ final class NetworkInterfaces {
                             + "). Use --bind loopback.",
                     e);
         }
+        found.sort(Comparator.comparing(Nic::isSelfAssigned));
         return found;
     }
 
@@ -116,21 +122,19 @@ final class NetworkInterfaces {
     }
 
     /**
-     * Returns whether the best interface is only an internal one or a tunnel, in which case the right one may still
-     * come up.
+     * Returns whether the interface is internal, a tunnel or without a router, in which case the right one may still come up.
      */
-    static boolean isProvisional(Nic best) {
-        return !best.isReal() && (best.isTunnel() || !best.address.equals(addressOfDefaultRoute()));
-    }
-
-    /** Returns the interfaces after the first that the user may have meant instead. */
-    static List<Nic> alternatives(List<Nic> interfaces) {
-        return interfaces.stream().skip(1).filter(Nic::isReal).toList();
+    static boolean isProvisional(Nic nic) {
+        return !nic.isReal() && rank(nic, addressOfDefaultRoute()) > 0;
     }
 
     private static int rank(Nic nic, InetAddress route) {
         boolean isRoute = nic.address.equals(route);
-        return isRoute && !nic.isTunnel() ? 0 : nic.isReal() ? 1 : isRoute ? 2 : 3;
+        if (nic.isSelfAssigned()) {
+            // Two laptops that are joined by a cable have such addresses, so these precede the internal interfaces.
+            return nic.isTunnel() || nic.looksLike(INTERNAL) ? 5 : 3;
+        }
+        return isRoute && !nic.isTunnel() ? 0 : nic.isReal() ? 1 : isRoute ? 2 : 4;
     }
 
     /** Returns the local address of the default route, or null if there is no default route. */

@@ -61,6 +61,8 @@ final class Sockets {
     private long notWatched;
     /** The datagram at hand was for the protocols. */
     private boolean letIn;
+    private final SendFailures failures;
+    private volatile int lastSender;
 
     Sockets(UdpHostSettings settings, SocketPolicy policy, Selector selector, Sink sink)
             throws PortUnavailableException {
@@ -68,6 +70,7 @@ final class Sockets {
         this.policy = policy;
         this.selector = selector;
         this.sink = sink;
+        failures = new SendFailures(System.getProperty("os.name"), settings.news());
         peers = new PeerChannels(selector);
         seeds = settings.seeds();
         ports = Ports.open(settings, policy, settings.bind(), 0, selector);
@@ -84,6 +87,7 @@ final class Sockets {
         List<Address> watched = peers.watched();
         close();
         ports = next;
+        lastSender = 0;
         watched.forEach(this::watch);
     }
 
@@ -101,6 +105,15 @@ final class Sockets {
 
     Door door() {
         return door;
+    }
+
+    SendFailures failures() {
+        return failures;
+    }
+
+    /** Returns the IPv4 address of the last other machine that sent to this host's own port, or 0. Any thread may call it. */
+    int lastSender() {
+        return lastSender;
     }
 
     UdpCounters counters() {
@@ -121,10 +134,10 @@ final class Sockets {
         Peer peer = peers.to(to);
         try {
             if (peer != null && policy.sharesOwnPort()) {
-                count(writeTo(peer, out), length);
+                count(writeTo(peer, out), length, to.ipv4() != local().ipv4());
                 return;
             }
-            count(ports.unicast().send(out, cache.socket(to)), length);
+            count(ports.unicast().send(out, cache.socket(to)), length, to.ipv4() != local().ipv4());
             if (peer != null && peer.takeProbeTurn(System.nanoTime())) {
                 writeTo(peer, CrashProbe.create());
             }
@@ -139,8 +152,9 @@ final class Sockets {
                 return;
             }
             try {
-                count(ports.unicast().send(out, target), length);
+                count(ports.unicast().send(out, target), length, true);
             } catch (IOException e) {
+                failures.onBroadcastFailed(e.getMessage(), System.nanoTime() / 1_000_000);
                 failed(cache.address(target), e);
             }
         }
@@ -176,10 +190,13 @@ final class Sockets {
         }
     }
 
-    private void count(int written, int length) {
+    private void count(int written, int length, boolean leavesMachine) {
         if (written == length) {
             sent++;
             sentBytes += length;
+            if (leavesMachine) {
+                failures.onSent();
+            }
         } else {
             sendFailures++; // the socket's buffer is full
         }
@@ -231,6 +248,7 @@ final class Sockets {
             letIn = false;
             deliver(peer.address());
             peer.received(letIn);
+            noteSender(peer.address());
         } catch (PortUnreachableException e) {
             peers.hint(peer);
         } catch (IOException e) {
@@ -260,10 +278,19 @@ final class Sockets {
         Address from = cache.address(source);
         letIn = false;
         deliver(from);
+        if (!ports.isDiscovery(open)) {
+            noteSender(from);
+        }
         if (letIn && open.isFlooded()) {
             peers.addActive(from, source, ports);
         }
         return letIn || sink.isIsolated() ? PublicChannel.ReadResult.ACCEPTED : PublicChannel.ReadResult.REJECTED;
+    }
+
+    private void noteSender(Address from) {
+        if (letIn && from.ipv4() != lastSender && from.ipv4() != local().ipv4()) {
+            lastSender = from.ipv4();
+        }
     }
 
     private void deliver(Address from) {

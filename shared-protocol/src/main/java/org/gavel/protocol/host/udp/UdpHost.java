@@ -5,6 +5,7 @@ import java.nio.channels.Selector;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -88,7 +89,7 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         receiver = datagramReceiver;
         loop.start("gavel-host-" + address().port(), settings.daemon(), sockets, receiver::onCrashHint);
         if (!settings.bind().isLoopback()) {
-            new AddressWatch(settings.bind(), this, this::moveTo, settings.news()).start(loop.closing());
+            new AddressWatch(settings.bind(), this, this::moveTo, sockets::lastSender, settings.news()).start(loop.closing());
         }
         return this;
     }
@@ -205,7 +206,8 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
 
     @Override
     public String outlook() {
-        return NetworkAdvice.of(settings, sockets.bind());
+        String blocked = sockets.failures().advice();
+        return blocked.isEmpty() ? NetworkAdvice.of(settings, sockets.bind()) : blocked;
     }
 
     @Override
@@ -295,6 +297,16 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
     @Override
     public List<ClusterListing> surveyed() {
         return sockets.door().surveyed();
+    }
+
+    /** Returns the IPv4 addresses from which nodes of this cluster have answered {@link #survey}. Call it on the host's thread. */
+    public Set<Integer> respondents(String cluster) {
+        return sockets.door().respondents(cluster);
+    }
+
+    /** Returns whether the system has let nothing out to the network for several seconds. Call it on the host's thread. */
+    public boolean cannotSend() {
+        return sockets.failures().isLasting();
     }
 
     @Override

@@ -1,0 +1,29 @@
+package org.gavel.node.event;
+
+import java.util.Optional;
+import org.gavel.node.client.ClusterLocation;
+import org.gavel.protocol.host.udp.BindAddress;
+
+/**
+ * Decides whether a computer with several networks must move its nodes to reach the event's other computers. Once it
+ * has met them, it moves only back to that network, so it does not follow a computer that has lost its cable.
+ */
+final class PeerFinder {
+    /** The interface on which this computer's nodes were together with others, or null. */
+    private String metOn;
+
+    /** Returns the name of the interface to move to, if any. */
+    Optional<String> move(ClusterLocation location) {
+        if (location.own().isEmpty()) {
+            return Optional.empty();
+        }
+        if (location.own().size() == 1 && location.others().containsAll(location.own())) {
+            metOn = metOn == null ? location.own().get(0).card() : metOn;
+            return Optional.empty();
+        }
+        return location.others().stream()
+                .map(BindAddress::card)
+                .filter(name -> metOn == null || name.equals(metOn))
+                .findFirst();
+    }
+}
