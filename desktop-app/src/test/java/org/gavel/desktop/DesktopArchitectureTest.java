@@ -47,7 +47,7 @@ class DesktopArchitectureTest {
         Map.entry("client..", List.of(".")),
         Map.entry("text", List.of(".")),
         Map.entry("cli", List.of("", "launch", "feed", "screens.start")),
-        Map.entry("event", List.of("model.event", "screens.hosting", "screens.overview", "screens.start", "launch")),
+        Map.entry("event", List.of("model.event", "screens.hosting", "screens.overview", "screens.sale", "screens.start", "launch")),
         Map.entry("catalogue", List.of("model")),
         Map.entry("catalogue.lots..", List.of("screens.sale", "screens.checkout")),
         Map.entry("catalogue.merge", List.of("screens.sale")),

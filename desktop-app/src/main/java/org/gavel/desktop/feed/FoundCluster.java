@@ -18,7 +18,8 @@ public record FoundCluster(ClusterListing listing, String bind) {
         try {
             List<BindAddress> networks = BindAddress.candidates(bind);
             List<Address> peers = settings.peers().stream()
-                    .filter(peer -> peer.host().startsWith("127.") == networks.get(0).isLoopback())
+                    .filter(peer ->
+                            peer.host().startsWith("127.") == networks.get(0).isLoopback())
                     .toList();
             return ClusterSearch.find(networks, settings.port(), peers).stream()
                     .map(listing -> new FoundCluster(listing, bind))

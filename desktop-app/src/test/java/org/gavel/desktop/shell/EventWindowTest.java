@@ -20,6 +20,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.model.event.LocalNetwork;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.screens.overview.OverviewScreen;
 import org.gavel.desktop.testing.CssWarnings;
@@ -106,6 +107,20 @@ class EventWindowTest {
 
     private List<String> rail() {
         return TestWindow.call(() -> texts(".rail-button"));
+    }
+
+    @Test
+    void shouldOfferAChoiceOnceTheComputerHasTwoNetworks() {
+        openEvent();
+        assertThat(TestWindow.call(() -> texts("#overview-network"))).isEmpty();
+
+        event.connectTo(new LocalNetwork("wlan0", "Wi-Fi (10.88.0.2)"), new LocalNetwork("eth0", "Cable (10.77.0.2)"));
+        awaitText("#overview-network", "Automatic");
+        press("overview-network");
+        press("event-network-eth0");
+        press(Ids.yes("event-network"));
+
+        await("the move", () -> event.calls.contains("move " + FakeEvent.NAME + " to eth0"));
     }
 
     @Test

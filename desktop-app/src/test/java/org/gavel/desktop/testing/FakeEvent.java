@@ -17,6 +17,7 @@ import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.model.event.LocalNetwork;
 import org.gavel.desktop.shell.FeedSource;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.Waiting;
@@ -94,7 +95,13 @@ public final class FakeEvent implements EventAccess, FeedSource {
         long usedMs = Instant.parse("2025-12-12T12:00:00Z").toEpochMilli();
         SavedEvent saved =
                 new SavedEvent(name, title, "€", ComputerRole.MEMBER, new Uid(1), EventNetwork.DEFAULT, usedMs, 0);
-        return new KnownEvent(saved, Phrase.parse(WORDS), bind, running, List.of());
+        return new KnownEvent(saved, Phrase.parse(WORDS), bind, running, List.of(), List.of());
+    }
+
+    /** Connects this computer to these networks while its event runs. */
+    public synchronized void connectTo(LocalNetwork... networks) {
+        KnownEvent event = remember(true, "lan");
+        remembered.set(0, new KnownEvent(event.saved(), event.passphrase(), "lan", true, List.of(), List.of(networks)));
     }
 
     /** Sets what this computer's files say about the event. */
@@ -267,6 +274,11 @@ public final class FakeEvent implements EventAccess, FeedSource {
     @Override
     public KnownEvent resume(String name) throws InterruptedException {
         return started("resume " + name);
+    }
+
+    @Override
+    public KnownEvent useNetwork(String name, String bind) throws InterruptedException {
+        return started("move " + name + " to " + bind);
     }
 
     @Override

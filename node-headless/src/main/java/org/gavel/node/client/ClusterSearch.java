@@ -54,7 +54,12 @@ public final class ClusterSearch {
         try {
             return networks.size() == 1
                     ? networks.get(0)
-                    : search(networks, port, peers, search -> search.location(cluster, networks), ClusterLocation::isKnown)
+                    : search(
+                                    networks,
+                                    port,
+                                    peers,
+                                    search -> search.location(cluster, networks),
+                                    ClusterLocation::isKnown)
                             .best()
                             .orElse(networks.get(0));
         } catch (IOException e) {

@@ -11,11 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
+import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.NodeSupervisor;
 import org.gavel.node.tools.processes.RepeatedCommand;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * Runs this computer's nodes of an event. Nobody watches a terminal, so a node is started again whatever ended it, and
@@ -25,6 +27,7 @@ final class EventNodes implements AutoCloseable {
     static final int COUNT = Enrolment.NODES_PER_COMPUTER;
 
     private static final Pattern READY = Pattern.compile("ready uid=([0-9a-f]{16}) .*");
+    private static final String PROBLEM = "problem code=";
 
     private final EventFolder folder;
     private final SavedEvent event;
@@ -55,24 +58,23 @@ final class EventNodes implements AutoCloseable {
     /** Returns true once each node has either started or failed. A member can do without some, but not without all. */
     boolean haveStarted() {
         return event.role() == ComputerRole.MEMBER
-                ? nodes.stream().allMatch(node -> node.id != null || !node.problem.isEmpty())
+                ? nodes.stream().allMatch(node -> node.id != null || node.problem != NodeProblem.NONE)
                         && nodes.stream().anyMatch(node -> node.id != null)
                 : !ids().isEmpty();
     }
 
     /** Returns true if the nodes will not start until the user has removed the {@link #problem}. */
     boolean haveFailed() {
-        return !haveStarted() && nodes.stream().allMatch(node -> node.id != null || !node.problem.isEmpty());
+        return !haveStarted() && nodes.stream().allMatch(node -> node.id != null || node.problem != NodeProblem.NONE);
     }
 
-    /** Says why a node has stopped or could not start, or returns an empty string. */
-    String problem() {
+    /** Returns the problem of the first node that has one. */
+    NodeProblem problem() {
         return nodes.stream()
                 .map(node -> node.problem)
-                .filter(problem -> !problem.isEmpty())
+                .filter(problem -> problem != NodeProblem.NONE)
                 .findFirst()
-                .map(problem -> "A part of Gavel cannot run on this computer: " + problem + ".")
-                .orElse("");
+                .orElse(NodeProblem.NONE);
     }
 
     /** Stops one node, or starts it again. */
@@ -135,8 +137,7 @@ final class EventNodes implements AutoCloseable {
         /** Turns the check for copied folders off, so it holds only until the node has started. */
         private volatile boolean moved;
 
-        private volatile String lastNotice = "";
-        private volatile String problem = "";
+        private volatile NodeProblem problem = NodeProblem.NONE;
 
         Node(int number, Uid id, boolean moved) {
             this.number = number;
@@ -149,7 +150,11 @@ final class EventNodes implements AutoCloseable {
             try {
                 do {
                     newSupervisor().run(1);
-                    problem = isStopped() ? "" : lastNotice;
+                    if (isStopped()) {
+                        problem = NodeProblem.NONE;
+                    } else if (problem == NodeProblem.NONE || problem == NodeProblem.CANNOT_SEND) {
+                        problem = NodeProblem.UNKNOWN;
+                    }
                 } while (!stopping.await(NodeSupervisor.RESTART_DELAY_MS, TimeUnit.MILLISECONDS));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -174,17 +179,16 @@ final class EventNodes implements AutoCloseable {
             Matcher ready = READY.matcher(line);
             if (ready.matches()) {
                 id = Uid.parseHex(ready.group(1));
-                problem = "";
+                problem = NodeProblem.NONE;
                 moved = false;
+            } else if (line.startsWith(PROBLEM)) {
+                problem = Worded.findOr(NodeProblem.class, line.substring(PROBLEM.length()), NodeProblem.UNKNOWN);
             }
         }
 
         /** Each supervisor has one node, which it calls node 1. */
         private void onNotice(String line) {
             log.accept(line.replaceFirst("^node 1", "node " + number));
-            if (line.startsWith("node 1: ")) {
-                lastNotice = line.substring("node 1: ".length());
-            }
         }
 
         boolean isStopped() {

@@ -17,6 +17,9 @@ import org.gavel.protocol.web.Computer;
 public final class EventService {
     private static final long TICK_MS = 200;
     private static final long CHECK_MS = 2_000;
+    /** No display turns off after less than a minute. */
+    private static final long SALE_CHECK_MS = 20_000;
+
     private static final long ADMISSION_MS = 45_000;
     /** Another program holds the lock for a moment whenever it looks for this service. */
     private static final int LOCK_ATTEMPTS = 10;
@@ -27,6 +30,9 @@ public final class EventService {
     private final NetworkChoice networks;
     private volatile EventNodes nodes;
     private volatile SavedEvent event;
+    /** Is true while a sale has begun and is not over, as far as the event last said. */
+    private volatile boolean selling;
+
     private boolean moved;
     private ServiceState reported;
 
@@ -48,7 +54,7 @@ public final class EventService {
         try (FileChannel lock = folder.openLock()) {
             if (acquire(lock)) {
                 Runtime.getRuntime().addShutdownHook(new Thread(this::stopNodes, "stop-nodes"));
-                try (StayAwake awake = new StayAwake(platform)) {
+                try (StayAwake awake = new StayAwake(false)) {
                     while (isWanted()) {
                         runOn(networks.bind(), awake);
                     }
@@ -107,6 +113,7 @@ public final class EventService {
             } else if (phase != ServiceState.Phase.RUNNING) {
                 phase = nodes.haveFailed() ? ServiceState.Phase.FAILED : ServiceState.Phase.STARTING;
             }
+            awake.keepDisplayOn(selling);
             report(new ServiceState(phase, bind, awake.isWorking(), nodes.problem()));
             if (ms % CHECK_MS == 0 && networks.mustLeave(bind, CHECK_MS)) {
                 return;
@@ -149,7 +156,13 @@ public final class EventService {
     }
 
     private void serve(Enrolment enrolment, GavelClient client, EventNodes own) throws InterruptedException {
+        long untilSaleCheckMs = 0;
         while (event.runsNodes()) {
+            untilSaleCheckMs -= enrolment.pauseMs();
+            if (untilSaleCheckMs <= 0) {
+                untilSaleCheckMs = SALE_CHECK_MS;
+                SaleActivity.isSelling(client).thenAccept(now -> selling = now);
+            }
             try {
                 Waiting.on(enrolment.check(client));
             } finally {

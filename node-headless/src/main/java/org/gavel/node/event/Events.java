@@ -83,8 +83,7 @@ public final class Events {
         return folder;
     }
 
-    private SavedEvent newEvent(
-            String name, String title, String currency, ComputerRole role, EventNetwork network) {
+    private SavedEvent newEvent(String name, String title, String currency, ComputerRole role, EventNetwork network) {
         return new SavedEvent(
                 name,
                 title,
@@ -235,13 +234,8 @@ public final class Events {
         }
     }
 
-    /** Starts this computer's nodes unless they are running. It does not wait for the other computers. */
-    public void resume(EventFolder folder) throws InterruptedException {
-        resume(folder, folder.read().network(), false);
-    }
-
     /**
-     * Resumes an event on a network, which it then remembers.
+     * Resumes an event on a network, which it then remembers. It does not wait for the other computers.
      *
      * @param moved whether the user confirms that the event's folder was moved or restored on purpose
      */

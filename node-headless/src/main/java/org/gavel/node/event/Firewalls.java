@@ -6,6 +6,13 @@ import org.gavel.protocol.web.Computer;
 final class Firewalls {
     private Firewalls() {}
 
+    /** Returns a sentence for the user of a computer that lets nothing out to the network. */
+    static String sendingAdvice(Computer.Platform platform) {
+        return platform == Computer.Platform.MACOS
+                ? "Allow Gavel in System Settings > Privacy & Security > Local Network."
+                : "Check its connection, and switch off any VPN or firewall that blocks the local network.";
+    }
+
     /** Returns a clause in the imperative, without a capital or a full stop. */
     static String advice(Computer.Platform platform, String computer) {
         return switch (platform) {

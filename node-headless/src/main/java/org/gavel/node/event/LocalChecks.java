@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.gavel.node.runtime.NodeProblem;
+import org.gavel.node.text.SystemText;
 import org.gavel.protocol.web.Computer;
 
 /** Finds what on this computer keeps an event from running well. */
@@ -52,11 +54,14 @@ public final class LocalChecks {
             problems.add(diskSentence(freeMb));
         }
         if (freeMb >= START_MB_MIN) {
-            state.map(ServiceState::problem).filter(text -> !text.isEmpty()).ifPresent(problems::add);
+            state.map(it -> describe(it.problem(), folder))
+                    .filter(text -> !text.isEmpty())
+                    .ifPresent(problems::add);
         }
         if (event.network().isFallback(folder.bind())) {
             problems.add(NO_NETWORK + " Until then, no phone or other computer can reach it.");
-        } else if (state.filter(it -> it.phase() == ServiceState.Phase.NOT_ADMITTED)
+        } else if (state.filter(
+                        it -> it.phase() == ServiceState.Phase.NOT_ADMITTED && it.problem() != NodeProblem.CANNOT_SEND)
                 .isPresent()) {
             problems.add(notAdmitted());
         }
@@ -68,7 +73,35 @@ public final class LocalChecks {
 
     static String notAdmitted() {
         return "The event has not admitted this computer yet. Switch on all its other computers. If they are on, "
-                + Firewalls.advice(Computer.Platform.of(System.getProperty("os.name")), "this computer") + ".";
+                + Firewalls.advice(platform(), "this computer") + ".";
+    }
+
+    /** Returns the cause and the remedy of a node's problem, or an empty string if there is none. */
+    static String describe(NodeProblem problem, EventFolder folder) {
+        String details = " The file " + SystemText.name(folder.log()) + " has the details.";
+        return switch (problem) {
+            case NONE -> "";
+            case COPIED_FOLDER ->
+                "The event's data on this computer was copied, moved or restored, so it may lack bids. If no other"
+                        + " computer uses the original, run 'gavel-node event resume "
+                        + folder.read().name()
+                        + " --moved'." + details;
+            case NEWER_DATA -> "A newer version of Gavel has stored this event. Install that version on this computer.";
+            case DISK ->
+                "Gavel cannot read or write the event's data on this computer. Free some disk space, or allow writing to "
+                        + SystemText.name(folder.path()) + "." + details;
+            case PORT ->
+                "Gavel cannot use this computer's network. Close other programs or restart the computer." + details;
+            case REFUSED ->
+                "The other computers have refused this one. Install the same version of Gavel on all of them."
+                        + details;
+            case CANNOT_SEND -> "This computer cannot send to the network. " + Firewalls.sendingAdvice(platform());
+            case UNKNOWN -> "A part of Gavel has stopped on this computer." + details;
+        };
+    }
+
+    private static Computer.Platform platform() {
+        return Computer.Platform.of(System.getProperty("os.name"));
     }
 
     private static String diskSentence(long freeMb) {

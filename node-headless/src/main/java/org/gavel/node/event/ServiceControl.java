@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.OwnProgram;
@@ -61,11 +62,13 @@ final class ServiceControl {
     private boolean isStarted(EventFolder folder, ServiceState state) throws InterruptedException {
         if (state.phase() == ServiceState.Phase.FAILED) {
             stop(folder);
-            throw new EventException(EventException.Kind.LOCAL, state.problem());
+            throw new EventException(EventException.Kind.LOCAL, LocalChecks.describe(state.problem(), folder));
         }
         if (state.phase() == ServiceState.Phase.NOT_ADMITTED) {
-            throw new EventException(
-                    EventException.Kind.UNREACHABLE, LocalChecks.notAdmitted() + " Gavel keeps trying.");
+            String cause = state.problem() == NodeProblem.CANNOT_SEND
+                    ? LocalChecks.describe(state.problem(), folder)
+                    : LocalChecks.notAdmitted();
+            throw new EventException(EventException.Kind.UNREACHABLE, cause + " Gavel keeps trying.");
         }
         return state.phase() == ServiceState.Phase.RUNNING;
     }

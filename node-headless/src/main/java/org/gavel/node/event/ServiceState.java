@@ -1,6 +1,7 @@
 package org.gavel.node.event;
 
 import com.google.gson.JsonObject;
+import org.gavel.node.runtime.NodeProblem;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -11,9 +12,9 @@ import org.gavel.protocol.wire.Worded;
  *
  * @param bind the network that the nodes use, in the form of {@code --bind}
  * @param awake whether the service keeps the computer from sleeping
- * @param problem why a node is not running, or an empty string
+ * @param problem what keeps a node from working
  */
-public record ServiceState(Phase phase, String bind, boolean awake, String problem) {
+public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem problem) {
     private static final int TEXT_CHARS_MAX = 10_000;
 
     /** How far the start has come. */
@@ -31,7 +32,7 @@ public record ServiceState(Phase phase, String bind, boolean awake, String probl
     }
 
     JsonObject toJson() {
-        return Json.object("phase", phase.word(), "bind", bind, "awake", awake, "problem", problem);
+        return Json.object("phase", phase.word(), "bind", bind, "awake", awake, "problem", problem.word());
     }
 
     static ServiceState fromJson(JsonFields in) throws MalformedException {
@@ -39,6 +40,11 @@ public record ServiceState(Phase phase, String bind, boolean awake, String probl
                 in.word("phase", Phase.class),
                 in.text("bind", TEXT_CHARS_MAX),
                 in.flagOr("awake", false),
-                in.text("problem", TEXT_CHARS_MAX));
+                problem(in.text("problem", TEXT_CHARS_MAX)));
+    }
+
+    /** A service of an earlier version that is still running reports a sentence or an empty string. */
+    private static NodeProblem problem(String word) {
+        return word.isEmpty() ? NodeProblem.NONE : Worded.findOr(NodeProblem.class, word, NodeProblem.UNKNOWN);
     }
 }

@@ -1,67 +1,101 @@
 package org.gavel.node.event;
 
+import com.sun.jna.Function;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.web.Computer;
 
 /**
- * Keeps the computer from sleeping, with the system's own command. That command reads its standard input, so it ends
- * with this process even if this one is killed.
+ * Keeps the computer from sleeping, and on request its display from turning off. A laptop with Windows' Modern Standby
+ * sleeps as soon as its display is off. The request ends with this process, even if that is killed.
+ *
+ * <p>Windows ties the request to a thread, so one long-lived thread must make all calls.
  */
-final class StayAwake implements AutoCloseable {
-    /** The flags are ES_CONTINUOUS and ES_SYSTEM_REQUIRED. */
-    private static final String POWERSHELL =
-            """
-            $ErrorActionPreference = 'Stop'
-            $power = Add-Type -PassThru -Name Power -MemberDefinition `
-              '[DllImport("kernel32.dll")] public static extern uint SetThreadExecutionState(uint flags);'
-            if ($power::SetThreadExecutionState(2147483649) -ne 0) { [Console]::In.ReadToEnd() }
-            """;
+public final class StayAwake implements AutoCloseable {
+    private static final int ES_CONTINUOUS = 0x8000_0000;
+    private static final int ES_SYSTEM_REQUIRED = 1;
+    private static final int ES_DISPLAY_REQUIRED = 2;
+    private static final Path GNOME_INHIBIT = Path.of("/usr/bin/gnome-session-inhibit");
 
-    /** Is null if the system has no such command. */
-    private final Process process;
+    private final Computer.Platform platform = Computer.Platform.of(System.getProperty("os.name"));
+    /** The commands that hold the request on macOS and Linux. */
+    private final List<Process> holders = new ArrayList<>();
 
-    StayAwake(Computer.Platform platform) {
-        process = start(command(platform));
+    private boolean display;
+    private boolean grantedByWindows;
+
+    /** Makes the request, which includes the display if {@code display} is true. */
+    public StayAwake(boolean display) {
+        request(display);
     }
 
-    private static List<String> command(Computer.Platform platform) {
-        return switch (platform) {
-            case WINDOWS ->
-                List.of(
-                        "powershell.exe",
-                        "-NoProfile",
-                        "-NonInteractive",
-                        "-EncodedCommand",
-                        Base64.getEncoder().encodeToString(POWERSHELL.getBytes(StandardCharsets.UTF_16LE)));
-            case MACOS -> List.of("caffeinate", "-i", "-s", "cat");
-            case LINUX ->
-                List.of("systemd-inhibit", "--what=sleep:idle", "--who=Gavel", "--why=An event is running", "cat");
-        };
-    }
-
-    private static Process start(List<String> command) {
-        try {
-            return new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-        } catch (IOException e) {
-            return null;
+    void keepDisplayOn(boolean wanted) {
+        if (wanted != display) {
+            request(wanted);
         }
     }
 
-    /** Returns false if the command is missing or has failed. */
+    private void request(boolean withDisplay) {
+        display = withDisplay;
+        if (platform == Computer.Platform.WINDOWS) {
+            grantedByWindows = setExecutionState(ES_SYSTEM_REQUIRED | (display ? ES_DISPLAY_REQUIRED : 0));
+            return;
+        }
+        endHolders();
+        for (List<String> command : commands(platform, display, Files.isExecutable(GNOME_INHIBIT))) {
+            try {
+                holders.add(new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start());
+            } catch (IOException e) {
+                // The system lacks this command, which isWorking() reports if no other one runs.
+            }
+        }
+    }
+
+    /** Each command runs {@code cat}, which ends when this process closes its input or exits. */
+    static List<List<String>> commands(Computer.Platform platform, boolean display, boolean hasGnome) {
+        if (platform == Computer.Platform.MACOS) {
+            return List.of(List.of("caffeinate", display ? "-dis" : "-is", "cat"));
+        }
+        List<String> systemd =
+                List.of("systemd-inhibit", "--what=sleep:idle", "--who=Gavel", "--why=An event is running", "cat");
+        // GNOME blanks its display whatever systemd is told.
+        return display && hasGnome
+                ? List.of(systemd, List.of(GNOME_INHIBIT.toString(), "--inhibit", "idle", "cat"))
+                : List.of(systemd);
+    }
+
+    private static boolean setExecutionState(int flags) {
+        try {
+            return Function.getFunction("kernel32", "SetThreadExecutionState", Function.ALT_CONVENTION)
+                            .invokeInt(new Object[] {ES_CONTINUOUS | flags})
+                    != 0;
+        } catch (LinkageError e) {
+            return false; // A security policy may forbid the native library.
+        }
+    }
+
+    /** Returns false if the system has refused the request, or has no way to take it. */
     boolean isWorking() {
-        return process != null && process.isAlive();
+        return grantedByWindows || holders.stream().anyMatch(Process::isAlive);
+    }
+
+    private void endHolders() {
+        holders.forEach(Process::destroy);
+        holders.clear();
     }
 
     @Override
     public void close() {
-        if (process != null) {
-            process.destroy();
+        if (grantedByWindows) {
+            setExecutionState(0);
+            grantedByWindows = false;
         }
+        endHolders();
     }
 }

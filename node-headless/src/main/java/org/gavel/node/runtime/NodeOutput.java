@@ -13,4 +13,7 @@ public interface NodeOutput {
 
     /** Receives a status line, a warning, or the reason why the node exits. */
     void onNotice(String message);
+
+    /** Receives the code of a problem that a notice describes, and {@link NodeProblem#NONE} when it has passed. */
+    default void onProblem(NodeProblem problem) {}
 }

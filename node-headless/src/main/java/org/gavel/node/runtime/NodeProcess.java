@@ -82,6 +82,15 @@ public final class NodeProcess {
      * @throws NodeStartException if its items, data folder or ports cannot be used
      */
     public Exit run() {
+        try {
+            return openAndRun();
+        } catch (NodeStartException e) {
+            output.onProblem(NodeProblem.of(e));
+            throw e;
+        }
+    }
+
+    private Exit openAndRun() {
         security.warnIfOpen(config.network().bind());
         List<Item> items = readItems();
         Uid randomUid = NodeIdentity.randomUid();
@@ -151,6 +160,7 @@ public final class NodeProcess {
                 stopWithParent();
             }
             output.onReady(identity.uid(), host.address());
+            host.execute(() -> watchSending(host, false));
             if (config.reporting().status()) {
                 reportStart(settings.name(), host.address(), metrics);
             }
@@ -166,6 +176,14 @@ public final class NodeProcess {
             Thread.currentThread().interrupt();
             return Exit.STOPPED;
         }
+    }
+
+    private void watchSending(UdpHost host, boolean couldNotSend) {
+        boolean cannotSend = host.cannotSend();
+        if (cannotSend != couldNotSend) {
+            output.onProblem(cannotSend ? NodeProblem.CANNOT_SEND : NodeProblem.NONE);
+        }
+        host.schedule(STATUS_PERIOD_MS, () -> watchSending(host, cannotSend));
     }
 
     private void reportStart(String name, Address address, NodeMetrics metrics) {
@@ -293,6 +311,7 @@ public final class NodeProcess {
                     + FileTrouble.reason(failure) + "), so the node exits; free some space or repair the disk, and "
                     + "start the node again to resume");
         }
+        output.onProblem(NodeProblem.of(failure));
         stop(Exit.STORAGE_FAILED);
     }
 
@@ -411,6 +430,7 @@ public final class NodeProcess {
         @Override
         public void onRefused(String message) {
             output.onNotice(message);
+            output.onProblem(NodeProblem.REFUSED);
             stop(Exit.REFUSED);
         }
     }

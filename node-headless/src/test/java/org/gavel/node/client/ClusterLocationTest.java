@@ -40,7 +40,8 @@ class ClusterLocationTest {
 
     @Test
     void shouldPreferOtherMachinesToThisOneAlone() {
-        assertThat(of(answer(wifi, "10.88.0.2"), answer(cable, "10.77.0.1")).best()).contains(cable);
+        assertThat(of(answer(wifi, "10.88.0.2"), answer(cable, "10.77.0.1")).best())
+                .contains(cable);
         assertThat(of().best()).isEmpty();
     }
 }

@@ -22,19 +22,23 @@ class PeerFinderTest {
     @Test
     void shouldMoveToWhereTheOthersAre() {
         assertThat(finder.move(new ClusterLocation(List.of(WIFI), List.of()))).isEmpty();
-        assertThat(finder.move(new ClusterLocation(List.of(WIFI), List.of(CABLE)))).contains("eth0");
+        assertThat(finder.move(new ClusterLocation(List.of(WIFI), List.of(CABLE))))
+                .contains("eth0");
     }
 
     @Test
     void shouldNotFollowAComputerThatHasLostItsCable() {
-        assertThat(finder.move(new ClusterLocation(List.of(CABLE), List.of(CABLE)))).isEmpty();
-        assertThat(finder.move(new ClusterLocation(List.of(CABLE), List.of(WIFI)))).isEmpty();
+        assertThat(finder.move(new ClusterLocation(List.of(CABLE), List.of(CABLE))))
+                .isEmpty();
+        assertThat(finder.move(new ClusterLocation(List.of(CABLE), List.of(WIFI))))
+                .isEmpty();
     }
 
     @Test
     void shouldBringBackANodeThatHasRestartedOnTheOtherNetwork() {
         finder.move(new ClusterLocation(List.of(CABLE), List.of(CABLE)));
 
-        assertThat(finder.move(new ClusterLocation(List.of(WIFI, CABLE), List.of(CABLE)))).contains("eth0");
+        assertThat(finder.move(new ClusterLocation(List.of(WIFI, CABLE), List.of(CABLE))))
+                .contains("eth0");
     }
 }

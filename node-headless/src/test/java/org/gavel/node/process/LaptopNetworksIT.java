@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the jar on the networks that laptops have: a cable beside a Wi-Fi, virtual adapters, and a VPN's limits. */
 class LaptopNetworksIT {
+    private static final String NOTHING_LEAVES =
+            "table ip vpn {\nchain out {\ntype filter hook output priority 0;\noif eth0 drop\n}\n}\n";
+
     @TempDir
     Path home;
 
@@ -116,12 +119,23 @@ class LaptopNetworksIT {
 
     @Test
     void shouldSayThatNothingCanBeSent() throws Exception {
-        lan.rules(1, "table ip vpn {\nchain out {\ntype filter hook output priority 0;\noif eth0 drop\n}\n}\n");
+        lan.rules(1, NOTHING_LEAVES);
 
         assertThat(lan.run(1, "status --bind lan --timeout 1s").err()).contains("cannot send to the network");
         VirtualLan.Running node = lan.start(1, List.of(), "node --bind lan --no-data");
         lan.awaitOutput(node, "cannot send to the network");
         lan.noFirewall(1);
         lan.awaitOutput(node, "can send to the network again");
+    }
+
+    @Tag("full")
+    @Test
+    void shouldTellAnOrganiserThatNothingCanBeSent() throws Exception {
+        lan.rules(1, NOTHING_LEAVES);
+
+        VirtualLan.Running create = lan.start(1, List.of(), "event create Fair");
+
+        lan.awaitAnswer(1, "event status Fair --json", out -> out.contains("This computer cannot send to the network"));
+        lan.awaitOutput(create, "This computer cannot send to the network");
     }
 }

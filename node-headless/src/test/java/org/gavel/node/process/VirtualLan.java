@@ -120,8 +120,10 @@ final class VirtualLan implements AutoCloseable {
      * Installs a firewall that admits replies and whatever these nftables rules allow. Skips the test without nftables.
      */
     void firewall(int machine, String alsoLetIn) throws IOException, InterruptedException {
-        rules(machine, "table inet guard {\nchain incoming {\ntype filter hook input priority 0; policy drop;\niif lo accept\n"
-                                + "ct state established,related accept\n" + alsoLetIn + "\n}\n}\n");
+        rules(
+                machine,
+                "table inet guard {\nchain incoming {\ntype filter hook input priority 0; policy drop;\niif lo accept\n"
+                        + "ct state established,related accept\n" + alsoLetIn + "\n}\n}\n");
     }
 
     private static List<String> with(List<String> command, String... arguments) {
@@ -191,9 +193,11 @@ final class VirtualLan implements AutoCloseable {
 
     /** An event's service and its nodes outlive the command that started them. */
     private static void endBackgroundProcesses(String namespace) throws IOException {
-        try (BufferedReader ids = new ProcessBuilder("ip", "netns", "pids", namespace).start().inputReader()) {
-            List<ProcessHandle> left =
-                    ids.lines().flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream()).toList();
+        try (BufferedReader ids =
+                new ProcessBuilder("ip", "netns", "pids", namespace).start().inputReader()) {
+            List<ProcessHandle> left = ids.lines()
+                    .flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream())
+                    .toList();
             left.forEach(ProcessHandle::destroyForcibly);
             left.forEach(process -> process.onExit().join());
         }

@@ -34,6 +34,9 @@ public interface EventAccess {
 
     KnownEvent resume(String name) throws InterruptedException;
 
+    /** Resumes an event on another network, given in the form of {@code --bind}, and remembers the choice. */
+    KnownEvent useNetwork(String name, String bind) throws InterruptedException;
+
     KnownEvent stop(String name) throws InterruptedException;
 
     /** Asks an event how its computers are doing. */

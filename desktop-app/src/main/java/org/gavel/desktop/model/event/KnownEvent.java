@@ -12,8 +12,15 @@ import org.gavel.protocol.seal.Phrase;
  * @param bind the network on which the event is found now, in the form of {@code --bind}
  * @param running whether its background service runs on this computer
  * @param problems a message with its remedy for each problem of this computer
+ * @param networks the networks that this computer is connected to
  */
-public record KnownEvent(SavedEvent saved, Phrase passphrase, String bind, boolean running, List<String> problems) {
+public record KnownEvent(
+        SavedEvent saved,
+        Phrase passphrase,
+        String bind,
+        boolean running,
+        List<String> problems,
+        List<LocalNetwork> networks) {
     public String name() {
         return saved.name();
     }

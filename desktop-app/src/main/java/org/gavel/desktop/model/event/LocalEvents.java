@@ -42,7 +42,12 @@ public final class LocalEvents implements EventAccess {
 
     private static KnownEvent read(EventFolder folder) {
         return new KnownEvent(
-                folder.read(), folder.passphrase(), folder.bind(), folder.isRunning(), LocalChecks.problems(folder));
+                folder.read(),
+                folder.passphrase(),
+                folder.bind(),
+                folder.isRunning(),
+                LocalChecks.problems(folder),
+                LocalNetwork.all());
     }
 
     @Override
@@ -62,8 +67,14 @@ public final class LocalEvents implements EventAccess {
 
     @Override
     public KnownEvent resume(String name) throws InterruptedException {
+        return useNetwork(name, events.saved().find(name).read().network().bind());
+    }
+
+    @Override
+    public KnownEvent useNetwork(String name, String bind) throws InterruptedException {
         try {
-            events.resume(events.saved().find(name));
+            EventFolder folder = events.saved().find(name);
+            events.resume(folder, folder.read().network().withBind(bind), false);
             return find(name);
         } catch (EventException e) {
             return awaitingAdmission(name, e);

@@ -102,6 +102,12 @@ public final class OverviewScreen implements Screen {
     private Button wifi;
 
     @FXML
+    private Node networkRow;
+
+    @FXML
+    private Button network;
+
+    @FXML
     private Label address;
 
     @FXML
@@ -163,6 +169,9 @@ public final class OverviewScreen implements Screen {
         poster.setOnAction(pressed -> new LedgerFiles(desk).poster());
         wifi.setOnAction(pressed -> EventSettingsDialog.show(desk, EventSettingsDialog.Focus.WIFI));
         wifi.setDisable(desk.readOnly());
+        network.setOnAction(
+                pressed -> NetworkDialog.show(desk, desk.event().orElseThrow().local()));
+        network.setDisable(desk.readOnly());
         settings.setOnAction(pressed -> EventSettingsDialog.show(desk, EventSettingsDialog.Focus.GOAL));
         settings.setDisable(desk.readOnly());
         details.setOnAction(pressed -> TotalsDialog.show(desk, source.ledger()));
@@ -290,8 +299,10 @@ public final class OverviewScreen implements Screen {
                         ? "Check-in is closed. Open it again on Guests."
                         : "Guests join the Wi-Fi, then scan this code.");
         poster.setDisable(reachable.isEmpty());
-        String network = event.profile().get(EventField.WIFI);
-        wifi.setText(network.isEmpty() ? "Enter its name…" : network);
+        String wifiName = event.profile().get(EventField.WIFI);
+        wifi.setText(wifiName.isEmpty() ? "Enter its name…" : wifiName);
+        Visibility.show(NetworkDialog.hasChoice(event.local()), networkRow);
+        network.setText(NetworkDialog.choice(event.local()));
         address.setText(reachable.isPresent() ? phones.shortAddress() : "–");
         joinCode.setText(phones.links().map(WebLinks::joinCode).orElse("–"));
     }

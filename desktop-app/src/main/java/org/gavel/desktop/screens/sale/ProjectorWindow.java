@@ -12,11 +12,13 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
+import javafx.stage.StageStyle;
 import javafx.stage.Window;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.node.event.StayAwake;
 import org.gavel.protocol.client.SaleInfo;
 
 /**
@@ -87,13 +89,32 @@ final class ProjectorWindow {
         stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
         stage.setX(place.getMinX());
         stage.setY(place.getMinY());
-        stage.setOnHidden(event -> stage = null);
+        StayAwake awake = new StayAwake(true);
+        stage.setOnHidden(event -> {
+            stage = null;
+            awake.close();
+        });
         show(sale);
-        stage.show();
-        stage.setFullScreen(true); // Full screen applies to the monitor that the stage is on.
-        if (!place.contains(centre(here))) {
+        boolean hasOwnMonitor = !place.contains(centre(here));
+        cover(stage, hasOwnMonitor && System.getProperty("os.name").startsWith("Windows"));
+        if (hasOwnMonitor) {
             mainWindow.requestFocus();
         }
+    }
+
+    /**
+     * Shows a stage that has the place and the size of a monitor.
+     *
+     * @param pinned whether it is a borderless window above all others instead of a full-screen one, which Windows
+     *     lowers when the clerk's window has the focus
+     */
+    static void cover(Stage stage, boolean pinned) {
+        if (pinned) {
+            stage.initStyle(StageStyle.UNDECORATED);
+            stage.setAlwaysOnTop(true);
+        }
+        stage.show();
+        stage.setFullScreen(!pinned); // Full screen applies to the monitor that the stage is on.
     }
 
     private static Point2D centre(Rectangle2D window) {

@@ -7,16 +7,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.Group;
+import javafx.scene.Scene;
+import javafx.stage.Stage;
+import javafx.stage.StageStyle;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
+import org.gavel.desktop.testing.TestWindow;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Ledger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxToolkit;
 
 class ProjectorWindowTest {
     private final SaleModel sale = new SaleModel(SampleSale.ME);
@@ -80,6 +87,23 @@ class ProjectorWindowTest {
 
         Ledger cancelled = books.append(corrected.changes().cancel("evening-1"), "");
         assertThat(ProjectorView.of(sale, cancelled, 0).toString()).doesNotContain("evening", "Thing");
+    }
+
+    @Test
+    void shouldStayAboveOtherWindowsWhereFullScreenDoesNot() throws TimeoutException {
+        FxToolkit.registerPrimaryStage();
+        TestWindow.run(() -> {
+            Stage stage = new Stage();
+            stage.setScene(new Scene(new Group(), 800, 600));
+            ProjectorWindow.cover(stage, true);
+            try {
+                assertThat(stage.getStyle()).isEqualTo(StageStyle.UNDECORATED);
+                assertThat(stage.isAlwaysOnTop()).isTrue();
+                assertThat(stage.isFullScreen()).isFalse();
+            } finally {
+                stage.close();
+            }
+        });
     }
 
     @Test

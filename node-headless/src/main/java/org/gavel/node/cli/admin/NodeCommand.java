@@ -21,6 +21,7 @@ import org.gavel.node.cli.output.Lines;
 import org.gavel.node.runtime.LogSetup;
 import org.gavel.node.runtime.NodeConfig;
 import org.gavel.node.runtime.NodeOutput;
+import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.runtime.NodeProcess;
 import org.gavel.node.runtime.NodeStartException;
 import org.gavel.node.text.BoundedCommand;
@@ -160,7 +161,7 @@ public final class NodeCommand extends BoundedCommand {
             SmallHeap.keep();
         }
         try {
-            return switch (new NodeProcess(config(database), new Printer(context.lines())).run()) {
+            return switch (new NodeProcess(config(database), new Printer(context.lines(), eventTitle != null)).run()) {
                 case STOPPED -> ExitCode.DONE;
                 case REFUSED -> ExitCode.REFUSED;
                 case STORAGE_FAILED -> ExitCode.USAGE;
@@ -234,7 +235,15 @@ public final class NodeCommand extends BoundedCommand {
                 exitWithParent || nodeNumber != null ? context.in() : null);
     }
 
-    private record Printer(Lines lines) implements NodeOutput {
+    /** Only an event's service reads the codes of problems. */
+    private record Printer(Lines lines, boolean printsCodes) implements NodeOutput {
+        @Override
+        public void onProblem(NodeProblem problem) {
+            if (printsCodes) {
+                lines.out("problem code=" + problem.word());
+            }
+        }
+
         @Override
         public void onReady(Uid uid, Address address) {
             lines.out("ready uid=" + uid + " address=" + address);

@@ -2,7 +2,9 @@ package org.gavel.node.cli.event;
 
 import java.util.List;
 import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
+import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,5 +40,14 @@ final class CreateEventCommand extends EventCommand {
                 "On other computers, run 'gavel-node event join "
                         + folder.read().name() + "' and type this passphrase:",
                 passphrase);
+        List<BindAddress> networks = BindAddress.localNetworks();
+        if (folder.bind().equals(EventNetwork.LAN) && networks.size() > 1) {
+            context.lines()
+                    .err("This computer has several networks, and the event uses "
+                            + networks.get(0).card()
+                            + ". If the guests are on another one, run 'gavel-node event resume "
+                            + folder.read().name()
+                            + " --bind " + networks.get(1).card() + "'.");
+        }
     }
 }

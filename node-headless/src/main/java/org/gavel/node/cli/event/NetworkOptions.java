@@ -2,7 +2,7 @@ package org.gavel.node.cli.event;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.options.PeerConverter;
 import org.gavel.node.cli.output.CliException;
@@ -42,9 +42,15 @@ final class NetworkOptions {
             description = "a computer that is contacted directly, for networks that block broadcasts; may be repeated")
     List<Address> peers = new ArrayList<>();
 
-    boolean isTyped() {
-        return Stream.of("--bind", "--port", "--peer")
-                .anyMatch(command.commandLine().getParseResult()::hasMatchedOption);
+    /** Returns an event's network with only the typed options changed. */
+    EventNetwork changing(EventNetwork saved) {
+        Predicate<String> isTyped = command.commandLine().getParseResult()::hasMatchedOption;
+        bind = isTyped.test("--bind") ? bind : EventNetwork.LAN; // A setting for other clusters must not be checked.
+        EventNetwork typed = network();
+        return new EventNetwork(
+                isTyped.test("--bind") ? typed.bind() : saved.bind(),
+                isTyped.test("--port") ? typed.port() : saved.port(),
+                isTyped.test("--peer") ? typed.peers() : saved.peers());
     }
 
     EventNetwork network() {

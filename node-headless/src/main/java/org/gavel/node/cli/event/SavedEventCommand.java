@@ -36,8 +36,7 @@ abstract class SavedEventCommand extends EventCommand {
 
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
-            events.resume(
-                    folder, where.isTyped() ? where.network() : folder.read().network(), moved);
+            events.resume(folder, where.changing(folder.read().network()), moved);
             printStarted(folder, toJson(folder));
         }
     }

@@ -80,8 +80,18 @@ public final class NodeDataDirectory implements AutoCloseable {
     public static final class RefusedException extends DataFolderException {
         private static final long serialVersionUID = 1;
 
-        RefusedException(String sentence) {
+        /** Why the directory is refused. */
+        public enum Reason { COPY, NEWER_FORMAT, FOREIGN_FILES }
+
+        private final Reason reason;
+
+        RefusedException(Reason reason, String sentence) {
             super(sentence);
+            this.reason = reason;
+        }
+
+        public Reason reason() {
+            return reason;
         }
     }
 
@@ -137,7 +147,7 @@ public final class NodeDataDirectory implements AutoCloseable {
         }
         boolean unused = Files.exists(directory.resolve(LOCK)) && isEmptyDirectory(logs);
         if (!unused && !FileStore.isStore(logs)) {
-            throw new RefusedException(SystemText.name(logs) + " was not written by Gavel, and a node needs that name "
+            throw new RefusedException(RefusedException.Reason.FOREIGN_FILES, SystemText.name(logs) + " was not written by Gavel, and a node needs that name "
                     + "for its own logs; nothing was changed. Give --data a new or empty folder");
         }
     }
@@ -219,7 +229,7 @@ public final class NodeDataDirectory implements AutoCloseable {
         boolean sameFiles = now != null && last.madeUs() != 0 && files.isEmpty();
         Optional<String> difference = last.pathDifferenceTo(here, sameFiles).or(() -> files);
         if (difference.isPresent()) {
-            throw new RefusedException(mayBeACopy(difference.get()));
+            throw new RefusedException(RefusedException.Reason.COPY, mayBeACopy(difference.get()));
         }
     }
 
@@ -254,7 +264,7 @@ public final class NodeDataDirectory implements AutoCloseable {
             JsonFields in = JsonFields.ofFile(SavedJson.parse(SavedText.read(file)), "its text");
             long format = in.numberOr("format", 1L);
             if (format > FORMAT) {
-                throw new RefusedException(SystemText.name(file) + " was written by a later version of Gavel (its "
+                throw new RefusedException(RefusedException.Reason.NEWER_FORMAT, SystemText.name(file) + " was written by a later version of Gavel (its "
                         + "format is " + format + ", and this version reads up to " + FORMAT + "); use that version");
             }
             Stored stored = new Stored(format, in.uid("uid").toString(), in.number("incarnation"),

@@ -51,7 +51,7 @@ public final class NodeSupervisor {
     /**
      * Creates a supervisor.
      *
-     * @param out receives the nodes' ready lines unchanged
+     * @param out receives the nodes' lines for programs unchanged
      * @param err receives all other lines, each marked with its node's number
      */
     public NodeSupervisor(Launcher launcher, long restartDelayMs, Consumer<String> out, Consumer<String> err) {
@@ -160,7 +160,7 @@ public final class NodeSupervisor {
                 out.accept(line);
                 ready.complete(null);
                 onReady.run();
-            } else if (line.startsWith("web ")) {
+            } else if (line.startsWith("web ") || line.startsWith("problem ")) {
                 out.accept(line);
             } else {
                 notices.accept(line); // Java reports on standard output why it does not start

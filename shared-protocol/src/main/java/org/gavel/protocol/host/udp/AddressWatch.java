@@ -10,9 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
- * Detects that the machine has lost the host's address, finds its replacement, and returns to the
- * former network when that is back. It runs on its own thread, because
- * some systems are slow to list their network interfaces.
+ * Detects that the machine has lost the host's address, finds its replacement, and returns to the former network when
+ * that is back. It runs on its own thread, because some systems are slow to list their network interfaces.
  */
 final class AddressWatch {
     private static final long CHECK_PERIOD_MS = 1_000;
@@ -45,7 +44,8 @@ final class AddressWatch {
      * @param lastSender supplies the address of the last other machine that sent to the host
      * @param onNotice receives messages for the user
      */
-    AddressWatch(BindAddress current, Executor hostThread, Mover mover, IntSupplier lastSender, Consumer<String> onNotice) {
+    AddressWatch(
+            BindAddress current, Executor hostThread, Mover mover, IntSupplier lastSender, Consumer<String> onNotice) {
         this.current = current;
         this.hostThread = hostThread;
         this.mover = mover;

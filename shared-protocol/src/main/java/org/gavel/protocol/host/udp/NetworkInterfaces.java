@@ -92,8 +92,11 @@ final class NetworkInterfaces {
                     device.getInterfaceAddresses().stream()
                             .filter(Objects::nonNull)
                             .filter(address -> address.getAddress() instanceof Inet4Address)
-                            .forEach(address ->
-                                    found.add(new Nic(device, address.getAddress(), address.getNetworkPrefixLength(), broadcast(device, address))));
+                            .forEach(address -> found.add(new Nic(
+                                    device,
+                                    address.getAddress(),
+                                    address.getNetworkPrefixLength(),
+                                    broadcast(device, address))));
                 }
             }
         } catch (SocketException e) {
@@ -122,7 +125,8 @@ final class NetworkInterfaces {
     }
 
     /**
-     * Returns whether the interface is internal, a tunnel or without a router, in which case the right one may still come up.
+     * Returns whether the interface is internal, a tunnel or without a router, in which case the right one may still
+     * come up.
      */
     static boolean isProvisional(Nic nic) {
         return !nic.isReal() && rank(nic, addressOfDefaultRoute()) > 0;

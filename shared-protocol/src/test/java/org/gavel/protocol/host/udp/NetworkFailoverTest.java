@@ -34,8 +34,10 @@ class NetworkFailoverTest {
     void shouldReturnWithANewAddressButNotToAnotherNetworkOnTheSameCable() {
         failover.onMoved(CABLE, WIFI);
 
-        assertThat(failover.wayBack(List.of(WIFI, network("eth0", "192.168.1.2")))).isNull();
-        assertThat(failover.wayBack(List.of(WIFI, network("eth0", "10.77.0.9")))).isEqualTo(network("eth0", "10.77.0.9"));
+        assertThat(failover.wayBack(List.of(WIFI, network("eth0", "192.168.1.2"))))
+                .isNull();
+        assertThat(failover.wayBack(List.of(WIFI, network("eth0", "10.77.0.9"))))
+                .isEqualTo(network("eth0", "10.77.0.9"));
     }
 
     @Test

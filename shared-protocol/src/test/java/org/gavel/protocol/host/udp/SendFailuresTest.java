@@ -18,7 +18,10 @@ class SendFailuresTest {
         }
 
         assertThat(failures.isLasting()).isTrue();
-        assertThat(notices).singleElement().asString().contains("No route to host", "Privacy & Security > Local Network");
+        assertThat(notices)
+                .singleElement()
+                .asString()
+                .contains("No route to host", "Privacy & Security > Local Network");
     }
 
     @Test

@@ -1,0 +1,26 @@
+package org.gavel.node.event;
+
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.client.AuctionInfo;
+
+/** Finds out whether an event is selling. A prepared sale does not count, because it may wait for weeks. */
+final class SaleActivity {
+    private SaleActivity() {}
+
+    static CompletableFuture<Boolean> isSelling(AuctionHouse house) {
+        return house.status().thenCompose(status -> status.auctions().stream()
+                .filter(auction -> !auction.status().isOver())
+                .map(auction -> hasBegun(house, auction))
+                .reduce(
+                        CompletableFuture.completedFuture(false),
+                        (one, other) -> one.thenCombine(other, Boolean::logicalOr)));
+    }
+
+    private static CompletableFuture<Boolean> hasBegun(AuctionHouse house, AuctionInfo auction) {
+        return auction.isSale()
+                ? house.sale(auction.auctionId()).thenApply(sale -> sale.phase() != SalePhase.PREPARED)
+                : CompletableFuture.completedFuture(true);
+    }
+}
