@@ -7,7 +7,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.ring.RingView;
 
 /**
- * Remembers the nodes that were declared dead for not responding but are not confirmed dead. A message from one of them
+ * Remembers the nodes that were declared dead for not responding but are not confirmed dead. An answer from one of them
  * proves that it is alive.
  */
 final class EvictedNodes {

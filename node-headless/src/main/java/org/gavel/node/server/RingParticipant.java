@@ -171,6 +171,11 @@ final class RingParticipant implements CurrentRing {
         if (session != null) {
             session.manager().beat();
         }
+        NodeRef manager = leader();
+        if (manager != null && context.watchlist().isDead(manager)) {
+            // Its first append arrived after the verdict, and it has answered no probe since.
+            session.ring().onDead(manager, false, "it was declared dead earlier");
+        }
         watch.beat();
     }
 
@@ -257,6 +262,7 @@ final class RingParticipant implements CurrentRing {
     /** A view that includes this node was installed. */
     void onView(RingView view) {
         detector.helpers(view.nodes());
+        context.links().relays(view.nodes());
         watch.monitorPeers();
     }
 

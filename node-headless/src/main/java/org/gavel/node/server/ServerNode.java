@@ -48,7 +48,7 @@ import org.gavel.protocol.wire.Message;
 public final class ServerNode {
     private final NodeContext context;
     private final LinkLayer links;
-    private final StartGate gate;
+    private final InboundGate gate;
     private final FailureDetector detector;
     private final Auctions auctions;
     private final RingParticipant participant;
@@ -80,7 +80,7 @@ public final class ServerNode {
         auctions = new Auctions(context, new AuctionsListener());
         participant = new RingParticipant(context, detector, auctions, items, control, new RingListener());
         api = NodeApi.create(context, participant, auctions, detector, links, control);
-        gate = new StartGate(links, api.health()::listing);
+        gate = new InboundGate(links, api.health()::listing, context);
         dispatcher = new MessageDispatcher(participant, auctions, detector, api);
     }
 
@@ -217,18 +217,21 @@ public final class ServerNode {
     private final class LinkEvents implements LinkListener {
         @Override
         public void onMessage(PeerId from, Address address, long group, Message message) {
-            if (message instanceof Message.Probe
-                    || message instanceof Message.ProbeRequest
-                    || message instanceof Message.Overdue) {
-                detector.heardAsking(from);
-            } else {
-                detector.heard(from);
+            detector.heard(from);
+            NodeRef sender = evicted.find(from);
+            if (sender != null) {
+                detector.heardEvicted(sender);
             }
-            NodeRef returned = evicted.find(from);
+            dispatcher.dispatch(from, address, group, message);
+        }
+
+        @Override
+        public void onAnswer(PeerId peer) {
+            detector.answered(peer);
+            NodeRef returned = evicted.find(peer);
             if (returned != null) {
                 onNodeAlive(returned);
             }
-            dispatcher.dispatch(from, address, group, message);
         }
 
         @Override
@@ -325,6 +328,7 @@ public final class ServerNode {
 
         @Override
         public void onBeat() {
+            gate.beat();
             participant.beat();
             api.audit().beat();
             auctions.beat();

@@ -142,6 +142,7 @@ final class SimulatedCluster {
     SimulatedCluster(long seed) {
         net = new SimulatedNetwork(seed);
         net.keepTraces(120);
+        net.withoutDetours(); // A test cuts a link to keep two nodes apart.
     }
 
     /** All nodes from now on are processes of one machine, and see each other's end. */

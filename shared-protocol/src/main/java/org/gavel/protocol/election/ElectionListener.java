@@ -27,6 +27,11 @@ public interface ElectionListener {
         return 0;
     }
 
+    /** Runs {@code retry}, now or soon, if another election could succeed. Otherwise this is called again later. */
+    default void beforeRetry(Runnable retry) {
+        retry.run();
+    }
+
     /** A successor that acknowledged nothing was passed over: a reason to verify it, no more. */
     default void onSkipped(NodeRef successor) { }
 }

@@ -377,7 +377,13 @@ public final class LcrElection {
         if (deadline == Deadline.NO_RESULT) {
             timers.set(Deadline.RETRY, Math.floorMod(host.random(), settings.jitterMs() + 1));
         } else {
-            restartAbove(epoch, "epoch " + epoch + " elected no leader");
+            long thisRound = round;
+            timers.set(Deadline.NO_RESULT, settings.noResultMs());
+            listener.beforeRetry(() -> {
+                if (round == thisRound && isRunning()) {
+                    restartAbove(epoch, "epoch " + epoch + " elected no leader");
+                }
+            });
         }
     }
 

@@ -4,6 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.Address;
@@ -28,6 +30,8 @@ public final class FailureDetector {
     static final int EXTRA_ROUNDS_MAX = 3;
     /** A verdict timer later than this may have unread answers behind it. */
     static final long VERDICT_LATENESS_MS = 25;
+
+    private static final int PROBES_SINCE_ANSWER_MAX = 3;
 
     private static final String ENDED = "; its process has ended";
     private static final String NO_ANSWER = "; no answer within ";
@@ -114,26 +118,38 @@ public final class FailureDetector {
         prober.helpers(members);
     }
 
-    /** A message of this start arrived. Called for each one. */
+    /**
+     * Handles any message of this start. A message shows only that the peer can send, so it neither clears an overdue peer nor takes back a verdict.
+     * A dead peer is probed instead.
+     */
     public void heard(PeerId from) {
-        Watched peer = watched.get(from.uid());
-        if (peer != null && peer.peer.incarnation() == from.incarnation()) {
-            peer.lastHeardMs = host.nowMs();
-            peer.everHeard = true;
-            if (peer.verification != null || peer.dead) {
-                onSignOfLife(peer, false);
-            }
+        Watched peer = find(from);
+        if (peer != null && peer.dead) {
+            prober.probeAgain(peer.peer);
+        } else if (peer != null && (peer.verification == null || peer.verification.poll == null)) {
+            onHeard(peer);
         }
     }
 
-    /**
-     * Like {@link #heard}, for a probe or another question of a failure detector. It does not clear an overdue peer, because a peer that can send but
-     * not receive asks all the time.
-     */
-    public void heardAsking(PeerId from) {
+    /** Probes a node that was declared dead, is no longer watched, and has sent a message. */
+    public void heardEvicted(NodeRef node) {
+        prober.probeAgain(node);
+    }
+
+    private void onHeard(Watched peer) {
+        peer.lastHeardMs = host.nowMs();
+        peer.everHeard = true;
+        if (peer.verification != null || peer.dead) {
+            onSignOfLife(peer, false);
+        }
+    }
+
+    /** Handles an acknowledgement or a probe reply, which shows that this start receives as well as sends. */
+    public void answered(PeerId from) {
         Watched peer = find(from);
-        if (peer != null && (peer.verification == null || peer.verification.poll == null)) {
-            heard(from);
+        if (peer != null) {
+            peer.probesSinceAnswer = 0;
+            onHeard(peer);
         }
     }
 
@@ -223,9 +239,9 @@ public final class FailureDetector {
         return isDead(start) && find(start).crashed;
     }
 
-    /** Returns the watched start of that node if it is presumed dead for its silence, without a majority of witnesses. */
-    public Optional<NodeRef> presumedDeadAlone(Uid uid) {
-        return Optional.ofNullable(watched.get(uid)).filter(peer -> peer.dead && !peer.crashed && !peer.witnessed).map(peer -> peer.peer);
+    /** Returns the watched start of that node if it is presumed dead for its silence, and the witnesses that agreed are not enough. */
+    public Optional<NodeRef> presumedDeadAlone(Uid uid, Predicate<Set<PeerId>> areEnough) {
+        return Optional.ofNullable(watched.get(uid)).filter(peer -> peer.dead && !peer.crashed && !areEnough.test(peer.witnesses)).map(peer -> peer.peer);
     }
 
     /** Probes this start once, whether it is watched or not, and runs {@code onAnswer} if it answers. */
@@ -248,12 +264,21 @@ public final class FailureDetector {
     /** PROBE, PROBE_REPLY, PROBE_REQUEST, UNREACHABLE, GOODBYE; answers for itself from its making on, member or not. */
     public void onMessage(PeerId from, Address address, Message message) {
         switch (message.type()) {
-            case PROBE -> responder.onProbe(from, address, (Message.Probe) message);
+            case PROBE -> onProbe(from, address, (Message.Probe) message);
             case PROBE_REPLY -> onReply((Message.ProbeReply) message);
             case PROBE_REQUEST -> responder.onRequest(from, address, (Message.ProbeRequest) message);
             case UNREACHABLE -> onUnreachable(from, (Message.Unreachable) message);
             case GOODBYE -> onGoodbye(from, (Message.Goodbye) message);
             default -> throw new IllegalArgumentException("not a failure detection message: " + message.type());
+        }
+    }
+
+    /** A peer that keeps probing may not be receiving the answers. Nothing else reveals that while it is owed no acknowledgement. */
+    private void onProbe(PeerId from, Address address, Message.Probe probe) {
+        responder.onProbe(from, address, probe);
+        Watched peer = find(from);
+        if (peer != null && ++peer.probesSinceAnswer >= PROBES_SINCE_ANSWER_MAX) {
+            suspectOverdue(peer, "it does not seem to receive anything", true);
         }
     }
 
@@ -363,7 +388,7 @@ public final class FailureDetector {
         peer.clearedNonces = peer.verification == null ? List.of() : List.copyOf(peer.verification.nonces);
         endVerification(peer);
         peer.dead = false;
-        peer.witnessed = false;
+        peer.witnesses = Set.of();
         peer.unconfirmed = afterHint && !byProbe;
         if (peer.unconfirmed) {
             host.atEndOfPass(() -> checkOnceMore(peer));
@@ -394,7 +419,19 @@ public final class FailureDetector {
         peer.knownEnded = knownEnded;
         trace("dead", peer, peer.peer + " is dead: " + why + (isSeenToEnd(peer) ? TraceEvent.KNOWN_ENDED : ""));
         listener.onDead(peer.peer, knownEnded, why);
+        if (!peer.crashed) {
+            doubtNeighbours(peer.peer);
+        }
         forget(peer.peer, VERIFYING);
+    }
+
+    /** Silence usually affects a whole machine, so its other nodes are probed before an election has to skip them. */
+    private void doubtNeighbours(NodeRef silent) {
+        Address at = links.current(silent).address();
+        if (!host.staysHere(at)) {
+            watched.values().stream().filter(peer -> links.current(peer.peer).address().ipv4() == at.ipv4()).toList()
+                .forEach(peer -> hint(peer.peer.peer(), HintKind.NEIGHBOUR_SILENT));
+        }
     }
 
     /** For people, who ask about the process: the protocols' "known ended" is of its memory, which a disk keeps. */
@@ -516,7 +553,7 @@ public final class FailureDetector {
         List<NodeRef> witnesses = listener.witnesses(peer.peer);
         if (v.poll.hasMajority(witnesses)) {
             String votes = "; " + v.poll.votes(witnesses) + " of " + (witnesses.size() + 1) + " nodes cannot reach it";
-            peer.witnessed = !witnesses.isEmpty();
+            peer.witnesses = v.poll.agreeing();
             becomeDead(peer, false, unanswered(v) + (witnesses.isEmpty() ? "" : votes));
         }
     }

@@ -8,6 +8,8 @@ public enum HintKind {
     UNACKNOWLEDGED("it is not acknowledging messages"),
     /** An election skipped the peer. */
     TOKEN_UNACKNOWLEDGED("it did not acknowledge an election token"),
+    /** Another node of the peer's machine was declared dead for its silence. */
+    NEIGHBOUR_SILENT("another node of its machine stopped responding"),
     /** A client is looking for the peer, which it also does when an answer is overdue. */
     CLIENT_WAITING("a client is waiting for its answer");
 

@@ -80,6 +80,10 @@ final class Poll {
         agreeing.add(witness);
     }
 
+    Set<PeerId> agreeing() {
+        return agreeing;
+    }
+
     boolean hasAgreed(NodeRef witness) {
         return agreeing.contains(witness.peer());
     }

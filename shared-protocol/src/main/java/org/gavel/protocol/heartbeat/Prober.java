@@ -25,6 +25,7 @@ final class Prober {
     /** At most four per verification and round, gone with it. */
     private final Map<Long, Watched> underWay = new LinkedHashMap<>();
     private final Map<Long, Call> calls = BoundedCollections.map(CALLS_MAX);
+    private final Map<PeerId, Long> probedAgainMs = BoundedCollections.map(CALLS_MAX);
     private List<NodeRef> helpers = List.of();
 
     Prober(Host host, Links links, Predicate<NodeRef> doubtful) {
@@ -71,6 +72,15 @@ final class Prober {
     /** A probe outside of any verification: its answer counts as a message heard. */
     void probeOnce(Watched peer) {
         send(peer.peer, host.random());
+    }
+
+    /** Probes a node that was declared dead and is sending again, unless it was probed a moment ago. */
+    void probeAgain(NodeRef node) {
+        Long lastMs = probedAgainMs.get(node.peer());
+        if (lastMs == null || host.nowMs() - lastMs >= Watched.HINTS_QUIET_MS) {
+            probedAgainMs.put(node.peer(), host.nowMs());
+            send(node, host.random());
+        }
     }
 
     /** Sends one probe whose answer a role waits for. */

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
 
 /** All that the detector knows of one peer. */
 final class Watched {
@@ -29,8 +30,10 @@ final class Watched {
     boolean runsHere;
     /** Whether the last verdict rested on more than silence. */
     boolean crashed;
-    /** Whether a majority that included witnesses reached the last verdict. */
-    boolean witnessed;
+    /** The witnesses that agreed with the last verdict. */
+    Set<PeerId> witnesses = Set.of();
+    /** The probes that the peer has sent since it last answered anything. */
+    int probesSinceAnswer;
     /** Until then, nothing overdue starts another verification, however many clients are waiting. */
     long overdueQuietUntilMs = Long.MIN_VALUE / 2;
     /** Null while nobody doubts it. */

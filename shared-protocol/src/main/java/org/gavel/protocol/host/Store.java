@@ -50,6 +50,11 @@ public interface Store {
         drop(group, onStored);
     }
 
+    /** Returns a number that identifies the write in progress, or 0 if there is none. If it stays the same for long, the disk hangs. */
+    default long writeInProgress() {
+        return 0;
+    }
+
     /** Deletes all logs that were set aside. That is durable once a later write is. */
     default void deleteSetAside() { }
 

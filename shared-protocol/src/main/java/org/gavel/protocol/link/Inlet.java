@@ -26,11 +26,17 @@ final class Inlet {
     private final LinkSettings settings;
     private final Tally tally;
     private final Outlet outlet;
+    private final Detours detours;
     private final MessageCodec codec = new MessageCodec();
     private final Map<PeerId, FragmentJoiner> joiners = BoundedCollections.map(UNNUMBERED_JOINERS_MAX);
     private long nextRefusalMs = Long.MIN_VALUE;
+    /** The relay through which the current datagram came, and the sender's key as it reported it. Both are null if it came directly. */
+    private Address relay;
+    private String relayedKey;
 
-    Inlet(LinkLayer layer, Host host, PeerId self, long cluster, LinkListener listener, LinkSettings settings, Tally tally, Outlet outlet) {
+    Inlet(LinkLayer layer, Host host, PeerId self, long cluster, LinkListener listener, LinkSettings settings, Tally tally, Outlet outlet,
+          Detours detours) {
+        this.detours = detours;
         this.layer = layer;
         this.host = host;
         this.self = self;
@@ -92,10 +98,10 @@ final class Inlet {
         Link link = layer.links().find(header.sender());
         if (link != null) {
             link.heardAt = from;
-            link.heardKey = host.senderKey();
+            link.heardKey = senderKey();
             link.touchedMs = host.nowMs();
             layer.whereabouts().onDatagram(link.peer, from, link.address());
-            onAcknowledgement(link, header);
+            onAcknowledgement(link, from, header);
         } else {
             layer.whereabouts().onUnlinkedDatagram(header.sender(), from);
         }
@@ -112,7 +118,7 @@ final class Inlet {
                 || receiver.uid().equals(self.uid()) && (receiver.incarnation() == 0 || receiver.incarnation() == self.incarnation());
     }
 
-    private void onAcknowledgement(Link link, DatagramHeader header) {
+    private void onAcknowledgement(Link link, Address from, DatagramHeader header) {
         SendHalf send = link.send;
         if (header.ackLink() == 0 || header.ackLink() != send.number) {
             return;
@@ -129,6 +135,9 @@ final class Inlet {
             } else if (progress && send.hasPending() || send.hasDue()) {
                 layer.markDirty(link);
             }
+            if (progress) {
+                onAnswer(link.peer, from);
+            }
         }
         if (send.takeRoom()) {
             listener.onRoom(link.ref);
@@ -144,7 +153,7 @@ final class Inlet {
             return;
         }
         link.heardAt = from;
-        link.heardKey = host.senderKey();
+        link.heardKey = senderKey();
         if (!header.isData()) {
             onAnnouncement(link, from, header);
             return;
@@ -241,14 +250,67 @@ final class Inlet {
             return;
         }
         if (envelope.group() == Links.LINK_GROUP) {
-            layer.onLinkMessage(sender, from, envelope.message());
+            onLinkMessage(sender, from, envelope.message());
             return;
+        }
+        if (relay != null) {
+            detours.onRelayedMessage(from, relay);
         }
         if (!signed && layer.operatorsWords().challengeIfNeeded(sender, from, envelope.message(), bytes, offset, length)) {
             return;
         }
         tally.delivered++;
+        if (envelope.message() instanceof Message.ProbeReply) {
+            onAnswer(sender, from);
+        }
         listener.onMessage(sender, from, envelope.group(), envelope.message());
+    }
+
+    private void onAnswer(PeerId peer, Address from) {
+        detours.onAnswer(from);
+        listener.onAnswer(peer);
+    }
+
+    // ---------------------------------------------------------------- detours
+
+    private void onLinkMessage(PeerId sender, Address from, Message message) {
+        if (message instanceof Message.PathCheck check) {
+            onPathCheck(from, check);
+        } else if (message instanceof Message.Relay request) {
+            // A relay serves only its own cluster's nodes, and a datagram takes at most one detour.
+            if (relay == null && (detours.isRelay(from) || detours.isRelay(request.target()))) {
+                outlet.along(request.target(), null, new Message.Relayed(from, host.senderKey(), request.bytes()));
+            }
+        } else if (message instanceof Message.Relayed relayed) {
+            if (relay == null && detours.accepts(relayed.source(), from)) {
+                onRelayed(from, relayed);
+            }
+        } else {
+            layer.onLinkMessage(sender, from, message);
+        }
+    }
+
+    private void onPathCheck(Address from, Message.PathCheck check) {
+        if (check.isAnswer()) {
+            detours.onCheckAnswered(from, relay);
+            return;
+        }
+        outlet.along(from, relay, new Message.PathCheck(true));
+    }
+
+    private void onRelayed(Address from, Message.Relayed relayed) {
+        relay = from;
+        relayedKey = relayed.senderKey();
+        try {
+            onDatagram(relayed.source(), relayed.bytes(), relayed.bytes().length);
+        } finally {
+            relay = null;
+            relayedKey = null;
+        }
+    }
+
+    private String senderKey() {
+        return relay == null ? host.senderKey() : relayedKey;
     }
 
     private void traceDrop(Address from, String reason) {

@@ -27,6 +27,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
     private final Tally tally = new Tally();
     private final Outlet outlet;
     private final Inlet inlet;
+    private final Detours detours;
     private final MessageCodec codec = new MessageCodec();
     private final PeerAddresses whereabouts;
     private final CrashWatch crashWatch;
@@ -36,6 +37,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
     private final ArrayDeque<Outgoing> toSelf = new ArrayDeque<>();
     private ArrayList<Link> dirty = new ArrayList<>();
     private ArrayList<Link> flushing = new ArrayList<>();
+    private List<NodeRef> relays = List.of();
     private boolean flushPlanned;
     private Host.Cancellable greeting;
     /** Counts up over all links, so that a forgotten link's number never comes again. */
@@ -53,12 +55,13 @@ public final class LinkLayer implements Links, DatagramReceiver {
         this.settings = settings;
         linkNumbers = host.firstNumber();
         long cluster = DatagramCodec.clusterId(clusterName);
-        outlet = new Outlet(host, self.peer(), cluster, tally);
+        detours = new Detours(host, () -> relays.stream().map(relay -> current(relay).address()).toList(), this::sendPathCheck);
+        outlet = new Outlet(host, self.peer(), cluster, tally, codec, detours);
         whereabouts = new PeerAddresses(host, (at, peer, question) -> sendUnreliable(at, peer, LINK_GROUP, question));
         links = new LinkTable(host, settings, tally, whereabouts, this::onTimer);
         crashWatch = new CrashWatch(host, settings.linksMax());
         operatorsWords = new OperatorAuthenticator(this, host, self.peer(), codec, listener);
-        inlet = new Inlet(this, host, self.peer(), cluster, listener, settings, tally, outlet);
+        inlet = new Inlet(this, host, self.peer(), cluster, listener, settings, tally, outlet, detours);
     }
 
     public LinkLayer(Host host, NodeRef self, String clusterName, LinkListener listener) {
@@ -176,6 +179,9 @@ public final class LinkLayer implements Links, DatagramReceiver {
         if (frame.length > 0) {
             outlet.unnumbered(links.find(receiver), to, receiver, frame);
         }
+        if (message instanceof Message.Probe) {
+            detours.onUnanswered(to);
+        }
     }
 
     @Override
@@ -261,6 +267,9 @@ public final class LinkLayer implements Links, DatagramReceiver {
             link.send.reported(now);
         }
         arm(link);
+        if (overdue) {
+            detours.onUnanswered(link.address());
+        }
         if (report) {
             listener.onUnacknowledged(link.peer);
         } else if (overdue) {
@@ -322,6 +331,15 @@ public final class LinkLayer implements Links, DatagramReceiver {
     }
 
     // ---------------------------------------------------------------- other addresses
+
+    @Override
+    public void relays(List<NodeRef> nodes) {
+        relays = List.copyOf(nodes);
+    }
+
+    private void sendPathCheck(Address peer, Address relay) {
+        outlet.along(peer, relay, new Message.PathCheck(false));
+    }
 
     PeerAddresses whereabouts() {
         return whereabouts;

@@ -17,6 +17,9 @@ public interface LinkListener {
      */
     void onMessage(PeerId from, Address address, long group, Message message);
 
+    /** The peer has acknowledged a message or answered a probe, which shows that it receives as well as sends. */
+    default void onAnswer(PeerId peer) { }
+
     /** An acknowledgement is overdue by a few round trips. It is reported again with each retransmission. */
     default void onOverdue(PeerId peer) { }
 

@@ -1,5 +1,6 @@
 package org.gavel.protocol.link;
 
+import java.util.List;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -49,6 +50,9 @@ public interface Links {
     default String keyOf(PeerId peer) {
         return "";
     }
+
+    /** Names the nodes through which a peer may be reached if the direct path to it fails, the most promising one first. */
+    default void relays(List<NodeRef> nodes) { }
 
     /** Gives the peer up: the link closes, what was not acknowledged is reported undelivered. */
     void close(NodeRef peer);

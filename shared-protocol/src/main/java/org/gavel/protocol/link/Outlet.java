@@ -1,10 +1,13 @@
 package org.gavel.protocol.link;
 
+import java.util.Arrays;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
+import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.MessageCodec;
 
 /** Writes datagrams into one buffer and gives them to the host; whatever leaves for a peer carries the acknowledgement of its link. */
 final class Outlet {
@@ -13,9 +16,13 @@ final class Outlet {
     private final long cluster;
     private final Tally tally;
     private final byte[] buffer = new byte[DatagramCodec.LOCAL_DATAGRAM_BYTES_MAX];
+    private final MessageCodec codec;
+    private final Detours detours;
     private int fragmented;
 
-    Outlet(Host host, PeerId self, long cluster, Tally tally) {
+    Outlet(Host host, PeerId self, long cluster, Tally tally, MessageCodec codec, Detours detours) {
+        this.codec = codec;
+        this.detours = detours;
         this.host = host;
         this.self = self;
         this.cluster = cluster;
@@ -23,6 +30,7 @@ final class Outlet {
     }
 
     void data(Link link, SendUnit unit) {
+        Address relay = relayTo(link.address());
         int flags = (unit.isFragment() ? DatagramHeader.FRAGMENT : 0) | (link.send.isOpening() ? DatagramHeader.OPEN : 0);
         header(link, link.peer, flags, link.send.number, unit.sequence);
         int length = unit.write(buffer, DatagramHeader.BYTES);
@@ -32,34 +40,37 @@ final class Outlet {
             tally.resent++;
         }
         link.send.sent(unit, host.nowMs(), host.nowNs());
-        send(link.address(), length);
+        send(link.address(), relay, length);
     }
 
     void ack(Link link) {
+        Address relay = relayTo(link.address());
         header(link, link.peer, link.receive.answer ? DatagramHeader.ANSWER : 0, 0, 0);
         link.receive.acknowledged();
         tally.acksAlone++;
-        send(link.address(), DatagramHeader.BYTES);
+        send(link.address(), relay, DatagramHeader.BYTES);
     }
 
     void announce(Link link) {
+        Address relay = relayTo(link.address());
         int flags = DatagramHeader.ANNOUNCE | (link.send.isOpening() ? DatagramHeader.OPEN : 0);
         header(link, link.peer, flags, link.send.number, link.send.highestSent());
         link.send.announced(host.nowMs());
-        send(link.address(), DatagramHeader.BYTES);
+        send(link.address(), relay, DatagramHeader.BYTES);
     }
 
     /** Says nothing but who sends it: whoever hears it knows from where. */
     void greeting() {
         header(null, PeerId.UNKNOWN, 0, 0, 0);
-        send(null, DatagramHeader.BYTES);
+        send(null, null, DatagramHeader.BYTES);
     }
 
     /** Tells a sender that its link number means nothing here. */
     void reset(Address to, PeerId receiver, long number) {
+        Address relay = relayTo(to);
         new DatagramHeader(DatagramHeader.RESET, cluster, self, receiver, 0, 0, number, 0, 0).write(buffer);
         tally.resets++;
-        send(to, DatagramHeader.BYTES);
+        send(to, relay, DatagramHeader.BYTES);
     }
 
     /**
@@ -69,16 +80,30 @@ final class Outlet {
      * @param to   null to broadcast
      */
     void unnumbered(Link link, Address to, PeerId receiver, byte[] frame) {
+        unnumbered(link, to, relayTo(to), receiver, frame);
+    }
+
+    /** Sends a message of the link layer itself along exactly this path. The relay is null for the direct path. */
+    void along(Address to, Address relay, Message message) {
+        unnumbered(null, to, relay, PeerId.UNKNOWN, codec.encode(Links.LINK_GROUP, message));
+    }
+
+    /** This may send path checks, so it must be called before the buffer is filled. */
+    private Address relayTo(Address to) {
+        return to == null ? null : detours.relayTo(to);
+    }
+
+    private void unnumbered(Link link, Address to, Address relay, PeerId receiver, byte[] frame) {
         if (frame.length <= DatagramCodec.WHOLE_MESSAGE_BYTES_MAX) {
             header(link, receiver, 0, 0, 0);
-            send(to, DatagramCodec.putMessage(buffer, DatagramHeader.BYTES, frame));
+            send(to, relay, DatagramCodec.putMessage(buffer, DatagramHeader.BYTES, frame));
             return;
         }
-        fragmented++;
+        int number = ++fragmented;
         for (int at = 0; at < frame.length; at += DatagramCodec.FRAGMENT_BYTES_MAX) {
             header(link, receiver, DatagramHeader.FRAGMENT, 0, 0);
             int length = Math.min(DatagramCodec.FRAGMENT_BYTES_MAX, frame.length - at);
-            send(to, DatagramCodec.putFragment(buffer, DatagramHeader.BYTES, fragmented, frame, at, length));
+            send(to, relay, DatagramCodec.putFragment(buffer, DatagramHeader.BYTES, number, frame, at, length));
         }
     }
 
@@ -102,9 +127,13 @@ final class Outlet {
         }
     }
 
-    private void send(Address to, int length) {
+    private void send(Address to, Address relay, int length) {
         if (!host.isSealed()) {
             DatagramCodec.protect(buffer, length);
+        }
+        if (relay != null) {
+            along(relay, null, new Message.Relay(to, Arrays.copyOf(buffer, length)));
+            return;
         }
         tally.sent++;
         if (to == null) {

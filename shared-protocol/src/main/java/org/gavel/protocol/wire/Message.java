@@ -1,6 +1,7 @@
 package org.gavel.protocol.wire;
 
 import java.util.List;
+import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -94,6 +95,19 @@ public sealed interface Message {
 
     /** Answers {@link Overdue} once the witness's own probes have gone unanswered for long enough. */
     record Unreachable(long nonce) implements Message { }
+
+    /** Tests one path to a peer, direct or through a relay. The answer returns along the same path. */
+    record PathCheck(boolean isAnswer) implements Message { }
+
+    /** Asks a node to pass a datagram on to a peer that the sender cannot reach directly. */
+    record Relay(Address target, byte[] bytes) implements Carrier {
+        @Override public Relay withBytes(byte[] b) { return new Relay(target, b); }
+    }
+
+    /** A datagram that a relay passes on, with the address and the identity key of its sender. */
+    record Relayed(Address source, String senderKey, byte[] bytes) implements Carrier {
+        @Override public Relayed withBytes(byte[] b) { return new Relayed(source, senderKey, b); }
+    }
 
     /** FIFO multicast to the view: this one is dead. Receivers probe at once. {@code crashed}: the evidence is more than silence. */
     record Verdict(NodeRef dead, String reason, boolean crashed) implements Message {

@@ -62,7 +62,10 @@ public enum MessageType {
     WORD_WANTED(60, Message.WordWanted.class),
     WORD(61, Message.Word.class),
     OVERDUE(62, Message.Overdue.class),
-    UNREACHABLE(63, Message.Unreachable.class);
+    UNREACHABLE(63, Message.Unreachable.class),
+    PATH_CHECK(64, Message.PathCheck.class),
+    RELAY(65, Message.Relay.class),
+    RELAYED(66, Message.Relayed.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];
     private static final ClassValue<MessageType> BY_RECORD = new ClassValue<>() {

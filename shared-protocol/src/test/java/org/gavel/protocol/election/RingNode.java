@@ -80,6 +80,9 @@ final class RingNode implements LinkListener, DetectorListener, ElectionListener
     }
 
     @Override public void onMessage(PeerId from, Address address, long group, Message message) {
+        if (message instanceof Message.ProbeReply) {
+            detector.answered(from);
+        }
         detector.heard(from);
         switch (message.type()) {
             case PROBE, PROBE_REPLY, PROBE_REQUEST, GOODBYE -> detector.onMessage(from, address, message);

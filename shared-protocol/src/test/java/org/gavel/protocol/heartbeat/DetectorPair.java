@@ -22,6 +22,9 @@ final class DetectorPair {
             this.party = party;
             detector = new FailureDetector(party.ref(), party, party, this, settings);
             party.receiver((from, address, group, message) -> {
+                if (message.type() == MessageType.PROBE_REPLY) {
+                    detector.answered(from);
+                }
                 detector.heard(from);
                 if (message.type() != MessageType.HEARTBEAT) {
                     detector.onMessage(from, address, message);

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.Host;
@@ -60,8 +62,8 @@ public final class Watchlist {
     }
 
     /** See {@link FailureDetector#presumedDeadAlone}. */
-    public Optional<NodeRef> presumedDeadAlone(Uid uid) {
-        return detector.presumedDeadAlone(uid);
+    public Optional<NodeRef> presumedDeadAlone(Uid uid, Predicate<Set<PeerId>> areEnough) {
+        return detector.presumedDeadAlone(uid, areEnough);
     }
 
     /** See {@link FailureDetector#graceMs}. */

@@ -32,6 +32,8 @@ public abstract class LeaderElection {
     private final LcrElection lcr;
     private final Timers<Timer> timers;
     private final HeartbeatSettings.Retry retry;
+    private final QuorumProbe quorum;
+    private final QuorumProbe restartQuorum;
     private long lastLedMs;
     /** Null unless this node alone has presumed the current leader dead. */
     private PreVote preVote;
@@ -48,13 +50,23 @@ public abstract class LeaderElection {
         this.context = context;
         this.group = group;
         this.retry = retry;
-        timers = new Timers<>(context.host(), timer -> retry());
+        timers = new Timers<>(context.host(), timer -> onRetryDue());
+        quorum = new QuorumProbe(context, group);
+        restartQuorum = new QuorumProbe(context, group);
         ElectionSettings settings = ElectionSettings.of(context.settings().timeouts());
         lcr = new LcrElection(number, context.self(), context.host(), links, new Nominations(), settings);
     }
 
     /** Called when no leader has emerged in time. */
     public abstract void retry();
+
+    private void onRetryDue() {
+        scheduleRetry();
+        quorum.ifQuorumAnswers(() -> {
+            timers.cancel(Timer.RETRY);
+            retry();
+        });
+    }
 
     public final NodeContext context() {
         return context;
@@ -100,7 +112,7 @@ public abstract class LeaderElection {
     /** Ends the election because a leader serves, which may be another node. */
     public void concluded(long epoch) {
         timers.cancelAll();
-        dropPreVote();
+        cancelProbes();
         lcr.concluded(epoch);
         lastLedMs = context.host().nowMs();
     }
@@ -125,7 +137,7 @@ public abstract class LeaderElection {
     public final void dead(Uid uid) {
         if (preVote == null && uid.equals(group.leader())) {
             context.watchlist()
-                    .presumedDeadAlone(uid)
+                    .presumedDeadAlone(uid, group::isQuorumWith)
                     .ifPresent(leader -> preVote = new PreVote(context, group, leader, new PreVoteOutcomes()));
         }
         lcr.dead(uid);
@@ -137,11 +149,13 @@ public abstract class LeaderElection {
 
     public final void stop() {
         timers.cancelAll();
-        dropPreVote();
+        cancelProbes();
         lcr.stop();
     }
 
-    private void dropPreVote() {
+    private void cancelProbes() {
+        quorum.cancel();
+        restartQuorum.cancel();
         if (preVote != null) {
             preVote.stop();
             preVote = null;
@@ -188,6 +202,11 @@ public abstract class LeaderElection {
         @Override
         public long graceMs() {
             return context.watchlist().graceMs();
+        }
+
+        @Override
+        public void beforeRetry(Runnable retryElection) {
+            restartQuorum.ifQuorumAnswers(retryElection);
         }
 
         @Override

@@ -292,7 +292,7 @@ public final class RingGroup {
         if (group.isServing() && beat.epoch() < group.epoch() && isMember(sender.peer())) {
             group.peerUp(sender); // it has been away, and does not know who leads
         }
-        if (leader.isNobody() && beat.epoch() > 0 && beat.epoch() == group.epoch() && group.leader().equals(sender.uid())) {
+        if (leader.isNobody() && beat.epoch() > 0 && beat.epoch() == group.epoch() && group.leader().equals(sender.uid()) && !isDead(sender.uid())) {
             leader = sender.uid();
             election.concluded(beat.epoch());
         } else if (leader.equals(sender.uid()) && isMember(sender.peer()) && election.hasLeaderStoppedLeading(beat)) {

@@ -214,6 +214,7 @@ public final class ServerCalls {
             ownHeardMs = host.nowMs();
         }
         servers = serversOf(reply);
+        links.relays(servers);
         boolean allPlaced = true;
         boolean used = false;
         for (Call call : calls.values()) {

@@ -89,6 +89,7 @@ public final class FileStore implements Store, AutoCloseable {
     private final BlockingQueue<Write> writes = new LinkedBlockingQueue<>();
     private final Thread writer = new Thread(this::write, "gavel-store");
     private volatile boolean closed;
+    private volatile long writeInProgress;
     private volatile DiskMeter meter = DiskMeter.NONE;
     /** See {@link JournalHeader#store}. */
     private long number = new SecureRandom().nextLong() | 1;
@@ -414,6 +415,11 @@ public final class FileStore implements Store, AutoCloseable {
     }
 
     @Override
+    public long writeInProgress() {
+        return writeInProgress;
+    }
+
+    @Override
     public Optional<Recovered> recover(long group) {
         return memory.recover(group);
     }
@@ -430,9 +436,13 @@ public final class FileStore implements Store, AutoCloseable {
     // ---------------------------------------------------------------- writer thread
 
     private void write() {
+        long batches = 0;
         try {
             while (!closed || !writes.isEmpty()) {
-                complete(nextBatch());
+                List<Write> batch = nextBatch();
+                writeInProgress = ++batches;
+                complete(batch);
+                writeInProgress = 0;
             }
         } catch (IOException e) {
             onFailure.accept(e);

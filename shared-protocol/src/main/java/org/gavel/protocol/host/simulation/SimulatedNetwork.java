@@ -16,6 +16,10 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.seal.Admission;
+import org.gavel.protocol.wire.DatagramCodec;
+import org.gavel.protocol.wire.DatagramHeader;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.MessageType;
 
 /**
  * A LAN and its clock, from a seed. All hosts of one network run on the caller's thread; time jumps from event to event. A step is an
@@ -187,6 +191,20 @@ public final class SimulatedNetwork {
     /** Loses every datagram that {@code when} picks as it leaves its sender. */
     public void dropWhen(Predicate<Sent> when) {
         medium.dropWhen(when);
+    }
+
+    /** Loses all requests to relay a datagram, so that two hosts whose link is cut cannot talk at all. It has no effect in a secured cluster. */
+    public void withoutDetours() {
+        int type = DatagramHeader.BYTES + Short.BYTES;
+        dropWhen(sent -> sent.length() > type && sent.datagram()[type] == MessageType.RELAY.code() && isUnfragmented(sent));
+    }
+
+    private static boolean isUnfragmented(Sent sent) {
+        try {
+            return !DatagramCodec.header(sent.datagram(), sent.length()).has(DatagramHeader.FRAGMENT);
+        } catch (MalformedException e) {
+            return false;
+        }
     }
 
     /** Loses every datagram for whose sender and receiver {@code when} is true, also of hosts that start later. {@link #heal} does not end this. */

@@ -59,6 +59,7 @@ final class SimulatedStore implements Store {
     private final MemoryStore memory;
     /** What a crash makes of each write under way, oldest first. */
     private final Deque<LongConsumer> underWay = new ArrayDeque<>();
+    private long completed;
 
     /**
      * @param disk  what an earlier start left, or a new one
@@ -68,6 +69,7 @@ final class SimulatedStore implements Store {
         this.disk = disk;
         this.later = write -> later.accept(() -> {
             underWay.poll();
+            completed++;
             write.run();
         });
         this.memory = new MemoryStore(disk.whole, this.later);
@@ -137,6 +139,11 @@ final class SimulatedStore implements Store {
             disk.loseLog(group);
             onStored.run();
         });
+    }
+
+    @Override
+    public long writeInProgress() {
+        return underWay.isEmpty() ? 0 : completed + 1;
     }
 
     @Override

@@ -57,7 +57,9 @@ final class MachineLosses {
         this.coverage = coverage;
         spread = new SpreadCheck(world);
         quietFromMs = spec.quietFromMs();
-        bidder = plan.losesOnlyMachines() ? world.newClient("bidder-without-a-machine") : null;
+        bidder = plan.losesOnlyMachines() && spec.mode() != Mode.LIVENESS
+                ? world.newClient("bidder-without-a-machine")
+                : null;
     }
 
     /** Returns false if no machine can be lost at the moment. */

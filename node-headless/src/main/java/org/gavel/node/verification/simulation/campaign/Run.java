@@ -60,6 +60,8 @@ public final class Run {
             .withExtendWindowMs(spec.seed() % 3 == 0 ? 3_000 : 0).withRecentEvents(recentEvents));
         if (spec.secured()) {
             SimulatedSecurity.secure(world);
+        } else if (spec.mode() != Mode.LIVENESS && spec.seed() % 5 != 0) {
+            world.network().withoutDetours(); // Relays would hide most cut links from the protocols.
         }
         stored = new StoredDataCheck(world, this::onSecondRing);
         invariants = new Invariants(world);

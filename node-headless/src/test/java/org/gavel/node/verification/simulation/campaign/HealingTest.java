@@ -83,6 +83,7 @@ class HealingTest {
         List<SimulatedNode> copies = world.nodes().stream().filter(n -> auctionId.equals(n.inside().auctionId())).toList();
         SimulatedNode last = world.followers(auctionId).get(0);
         world.run(18_500);
+        world.network().withoutDetours();
         copies.forEach(n -> world.cut(n.host(), manager.host()));
         assertThat(world.runUntil(() -> last.inside().auctionState().phase().isOver(), 3_000)).isTrue();
         copies.stream().filter(n -> n != last).forEach(SimulatedNode::kill);

@@ -49,6 +49,7 @@ class InvariantsTest {
     void shouldKnowTheRingOfAnAuctionWhoseNodeIsPutOutInTheStepInWhichItIsAssigned() {
         assertThat(world.runUntil(world::isSettled, 30_000)).isTrue();
         SimulatedNode late = world.nodes().get(3);
+        world.network().withoutDetours();
         world.clog(late.host(), world.manager().host(), 14_000); // its last heartbeat comes when it has been put out, and is answered with that
         world.run(2_100);
         late.pause(11_910);

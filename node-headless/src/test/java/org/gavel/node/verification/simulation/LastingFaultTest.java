@@ -1,0 +1,77 @@
+package org.gavel.node.verification.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.gavel.protocol.ledger.Ledger;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** One of three computers gets a fault that never ends, and the guests on the other two go on bidding. */
+class LastingFaultTest {
+    private static final long SEED = Long.getLong("gavel.seed", 1);
+    private static final long OBSERVED_MS = 40_000;
+
+    private enum Role {
+        AUCTIONEER,
+        MANAGER
+    }
+
+    static Stream<Arguments> faults() {
+        return Arrays.stream(MachineFault.values())
+                .flatMap(fault -> Arrays.stream(Role.values()).map(role -> Arguments.of(fault, role)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("faults")
+    void shouldKeepServingTheOtherComputers(MachineFault fault, Role role) {
+        Computers event = new Computers(SEED, role == Role.MANAGER);
+        World world = event.world;
+        String faulty = (role == Role.MANAGER ? world.manager() : world.active(event.auctionId)).machine();
+        List<String> healthy = new ArrayList<>(event.computers);
+        healthy.remove(faulty);
+        List<SimulatedClient> guests = healthy.stream().map(event::clientOn).toList();
+        guests.forEach(event::bid);
+
+        fault.inject(world, faulty, new SplittableRandom(SEED));
+
+        long longestMs = 0;
+        long endMs = world.nowMs() + OBSERVED_MS;
+        for (int turn = 0; world.nowMs() < endMs; turn++) {
+            long sinceMs = world.nowMs();
+            event.bid(turn % 5 == 4 ? event.clientOn(healthy.get(turn % 2)) : guests.get(turn % 2));
+            longestMs = Math.max(longestMs, world.nowMs() - sinceMs);
+            world.run(500);
+        }
+        assertThat(longestMs).isLessThan(10_000);
+        Ledger ledger = event.answer(guests.get(0).client().ledger());
+        assertThat(event.answer(guests.get(0).client().record(ledger.changes().name(7, "Noor"), ""))
+                        .guest("7"))
+                .isNotNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEAF", "MUTE", "FIREWALL", "FROZEN"})
+    void shouldLeaveAHealthyAuctioneerInOffice(MachineFault fault) {
+        for (int computer = 0; computer < 2; computer++) {
+            Computers event = new Computers(SEED, false);
+            SimulatedNode auctioneer = event.world.active(event.auctionId);
+            long epoch = auctioneer.inside().auctionGroup().epoch();
+            List<String> others = new ArrayList<>(event.computers);
+            others.remove(auctioneer.machine());
+
+            fault.inject(event.world, others.get(computer), new SplittableRandom(SEED));
+            event.world.run(OBSERVED_MS);
+
+            event.bid(event.clientOn(auctioneer.machine()));
+            assertThat(auctioneer.inside().isActive()).isTrue();
+            assertThat(auctioneer.inside().auctionGroup().epoch()).isEqualTo(epoch);
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package org.gavel.protocol.link;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.gavel.protocol.host.BoundedCollections;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.Address;
+
+/**
+ * Finds a way round a broken link (protocol.md section 4). A peer that does not answer this endpoint may still answer
+ * others, for example behind a firewall that admits only known senders. Datagrams for it then travel through one relay,
+ * until the direct path works again. A path is used only after a check has travelled along it in both directions.
+ */
+final class Detours {
+    /** A peer is checked after this long without an answer, which is more than lost datagrams usually explain. */
+    static final long UNANSWERED_MS = 400;
+    /** The time between two rounds of checks while a detour is in use. */
+    static final long ROUND_MS = 250;
+
+    /** The rounds of a search are further apart, because the peer may merely be overloaded. */
+    private static final long SEARCH_MS = 1_000;
+    /** A late answer lengthens the wait for that peer for this long, up to the limit below. */
+    private static final long MEMORY_MS = 60_000;
+
+    private static final long PATIENCE_MS_MAX = 5_000;
+    /** Unanswered questions that are further apart than this do not add up. */
+    private static final long GAP_MS_MAX = 2_000;
+    /** A detour is given up after this many unanswered checks. */
+    private static final int MISSED_MAX = 3;
+
+    private static final int MACHINES_PER_ROUND = 3;
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    /** What is known about the way to one address. */
+    private static final class Path {
+        /** The relay in use, or null. */
+        private Address relay;
+
+        private long unansweredSinceMs = NEVER;
+        private long askedMs = NEVER;
+        private long nextRoundMs = NEVER;
+        /** The rounds since the last answer to a check. */
+        private int missed;
+        /** How late the peer has been when it last answered directly after all, and when that was. */
+        private long lateMs;
+
+        private long lateAtMs = NEVER;
+
+        /** An overloaded peer is late again and again, and checks would only add to its load. */
+        long patienceMs(long nowMs) {
+            return Math.max(UNANSWERED_MS, nowMs - lateAtMs < MEMORY_MS ? Math.min(PATIENCE_MS_MAX, 4 * lateMs) : 0);
+        }
+    }
+
+    private final Host host;
+    private final Supplier<List<Address>> relays;
+    private final BiConsumer<Address, Address> sendCheck;
+    private final Map<Address, Path> paths = BoundedCollections.map(PeerAddresses.PEERS_MAX);
+    private int rounds;
+
+    /**
+     * Creates the detours of one endpoint.
+     *
+     * @param relays the nodes that may relay, the most promising one first
+     * @param sendCheck sends a check to the first address through the second, or directly if that is null
+     */
+    Detours(Host host, Supplier<List<Address>> relays, BiConsumer<Address, Address> sendCheck) {
+        this.host = host;
+        this.relays = relays;
+        this.sendCheck = sendCheck;
+    }
+
+    /** Returns the relay for a datagram that is about to leave, or null if it goes directly. */
+    Address relayTo(Address peer) {
+        Path path = paths.isEmpty() ? null : paths.get(peer);
+        if (path == null || path.relay == null) {
+            return null;
+        }
+        checkIfDue(peer, path, null);
+        return path.relay;
+    }
+
+    /** Returns true if datagrams that this relay passes on from this peer are accepted. */
+    boolean accepts(Address peer, Address relay) {
+        Path path = paths.get(peer);
+        return path != null && relay.equals(path.relay) || isRelay(relay);
+    }
+
+    boolean isRelay(Address address) {
+        return relays.get().contains(address);
+    }
+
+    /** Records that a question to this peer is waiting for its answer. */
+    void onUnanswered(Address peer) {
+        if (host.staysHere(peer)) {
+            return;
+        }
+        Path path = paths.computeIfAbsent(peer, address -> new Path());
+        long nowMs = host.nowMs();
+        if (path.unansweredSinceMs == NEVER || nowMs - path.askedMs > GAP_MS_MAX) {
+            path.unansweredSinceMs = nowMs;
+        }
+        path.askedMs = nowMs;
+        if (nowMs - path.unansweredSinceMs >= path.patienceMs(nowMs)) {
+            checkIfDue(peer, path, null);
+        }
+    }
+
+    void onAnswer(Address peer) {
+        Path path = paths.isEmpty() ? null : paths.get(peer);
+        if (path == null) {
+            return;
+        }
+        long nowMs = host.nowMs();
+        long waitedMs = nowMs - path.askedMs > GAP_MS_MAX ? 0 : nowMs - path.unansweredSinceMs;
+        if (path.relay == null && path.unansweredSinceMs != NEVER && 4 * waitedMs > path.patienceMs(nowMs)) {
+            path.lateMs = waitedMs;
+            path.lateAtMs = nowMs;
+        }
+        path.unansweredSinceMs = NEVER;
+        if (path.relay == null && nowMs - path.lateAtMs >= MEMORY_MS && nowMs >= path.nextRoundMs) {
+            paths.remove(peer);
+        }
+    }
+
+    /** The peer uses a detour, so this endpoint may need one for its answers. */
+    void onRelayedMessage(Address peer, Address relay) {
+        Path path = paths.computeIfAbsent(peer, address -> new Path());
+        if (path.relay == null) {
+            checkIfDue(peer, path, relay);
+        }
+    }
+
+    /**
+     * Handles the answer to a check. The direct path always wins, and otherwise the first answer of a round does.
+     *
+     * @param relay null if the answer came directly
+     */
+    void onCheckAnswered(Address peer, Address relay) {
+        Path path = paths.get(peer);
+        if (path != null && (relay == null || path.missed > 0)) {
+            path.relay = relay;
+            path.missed = 0;
+            path.nextRoundMs = host.nowMs() + ROUND_MS;
+            onAnswer(peer);
+        }
+    }
+
+    /** Checks the direct path and the relay in use. Other relays are checked only while that one does not answer. */
+    private void checkIfDue(Address peer, Path path, Address suggested) {
+        if (host.nowMs() < path.nextRoundMs) {
+            return;
+        }
+        Set<Address> checked = new LinkedHashSet<>();
+        checked.add(null);
+        checked.add(path.relay);
+        checked.add(suggested);
+        if (suggested == null && (path.relay == null || path.missed > 0)) {
+            checked.addAll(candidates(peer));
+        }
+        if (path.missed >= MISSED_MAX) {
+            path.relay = null;
+        }
+        path.nextRoundMs = host.nowMs() + (path.relay == null ? SEARCH_MS : ROUND_MS);
+        path.missed++;
+        checked.forEach(relay -> sendCheck.accept(peer, relay));
+    }
+
+    /** Returns one relay on each of a few machines. Every other round includes the most promising one. */
+    private List<Address> candidates(Address peer) {
+        List<Address> usable = new ArrayList<>(relays.get());
+        usable.removeIf(relay -> relay.equals(peer) || relay.equals(host.address()) || isUnanswered(relay));
+        if (usable.isEmpty()) {
+            return usable;
+        }
+        Map<Integer, Address> byMachine = new LinkedHashMap<>();
+        if (rounds++ % 2 == 0) {
+            byMachine.put(usable.get(0).ipv4(), usable.get(0));
+        }
+        Collections.rotate(usable, rounds);
+        usable.forEach(relay -> byMachine.putIfAbsent(relay.ipv4(), relay));
+        return byMachine.values().stream().limit(MACHINES_PER_ROUND).toList();
+    }
+
+    private boolean isUnanswered(Address peer) {
+        Path path = paths.get(peer);
+        return path != null && (path.relay != null || path.missed > 0 && host.nowMs() < path.nextRoundMs);
+    }
+}

@@ -1,0 +1,92 @@
+package org.gavel.protocol.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.wire.Message;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DetoursTest {
+    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final Party sender = new Party(network.newHost("sender"), 0xA, 100);
+    private final Party receiver = new Party(network.newHost("receiver"), 0xB, 100);
+    private final Party relay = new Party(network.newHost("relay"), 0xC, 100);
+    private final Party spare = new Party(network.newHost("spare"), 0xD, 100);
+
+    @BeforeEach
+    void cutTheDirectLink() {
+        List<Party> all = List.of(sender, receiver, relay, spare);
+        List<NodeRef> members = all.stream().map(party -> party.ref).toList();
+        all.forEach(party -> party.links.relays(members));
+        network.partition(List.of(sender.host), List.of(receiver.host));
+    }
+
+    @Test
+    void shouldDeliverOnceAndInOrderThroughARelay() {
+        sender.sendNumbers(receiver, 1, 10);
+        sender.send(receiver, Party.large(11, 100_000));
+        network.run(3_000);
+
+        assertThat(receiver.numbersFrom(sender))
+                .isEqualTo(LongStream.rangeClosed(1, 11).boxed().toList());
+        assertThat(sender.links.room(receiver.ref)).isEqualTo(LinkSettings.DEFAULTS.windowMessagesMax());
+        assertThat(relay.got).isEmpty();
+    }
+
+    @Test
+    void shouldChangeTheRelayWhenItFails() {
+        network.partition(List.of(spare.host), List.of(receiver.host));
+        sender.send(receiver, Party.number(1));
+        network.run(3_000);
+
+        relay.host.crash();
+        network.mend(spare.host, receiver.host);
+        network.mend(receiver.host, spare.host);
+        sender.send(receiver, Party.number(2));
+        network.run(3_000);
+
+        assertThat(receiver.numbersFrom(sender)).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void shouldReturnToTheDirectPath() {
+        sender.send(receiver, Party.number(1));
+        network.run(3_000);
+        network.heal();
+        sender.send(receiver, Party.number(2));
+        network.run(1_000);
+        long relayed = relay.host.datagramsSent() + spare.host.datagramsSent();
+
+        sender.send(receiver, Party.number(3));
+        network.run(1_000);
+
+        assertThat(receiver.numbersFrom(sender)).containsExactly(1L, 2L, 3L);
+        assertThat(relay.host.datagramsSent() + spare.host.datagramsSent()).isEqualTo(relayed);
+    }
+
+    @Test
+    void shouldNotRelayBetweenStrangers() {
+        relay.links.relays(List.of(relay.ref, spare.ref));
+
+        sender.host.execute(() -> sender.links.sendUnreliable(
+                relay.ref, Links.LINK_GROUP, new Message.Relay(receiver.ref.address(), new byte[] {1})));
+        network.run(100);
+
+        assertThat(relay.links.counters().received()).isOne();
+        assertThat(relay.host.datagramsSent()).isZero();
+    }
+
+    @Test
+    void shouldIgnoreARelayThatIsNoMember() {
+        receiver.links.relays(List.of(receiver.ref));
+
+        sender.send(receiver, Party.number(1));
+        network.run(3_000);
+
+        assertThat(receiver.got).isEmpty();
+    }
+}
