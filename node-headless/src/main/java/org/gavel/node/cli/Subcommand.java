@@ -17,6 +17,7 @@ import org.gavel.node.cli.admin.NodeCommand;
 import org.gavel.node.cli.admin.OperatorCommand;
 import org.gavel.node.cli.admin.PauseCommand;
 import org.gavel.node.cli.admin.PhraseCommand;
+import org.gavel.node.cli.admin.RecoverCommand;
 import org.gavel.node.cli.admin.ReleaseCommand;
 import org.gavel.node.cli.admin.StatusCommand;
 import org.gavel.node.cli.bidding.BidCommand;
@@ -69,6 +70,7 @@ enum Subcommand {
     PAUSE(Place.ALSO_IN_SHELL),
     ISOLATE(Place.ALSO_IN_SHELL),
     FORGET(Place.ALSO_IN_SHELL),
+    RECOVER(Place.ALSO_IN_SHELL),
     RELEASE(Place.ALSO_IN_SHELL),
     MOVE_NAME(Place.ALSO_IN_SHELL),
     SELL(Place.ALSO_IN_SHELL),
@@ -155,6 +157,7 @@ enum Subcommand {
             case PAUSE -> new PauseCommand();
             case ISOLATE -> new IsolateCommand();
             case FORGET -> new ForgetCommand();
+            case RECOVER -> new RecoverCommand();
             case RELEASE -> new ReleaseCommand();
             case MOVE_NAME -> new MoveNameCommand();
             case SELL -> new SellCommand();

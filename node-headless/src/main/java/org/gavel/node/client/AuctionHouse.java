@@ -26,6 +26,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -295,6 +296,16 @@ public interface AuctionHouse extends AutoCloseable {
     CompletableFuture<NodeInfo> forget(String node);
 
     CompletableFuture<Void> release(String itemId);
+
+    /** Returns the best reachable replica of each auction or sale that has no quorum. */
+    default CompletableFuture<List<SurvivingReplica>> survivingReplicas() {
+        return CompletableFuture.completedFuture(List.of());
+    }
+
+    /** Continues an auction from this replica alone. Whatever only other replicas have is lost. */
+    default CompletableFuture<Void> recover(SurvivingReplica replica) {
+        return CompletableFuture.failedFuture(new RefusedException("this client does not support recovery"));
+    }
 
     /** In a closed cluster: this name is of whoever was last refused it. */
     default CompletableFuture<Void> moveName(String name) {

@@ -34,6 +34,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -282,6 +283,16 @@ public class ConfinedClient implements AuctionHouse {
     @Override
     public CompletableFuture<Void> release(String itemId) {
         return call(c -> c.release(itemId));
+    }
+
+    @Override
+    public CompletableFuture<List<SurvivingReplica>> survivingReplicas() {
+        return call(AuctionClient::survivingReplicas);
+    }
+
+    @Override
+    public CompletableFuture<Void> recover(SurvivingReplica replica) {
+        return call(c -> c.recover(replica));
     }
 
     @Override

@@ -19,6 +19,8 @@ import org.gavel.protocol.client.requests.FaultCalls;
 import org.gavel.protocol.client.requests.LedgerReader;
 import org.gavel.protocol.client.requests.LedgerWriter;
 import org.gavel.protocol.client.requests.NameClaim;
+import org.gavel.protocol.client.requests.NodePolls;
+import org.gavel.protocol.client.requests.RecoveryCalls;
 import org.gavel.protocol.client.requests.ReplicaCalls;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.client.requests.WebDirectoryReader;
@@ -64,7 +66,8 @@ public final class AuctionClient {
     private final LedgerReader ledgerReader;
     private final LedgerWriter ledgerWriter;
     private final ErasureCalls erasures;
-    private final ReplicaCalls replicas;
+    private final NodePolls polls;
+    private final RecoveryCalls recoveries;
     private final WebDirectoryReader webDirectory;
     private final WebCalls web;
     private final Map<String, AuctionSession> sessions = new LinkedHashMap<>();
@@ -82,7 +85,9 @@ public final class AuctionClient {
         items = new ItemCalls(calls);
         name = new NameClaim(host, calls, settings.name());
         webDirectory = new WebDirectoryReader(calls, host.joinCode());
-        replicas = new ReplicaCalls(host, links, settings.bidder(), this::status);
+        polls = new NodePolls(host, links, settings.bidder());
+        recoveries = new RecoveryCalls(calls, polls);
+        ReplicaCalls replicas = new ReplicaCalls(host, polls, settings.bidder(), this::status);
         ledgerReader = new LedgerReader(host, calls, webDirectory, replicas, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
                 this::forgetEndedSessions);
         erasures = new ErasureCalls(host, links, settings, calls);
@@ -296,6 +301,16 @@ public final class AuctionClient {
         return calls.call("release", Json.object("itemId", itemId).toString()).thenApply(body -> null);
     }
 
+    /** Returns the best reachable replica of each auction or sale that has no quorum. The ring needs none for this. */
+    public CompletableFuture<List<SurvivingReplica>> survivingReplicas() {
+        return status().thenCompose(recoveries::find);
+    }
+
+    /** Continues an auction from this replica alone, and completes once it takes bids again. Whatever only other replicas have is lost. */
+    public CompletableFuture<Void> recover(SurvivingReplica replica) {
+        return recoveries.recover(replica);
+    }
+
     public boolean isClosed() {
         return closed;
     }
@@ -307,7 +322,7 @@ public final class AuctionClient {
         calls.close();
         faults.close();
         erasures.close();
-        replicas.close();
+        polls.close();
         eachSession(AuctionSession::close);
     }
 
@@ -373,7 +388,7 @@ public final class AuctionClient {
                 case REPLY -> {
                     calls.onReply(from, (Message.Reply) message);
                     erasures.onReply(from, (Message.Reply) message);
-                    replicas.onReply(from, (Message.Reply) message);
+                    polls.onReply(from, (Message.Reply) message);
                 }
                 case FAULT_REPLY -> faults.onReply((Message.FaultReply) message);
                 case REFUSED -> calls.onRefused((Message.Refused) message);

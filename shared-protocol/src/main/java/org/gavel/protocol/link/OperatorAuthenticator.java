@@ -24,7 +24,7 @@ import org.gavel.protocol.wire.MessageCodec;
  */
 final class OperatorAuthenticator {
     /** These requests stop waiting for missing nodes, reassign a user's name or erase all names. */
-    private static final Set<String> REQUESTS = Set.of("forget", "release", "move-name", "erase-names");
+    private static final Set<String> REQUESTS = Set.of("forget", "release", "recover", "move-name", "erase-names");
 
     private static final byte[] PURPOSE = "gavel operator's word ".getBytes(StandardCharsets.UTF_8);
     /** The number of recently sent commands that are kept in case a node asks for a signature. */

@@ -3,12 +3,15 @@ package org.gavel.node.cli.admin;
 import java.util.List;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.Question;
+import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.DataLossWarning;
+import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,6 +43,28 @@ public final class ForgetCommand extends ClientCommand {
         }
         NodeInfo forgotten = await(house.forget(node));
         out(Json.object("forgotten", forgotten.uid(), "node", forgotten.name()), forgotten.name() + " (" + Tables.shortUid(forgotten.uid()) + ") was removed from the cluster");
+        offerRecovery(house);
         return ExitCode.DONE;
+    }
+
+    /** A script is only told how to recover, because its {@code --yes} was not given for that. */
+    private void offerRecovery(AuctionHouse house) {
+        List<SurvivingReplica> replicas;
+        try {
+            ClusterStatus status = await(house.status());
+            boolean isComplete = status.nodes().stream().noneMatch(NodeInfo::isMissing);
+            replicas = isComplete ? await(house.survivingReplicas()) : List.of();
+        } catch (ClientException | CliException e) {
+            return; // The node is removed all the same, and 'status' names the auctions that are still paused.
+        }
+        for (SurvivingReplica replica : replicas) {
+            String risk = replica.auctionId() + " still has no quorum. " + Tables.plain(replica.describe());
+            if (!yes && Question.isYes(context, risk, RecoverCommand.question(replica))) {
+                await(house.recover(replica));
+                context.lines().err(replica.auctionId() + " continues");
+            } else {
+                context.lines().err((yes ? risk + " " : "") + "If its other nodes never come back, 'recover " + replica.auctionId() + "' continues it.");
+            }
+        }
     }
 }

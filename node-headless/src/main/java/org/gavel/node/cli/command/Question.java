@@ -15,6 +15,13 @@ public final class Question {
      * @throws CliException usage if nobody can be asked, refused if the person says no
      */
     public static void ask(CommandContext context, String risk, String deed) {
+        if (!isYes(context, risk, deed)) {
+            throw new CliException(ExitCode.REFUSED, "cancelled: you did not answer yes");
+        }
+    }
+
+    /** Asks like {@link #ask}, where a no is not a failure. */
+    public static boolean isYes(CommandContext context, String risk, String deed) {
         requireSomebody(context, risk);
         String answer;
         if (context.shell() != null) {
@@ -24,9 +31,7 @@ public final class Question {
             context.lines().err(deed + " Type yes to continue:");
             answer = StandardInput.readLine(context.in());
         }
-        if (!answer.strip().toLowerCase(Locale.ROOT).matches("y|yes")) {
-            throw new CliException(ExitCode.REFUSED, "cancelled: you did not answer yes");
-        }
+        return answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
     }
 
     /** Whether a person waits for this command and can be asked in passing, where a script would go on without a question. */

@@ -130,9 +130,15 @@ public final class Tables {
         return lines;
     }
 
+    private static String remedy(AuctionInfo auction) {
+        String release = "'release " + plain(auction.itemId()) + "' abandons ";
+        return auction.copies().here() == 0 && !auction.isReported() ? release + "the auction. It shows what may be lost and asks first."
+                : "'recover " + plain(auction.auctionId()) + "' continues the auction from a surviving replica, and " + release + "it. Both show what may be lost and ask first.";
+    }
+
     private static List<String> noticed(AuctionInfo auction) {
         return auction.standsStill()
-                ? List.of(plain(auction.notice()), "If they never come back, 'release " + plain(auction.itemId()) + "' abandons the auction. It shows what may be lost and asks first.")
+                ? List.of(plain(auction.notice()), "If they never come back, " + remedy(auction))
                 : List.of(plain(auction.auctionId() + ": " + auction.notice()));
     }
 

@@ -82,8 +82,9 @@ public final class OperatorAudit {
         try {
             return request.kind() + " "
                     + switch (RequestKind.of(request)) {
-                        case FORGET -> name(RequestArguments.nodeToForget(request));
+                        case FORGET -> name(RequestArguments.node(request));
                         case RELEASE -> RequestArguments.field(request, "itemId");
+                        case RECOVER -> RequestArguments.field(request, "auctionId");
                         default -> RequestArguments.field(request, "name");
                     };
         } catch (IllegalArgumentException e) {

@@ -12,8 +12,8 @@ import org.gavel.protocol.wire.Message;
 final class RequestArguments {
     private RequestArguments() {}
 
-    /** Returns the incarnation that a {@code forget} request names. */
-    static PeerId nodeToForget(Message.Request request) {
+    /** Returns the incarnation that a {@code forget} or {@code recover} request names. */
+    static PeerId node(Message.Request request) {
         return new PeerId(Uid.parseHex(field(request, "node")), Long.parseLong(field(request, "incarnation")));
     }
 

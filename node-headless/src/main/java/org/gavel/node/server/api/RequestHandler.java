@@ -1,5 +1,6 @@
 package org.gavel.node.server.api;
 
+import com.google.gson.Gson;
 import java.util.Optional;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
@@ -8,6 +9,7 @@ import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.StaffQueries;
 import org.gavel.node.server.manager.StartArguments;
 import org.gavel.protocol.client.requests.ReplicaState;
+import org.gavel.protocol.client.requests.ReplicaSummary;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
@@ -19,6 +21,8 @@ import org.gavel.protocol.wire.Message;
  * responder answers instead. Every other node stays silent, so that the client receives exactly one reply.
  */
 public final class RequestHandler {
+    private static final Gson GSON = new Gson();
+
     private final NodeContext context;
     private final CurrentRing current;
     private final Auctions auctions;
@@ -109,6 +113,7 @@ public final class RequestHandler {
             case START -> start(client, request);
             case FORGET -> forget(client, request);
             case RELEASE -> release(client, request);
+            case RECOVER -> recover(client, request);
             case NAME ->
                 current.desk()
                         .names()
@@ -135,6 +140,7 @@ public final class RequestHandler {
                         .ifPresent(page -> reply(client, request, ReplyCode.OK, page));
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
             case REPLICA -> reply(client, request, ReplyCode.OK, replicaState(request));
+            case SURVIVOR -> reply(client, request, ReplyCode.OK, replicaSummary());
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
     }
@@ -157,6 +163,22 @@ public final class RequestHandler {
                 .encode();
     }
 
+    private String replicaSummary() {
+        AuctionGroup auction = auctions.current();
+        return GSON.toJson(auction == null ? ReplicaSummary.NONE : auction.summary(health::isReachable));
+    }
+
+    private void recover(NodeRef client, Message.Request request) {
+        current.desk()
+                .recoveries()
+                .onRecover(
+                        client,
+                        request.requestId(),
+                        RequestArguments.field(request, "auctionId"),
+                        RequestArguments.node(request),
+                        Long.parseLong(RequestArguments.field(request, "epoch")));
+    }
+
     private void start(NodeRef client, Message.Request request) {
         if (current.manager().isDraining()) {
             reply(client, request, ReplyCode.NOT_MANAGER, "this manager is stepping down");
@@ -167,7 +189,7 @@ public final class RequestHandler {
 
     /** Permanently removes a dead node, so that it counts towards no quorum (protocol.md sections 5 and 8). */
     private void forget(NodeRef client, Message.Request request) {
-        PeerId target = RequestArguments.nodeToForget(request);
+        PeerId target = RequestArguments.node(request);
         NodeRef member = current.view().member(target.uid()).map(Member::node).orElse(null);
         if (context.isSelf(member)) {
             throw new IllegalArgumentException(

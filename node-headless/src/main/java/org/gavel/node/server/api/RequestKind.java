@@ -11,6 +11,7 @@ enum RequestKind {
     START("start"),
     FORGET("forget"),
     RELEASE("release"),
+    RECOVER("recover"),
     NAME("name"),
     MOVE_NAME("move-name"),
     LEDGER("ledger"),
@@ -43,6 +44,8 @@ enum RequestKind {
     ERASED("erased"),
     /** Asks a node for the committed state of its replica of an auction. Every node answers it. */
     REPLICA("replica"),
+    /** Asks a node whether its auction has lost its quorum, and what its replica contains. Every node answers it. */
+    SURVIVOR("survivor"),
     /** Stands for every kind that this version does not know. */
     UNKNOWN("");
 
@@ -65,7 +68,7 @@ enum RequestKind {
 
     /** Returns true if nodes other than the manager and the read-only responder answer the request too. */
     boolean isForEveryNode() {
-        return this == WEB || this == ERASED || this == REPLICA;
+        return this == WEB || this == ERASED || this == REPLICA || this == SURVIVOR;
     }
 
     /** Returns true if the request changes nothing, so that a node can answer it without a quorum. */

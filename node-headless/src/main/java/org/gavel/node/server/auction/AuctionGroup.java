@@ -11,7 +11,9 @@ import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.client.requests.ReplicaSummary;
 import org.gavel.protocol.election.ElectionStatus;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -92,6 +94,7 @@ public final class AuctionGroup {
             election.markElectedBefore();
         }
         log.resume();
+        adoptMembers(log.committedConfiguration()); // It may be part of a snapshot, and is then not applied.
         if (election.hasEverElected()) {
             election.resume();
             onHeartbeatTick();
@@ -217,7 +220,39 @@ public final class AuctionGroup {
         return reachable.committedReport();
     }
 
+    /** Describes this replica to an operator who considers a recovery. */
+    public ReplicaSummary summary(Predicate<NodeRef> isReachable) {
+        if (isOver() || log.committedConfiguration() == null) {
+            return ReplicaSummary.NONE;
+        }
+        ReplicaSummary.Quorum unlessLost =
+                isAuctioneer() ? ReplicaSummary.Quorum.PRESENT : ReplicaSummary.Quorum.UNKNOWN;
+        return ReplicaSummaries.of(
+                replica, awaitedNodes(isReachable).isPresent() ? ReplicaSummary.Quorum.LOST : unlessLost);
+    }
+
     // ---------------------------------------------------------------- the ring's decisions
+
+    /** Returns true if an epoch belongs to a recovery that this replica has no part in so far. */
+    boolean predates(long epoch) {
+        Configuration committed = log.committedConfiguration();
+        return committed != null && EpochGeneration.isHigher(epoch, committed.epoch());
+    }
+
+    /** Continues the auction from this replica alone, in the epoch that the ring has recorded for that. */
+    void recover(long epoch) {
+        context.trace(
+                "auction",
+                "recovered",
+                number(),
+                Uid.NOBODY,
+                "continues " + auctionId() + " from its own replica, at an operator's command");
+        log.outdatedBy(epoch);
+        clock.lose();
+        election.setAuctioneer(null);
+        election.concluded(epoch);
+        log.continueAlone(epoch, GroupMembers.payload(List.of(context.self())));
+    }
 
     /** Returns true if the ring knows this auction and has not yet freed its nodes. */
     boolean isStaffed() {
@@ -319,6 +354,13 @@ public final class AuctionGroup {
 
     /** Does the work that is due once per heartbeat period. */
     void onHeartbeatTick() {
+        NodeRef followed = auctioneer();
+        if (followed != null && context.watchlist().isDead(followed)) {
+            // Its first append arrived after the verdict, and it has answered no probe since.
+            election.dead(followed.uid());
+            failOver(followed + " is dead: it was declared dead earlier");
+            node.onChanged();
+        }
         if (log.isServing()) {
             auctioneer.onHeartbeatTick();
         } else {

@@ -1,5 +1,6 @@
 package org.gavel.node.server.auction;
 
+import java.util.function.Consumer;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.GroupListener;
@@ -82,6 +83,11 @@ final class AuctionReplica {
      * its last entries are committed, and those are the bids that people ask about.
      */
     AuctionState stateWithUncommitted() {
+        return stateWithUncommitted(outcome -> {});
+    }
+
+    /** Does the same, and passes the outcome of each uncommitted entry to the consumer. */
+    AuctionState stateWithUncommitted(Consumer<byte[]> outcomes) {
         if (log.committedIndex() == log.lastIndex()) {
             return state();
         }
@@ -93,7 +99,7 @@ final class AuctionReplica {
                     "the state of " + auctionId() + " cannot be read back: " + e.getMessage(), e);
         }
         for (long index = log.committedIndex() + 1; index <= log.lastIndex(); index++) {
-            ahead.apply(log.entry(index));
+            outcomes.accept(ahead.apply(log.entry(index)));
         }
         return ahead.state();
     }

@@ -31,6 +31,7 @@ import org.gavel.protocol.wire.MessageType;
 public final class Auctions {
     /** After this an assignment that no active has confirmed may be left over. */
     private static final long LEFT_OVER_MS = 10_000;
+    private static final String OVERRULED = "was recovered from another replica";
 
     /** What auctions ask of their node. */
     public interface Listener {
@@ -283,6 +284,10 @@ public final class Auctions {
         }
         for (AuctionGroup group : List.copyOf(groups.values())) {
             DirectoryEntry auction = state.auction(group.auctionId()).orElse(null);
+            if (auction != null && !auction.freed() && group.predates(auction.group().epoch())) {
+                onRecovery(group, auction.group());
+                continue;
+            }
             group.onRingChanged();
             if (group.isAssignedHere()) {
                 confirmed.put(group.number(), true);
@@ -310,11 +315,23 @@ public final class Auctions {
             || group.group().configurations().stream().anyMatch(c -> c.contains(context.self().uid(), group.logId()));
     }
 
+    /** An operator has chosen one replica to continue from. The others may contradict it, and are set aside. */
+    private void onRecovery(AuctionGroup group, DirectoryEntry.Group recorded) {
+        if (recorded.activeNode() != null && context.isSelf(recorded.activeNode())) {
+            group.recover(recorded.epoch());
+        } else {
+            close(group, OVERRULED);
+        }
+    }
+
     // ---------------------------------------------------------------- passing on
 
     public void onMessage(PeerId from, NodeRef sender, long number, Message message) {
         AuctionGroup group = groups.get(number);
-        if (group != null) {
+        if (group != null && message instanceof Message.Append append && group.predates(append.epoch()) && listener.ringState() != null
+            && listener.ringState().view().contains(from)) {
+            close(group, OVERRULED); // The new auctioneer was quicker than the ring's log.
+        } else if (group != null) {
             if (message.type() != MessageType.REPLACEMENT || !isStray(sender, number, message)) {
                 group.onMessage(from, sender, message);
             }

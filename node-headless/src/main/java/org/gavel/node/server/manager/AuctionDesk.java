@@ -1,6 +1,7 @@
 package org.gavel.node.server.manager;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.server.auction.Auctioneer;
@@ -17,6 +18,7 @@ import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingOutcome;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.client.CatalogueStatus;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
@@ -37,6 +39,7 @@ public final class AuctionDesk {
     private final ExternalCatalogue external;
     private final ReplacementDesk replacements;
     private final Rebalancer rebalancer;
+    private final RecoveryService recoveries;
     private final NameService names;
     private final LedgerService ledger;
     private final WebService web;
@@ -65,6 +68,7 @@ public final class AuctionDesk {
         starts = new StartAuctionService(context, ring, idle, answers, names, external.claims(), reports::get);
         replacements = new ReplacementDesk(context, ring, idle, reports::get);
         rebalancer = new Rebalancer(context, ring, idle);
+        recoveries = new RecoveryService(ring, answers, auctionId -> reports.containsKey(auctionId) && sells(reports.get(auctionId)));
     }
 
     private RingState state() {
@@ -91,6 +95,10 @@ public final class AuctionDesk {
 
     public StartAuctionService starts() {
         return starts;
+    }
+
+    public RecoveryService recoveries() {
+        return recoveries;
     }
 
     public NameService names() {
@@ -235,7 +243,9 @@ public final class AuctionDesk {
         if (!serving || auction == null || auction.stage().isOver()) {
             return;
         }
-        if (isActive(from, auction) || !isLed(auction) && auction.group().everNamed().stream().anyMatch(m -> m.sameStart(from))) {
+        // After a recovery, a former member may have the result of a replica that was overruled.
+        List<NodeRef> trusted = EpochGeneration.of(auction.group().epoch()) == 0 ? auction.group().everNamed() : auction.group().members();
+        if (isActive(from, auction) || !isLed(auction) && trusted.stream().anyMatch(m -> m.sameStart(from))) {
             ring.group().propose(new RingCommand.Settle(auction.auctionId(), finished.result()).toBytes(), 0);
         } else {
             strays.drop(from, auction.assignment().group(), finished, "the sender is not the auctioneer");

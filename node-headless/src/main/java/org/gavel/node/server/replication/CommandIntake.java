@@ -3,6 +3,7 @@ package org.gavel.node.server.replication;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
@@ -63,6 +64,9 @@ final class CommandIntake {
             return answered(key, m.sequence());
         }
         long highest = Math.max(applied, underWay.getOrDefault(key, 0L));
+        if (EpochGeneration.of(epoch) > 0 && !replica.sessions().isRetired(key)) {
+            highest = Math.max(highest, m.lowestUnanswered() - 1); // A recovery may have lost commands that were answered.
+        }
         if (m.sequence() <= highest) {
             return SubmitResult.DUPLICATE_PENDING;
         }

@@ -9,6 +9,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 
 /** Which role this node has in its group, the turns from one to the other, and the deadlines of each. */
@@ -142,6 +143,13 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
             return;
         }
         becomeCandidate(epoch);
+    }
+
+    void continueAlone(long epoch, String payload) {
+        becomeDeposed(epoch);
+        acceptance.newLeader();
+        replica.beginGeneration(epoch, List.of(new Acceptor(self, replica.logId())), payload);
+        takeOver(epoch + 1);
     }
 
     void declineTakeOver(String reason) {

@@ -9,6 +9,7 @@ import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.multicast.EntrySource;
+import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -19,6 +20,11 @@ import org.gavel.protocol.wire.MalformedException;
 final class Replica implements EntrySource {
     private static final byte[] EMPTY_OUTCOME = "{\"type\":\"empty\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8);
     private static final byte[] NOTHING = {};
+    /**
+     * A recovered log skips this many indexes. Clients may have seen entries that were lost, and so they find themselves behind, load a snapshot,
+     * and turn away from an overruled leader.
+     */
+    private static final long GENERATION_GAP = 1_000_000;
 
     private final long group;
     private final Host host;
@@ -285,6 +291,19 @@ final class Replica implements EntrySource {
         keep(presentImage());
         log.compactTo(commitIndex);
         nextSnapshot = null;
+    }
+
+    /** Takes the whole log as committed, and replaces it with a snapshot that has this epoch and these acceptors. That is a single write. */
+    void beginGeneration(long epoch, List<Acceptor> acceptors, String payload) {
+        commitTo(log.last());
+        flush();
+        long index = commitIndex + GENERATION_GAP;
+        try {
+            install(new SnapshotImage(index, epoch, log.lastChecksum(), log.lastTimeMs(), new Configuration(index, epoch, acceptors, payload),
+                    machine.snapshot(), sessions.encode()));
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the state of group " + group + " cannot be read back: " + e.getMessage(), e);
+        }
     }
 
     /** All that the committed entries have come to; nothing else, whatever the log holds behind them. */

@@ -87,6 +87,16 @@ public final class ReplicatedGroup implements EntrySource {
         roles.takeOver(epoch);
     }
 
+    /**
+     * Makes this replica the only acceptor and takes over, at an operator's command (protocol.md section 9).
+     *
+     * @param epoch   of a new generation, which no other replica may use
+     * @param payload of the new configuration
+     */
+    public void continueAlone(long epoch, String payload) {
+        roles.continueAlone(epoch, payload);
+    }
+
     /** Tells the listener that this follower cannot take over, without promising a new epoch. */
     public void declineTakeOver(String reason) {
         roles.declineTakeOver(reason);

@@ -286,6 +286,9 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         }
         if (snapshot != null) {
             news.onSnapshot(nextIndex - 1, snapshot, anew);
+            if (replica.isCurrent() && replica.state().participant(context.settings().bidder()).isEmpty()) {
+                part.onUnknownToAuction();
+            }
             observer.onSnapshot();
         }
         joins.onAttached(snapshot);

@@ -34,6 +34,13 @@ final class Participation {
         return joinAsked;
     }
 
+    /** A recovery may have lost the join, and the next bid then repeats it. */
+    void onUnknownToAuction() {
+        if (joined && !window.hasJoin()) {
+            joinAsked = false;
+        }
+    }
+
     void askToLeave() {
         leaveAsked = true;
     }

@@ -1,0 +1,42 @@
+package org.gavel.node.server.auction;
+
+import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.requests.ReplicaSummary;
+
+/** Describes a replica to an operator who considers continuing the auction from it. */
+final class ReplicaSummaries {
+    private ReplicaSummaries() {}
+
+    static ReplicaSummary of(AuctionReplica replica, ReplicaSummary.Quorum quorum) {
+        ReplicatedGroup log = replica.log();
+        Outcome[] lastBid = {null};
+        AuctionState state = replica.stateWithUncommitted(outcome -> {
+            if (isAcceptedBid(outcome)) {
+                lastBid[0] = Outcome.of(outcome);
+            }
+        });
+        for (long index = log.committedIndex(); lastBid[0] == null && index >= log.firstIndex(); index--) {
+            if (isAcceptedBid(log.outcome(index))) {
+                lastBid[0] = Outcome.of(log.outcome(index));
+            }
+        }
+        Item item = (state.terms() == null ? replica.terms() : state.terms()).item();
+        return new ReplicaSummary(
+                replica.auctionId(),
+                item.title(),
+                quorum,
+                log.lastEpoch(),
+                log.lastIndex(),
+                state.standing().bids(),
+                lastBid[0] == null ? null : lastBid[0].json(),
+                item.sale() == null ? "" : item.sale().currency());
+    }
+
+    private static boolean isAcceptedBid(byte[] json) {
+        Outcome outcome = Outcome.of(json);
+        return outcome.isBid() && outcome.isAccepted();
+    }
+}

@@ -1,0 +1,76 @@
+package org.gavel.node.server.manager;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingCommand;
+import org.gavel.protocol.identity.EpochGeneration;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
+
+/**
+ * Continues an auction that has lost its quorum for good from one replica (protocol.md section 9). The ring records
+ * that replica's node as the auctioneer of an epoch in a new generation, and every node acts when it reads that.
+ */
+public final class RecoveryService {
+    private final RingGroup ring;
+    private final Answers answers;
+    private final Predicate<String> isRunning;
+
+    /** The predicate says whether an auction has an auctioneer that can commit. */
+    RecoveryService(RingGroup ring, Answers answers, Predicate<String> isRunning) {
+        this.ring = ring;
+        this.answers = answers;
+        this.isRunning = isRunning;
+    }
+
+    /**
+     * Handles an operator's request. The client repeats it until the node has reported as the auctioneer.
+     *
+     * @param epoch the epoch of the replica's last entry, which tells a repeated request from a second recovery
+     * @throws IllegalArgumentException with the reason, if the request is refused
+     */
+    public void onRecover(NodeRef client, long requestId, String auctionId, PeerId node, long epoch) {
+        DirectoryEntry auction = ring.state()
+                .auction(auctionId)
+                .orElseThrow(() -> new IllegalArgumentException("there is no auction '" + auctionId + "'"));
+        if (!EpochGeneration.isPlausible(epoch, auction.group().epoch())) {
+            throw new IllegalArgumentException("epoch " + epoch + " is too high to result from elections");
+        }
+        if (!EpochGeneration.isHigher(auction.group().epoch(), epoch)) {
+            begin(auction, node, epoch);
+        } else if (auction.stage().isOver() || isRunning.test(auctionId)) {
+            answers.give(client, requestId, ReplyCode.OK, "{}");
+            return;
+        }
+        answers.give(
+                client,
+                requestId,
+                ReplyCode.UNDECIDED,
+                auctionId + " has not continued yet, but may still do so; check with 'status'");
+    }
+
+    private void begin(DirectoryEntry auction, PeerId node, long replicaEpoch) {
+        if (auction.stage().isOver() || isRunning.test(auction.auctionId())) {
+            throw new IllegalArgumentException(auction.auctionId() + " needs no recovery, because it "
+                    + (auction.stage().isOver() ? "is over" : "is running"));
+        }
+        boolean isFree = ring.state()
+                .auctionOf(node.uid())
+                .filter(other -> !other.auctionId().equals(auction.auctionId()))
+                .isEmpty();
+        if (!ring.isMember(node) || ring.isDead(node.uid()) || !isFree) {
+            throw new IllegalArgumentException(
+                    "that copy of " + auction.auctionId() + " is no longer available; try again in a moment");
+        }
+        // If both halves of a cluster recover the auction, the half whose ring prevails has the higher generation.
+        long epoch = EpochGeneration.above(
+                Math.max(
+                        replicaEpoch,
+                        Math.max(auction.group().epoch(), ring.group().epoch())),
+                0);
+        RingCommand command = new RingCommand.Activated(auction.auctionId(), epoch, node.uid(), List.of(node.uid()));
+        ring.group().propose(command.toBytes(), 0);
+    }
+}

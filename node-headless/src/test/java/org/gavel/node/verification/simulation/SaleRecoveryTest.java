@@ -1,0 +1,196 @@
+package org.gavel.node.verification.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.gavel.node.server.NodeInspection;
+import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.SurvivingReplica;
+import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** An operator continues an auction whose quorum is lost for good from the best replica that is left. */
+class SaleRecoveryTest {
+    private static final long NOTICED_MS = 15_000;
+
+    private Computers event;
+    private World world;
+    private String survivor;
+    private List<SimulatedNode> lost;
+    private AuctionClient operator;
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("gavel.seeds", 3));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldContinueWithAllBidsAfterTwoOfThreeComputersAreLost(long seed) {
+        begin(new Computers(seed, seed % 2 == 0), "olive");
+        SimulatedClient guest = event.clientOn(survivor);
+        event.bid(guest);
+        long cents = event.bid(guest);
+        world.run(1_000);
+        lost.forEach(SimulatedNode::powerOff);
+        world.run(NOTICED_MS);
+
+        SurvivingReplica preview = onlySurvivor();
+        recover();
+
+        assertThat(preview.bids()).isEqualTo(2);
+        assertThat(preview.lastBid().orElseThrow().amountCents()).isEqualTo(cents);
+        assertThat(preview.describe()).contains("has 2 bids; the last is ", " by " + guest.name());
+        event.bid(guest);
+        world.run(NOTICED_MS);
+        assertThat(auction().auctionState().standing().bids()).isEqualTo(3);
+        assertThat(auction().auctionGroup().committedConfiguration().acceptors())
+                .hasSize(3);
+        assertThat(event.answer(operator.survivingReplicas())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldContinueAfterTheComputerWithMostReplicasOfTwoIsLost(long seed) {
+        Computers two = new Computers(seed, false, List.of("olive", "pearl"));
+        long onOlive =
+                two.world.active(two.auctionId).inside().auctionGroup().committedConfiguration().acceptors().stream()
+                        .filter(acceptor -> two.nodesOn("olive").stream()
+                                .anyMatch(n -> n.self().sameStart(acceptor.node())))
+                        .count();
+        begin(two, onOlive < 2 ? "olive" : "pearl");
+        event.bid(event.clientOn(survivor));
+        world.run(1_000);
+        lost.forEach(SimulatedNode::powerOff);
+        world.run(NOTICED_MS);
+
+        recover();
+
+        event.bid(event.clientOn(survivor));
+        assertThat(auction().auctionState().standing().bids()).isEqualTo(2);
+    }
+
+    /** The lost computers were only cut off, and took bids of which the survivor knows nothing. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldOverruleTheOldReplicasWhenTheyReturn(long seed) {
+        begin(new Computers(seed, false), "olive");
+        SimulatedClient early = event.clientOn("pearl");
+        SimulatedClient late = event.clientOn("pearl");
+        event.bid(early);
+        world.run(1_000);
+        List<SimulatedHost> beyond = new ArrayList<>(List.of(early.host(), late.host()));
+        lost.forEach(node -> beyond.add(node.host()));
+        SimulatedClient local = event.clientOn(survivor);
+        List<SimulatedHost> here = new ArrayList<>(List.of(local.host()));
+        event.nodesOn(survivor).forEach(node -> here.add(node.host()));
+        operator = local.client();
+        world.partition(here, beyond);
+        event.bid(early);
+        event.bid(late);
+        world.run(NOTICED_MS);
+        recover();
+        event.bid(local);
+
+        world.heal();
+        assertThat(world.runUntil(world::isSettled, Computers.PATIENCE_MS)).isTrue();
+        world.run(NOTICED_MS);
+
+        event.bid(early);
+        long cents = event.bid(late);
+        world.run(1_000);
+        assertThat(world.livingNodes().stream()
+                        .filter(node -> event.auctionId.equals(node.inside().auctionId()))
+                        .map(node -> node.inside().auctionState().standing()))
+                .hasSize(4)
+                .allSatisfy(standing -> {
+                    assertThat(standing.bids()).isEqualTo(4);
+                    assertThat(standing.priceCents()).isEqualTo(cents);
+                });
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldSurviveAPowerCutDuringTheRecovery(long seed) {
+        begin(new Computers(seed, false), "olive");
+        event.bid(event.clientOn(survivor));
+        world.run(1_000);
+        lost.forEach(SimulatedNode::powerOff);
+        world.run(NOTICED_MS);
+        forgetMissingNodes();
+        SurvivingReplica replica = onlySurvivor();
+        List<SimulatedNode> nodes = event.nodesOn(survivor);
+        nodes.forEach(node -> node.host().storeDelay(20));
+
+        CompletableFuture<Void> recovered = operator.recover(replica);
+        world.run(seed * 17 % 120);
+        nodes.forEach(SimulatedNode::powerOff);
+        world.run(1_000);
+        nodes.forEach(node -> world.restart(node, true, true));
+        event.answer(recovered);
+
+        event.bid(event.clientOn(survivor));
+        assertThat(auction().auctionState().standing().bids()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldRefuseOnceTheQuorumIsBack() {
+        begin(new Computers(1, false), "olive");
+        lost.forEach(SimulatedNode::powerOff);
+        world.run(NOTICED_MS);
+        SurvivingReplica replica = onlySurvivor();
+        lost.forEach(node -> world.restart(node, true, true));
+        event.bid(event.clientOn(survivor));
+        world.run(NOTICED_MS);
+
+        assertThatThrownBy(() -> event.answer(operator.recover(replica)))
+                .cause()
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("needs no recovery, because it is running");
+    }
+
+    private void begin(Computers computers, String survivingComputer) {
+        event = computers;
+        world = event.world;
+        survivor = survivingComputer;
+        lost = world.livingNodes().stream()
+                .filter(node -> !node.machine().equals(survivor))
+                .toList();
+        operator = event.clientOn(survivor).client();
+    }
+
+    private void recover() {
+        forgetMissingNodes();
+        event.answer(operator.recover(onlySurvivor()));
+    }
+
+    private void forgetMissingNodes() {
+        for (NodeInfo node : event.answer(operator.status()).nodes()) {
+            if (node.isMissing()) {
+                event.answer(operator.forget(node));
+            }
+        }
+        world.run(NOTICED_MS);
+    }
+
+    private SurvivingReplica onlySurvivor() {
+        List<SurvivingReplica> replicas = event.answer(operator.survivingReplicas());
+        assertThat(replicas).hasSize(1);
+        return replicas.get(0);
+    }
+
+    private NodeInspection auction() {
+        return event.nodesOn(survivor).stream()
+                .map(SimulatedNode::inside)
+                .filter(NodeInspection::isActive)
+                .findFirst()
+                .orElseThrow();
+    }
+}

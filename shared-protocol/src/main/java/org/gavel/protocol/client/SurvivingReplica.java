@@ -1,0 +1,39 @@
+package org.gavel.protocol.client;
+
+import java.util.Optional;
+import org.gavel.protocol.text.Money;
+
+/**
+ * The best replica that is left of an auction or a sale without a quorum.
+ *
+ * @param title the title of the item or the sale
+ * @param node the node that has the replica
+ * @param epoch the epoch of the replica's last entry
+ * @param bids the number of accepted bids in the replica
+ * @param lastBid the outcome of the last of them, unless there is none or a snapshot has replaced it
+ * @param currency the currency of a sale, or an empty string
+ */
+public record SurvivingReplica(
+        String auctionId,
+        String title,
+        NodeInfo node,
+        long epoch,
+        long bids,
+        Optional<Outcome> lastBid,
+        String currency) {
+
+    /** Returns a sentence that says what the replica has, and what is lost if the auction continues from it. */
+    public String describe() {
+        String has = bids == 0 ? "no bids" : bids == 1 ? "1 bid" : bids + " bids";
+        return "The surviving copy of '" + title + "' has " + has
+                + lastBid.map(bid -> "; the last is " + describe(bid)).orElse("") + ". Any "
+                + (bids == 0 ? "" : "later ") + "bid is lost and must be placed again.";
+    }
+
+    private String describe(Outcome bid) {
+        long cents = bid.isBuyNow() ? bid.priceCents() : bid.amountCents();
+        return Money.display(cents, currency)
+                + (bid.name().isEmpty() ? "" : " by " + bid.name())
+                + (bid.lot().isEmpty() ? "" : " for lot " + bid.lot());
+    }
+}

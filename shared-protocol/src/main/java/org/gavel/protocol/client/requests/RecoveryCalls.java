@@ -1,0 +1,99 @@
+package org.gavel.protocol.client.requests;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.SurvivingReplica;
+import org.gavel.protocol.wire.Json;
+
+/** Finds the auctions that have lost their quorum, and continues them from a replica (protocol.md section 9). */
+public final class RecoveryCalls {
+    /** Every reachable node must answer within this time, because any of them may have the best replica. */
+    private static final long WAIT_MS = 10_000;
+
+    private static final Gson GSON = new Gson();
+
+    private record Answer(NodeInfo node, ReplicaSummary replica) {}
+
+    private final ServerCalls calls;
+    private final NodePolls polls;
+
+    public RecoveryCalls(ServerCalls calls, NodePolls polls) {
+        this.calls = calls;
+        this.polls = polls;
+    }
+
+    /** Returns the best reachable replica of each auction that has no quorum, in the order of the auctions' IDs. */
+    public CompletableFuture<List<SurvivingReplica>> find(ClusterStatus status) {
+        return polls.ask(status, "survivor", "{}", WAIT_MS).thenApply(RecoveryCalls::bestOfEachAuction);
+    }
+
+    public CompletableFuture<Void> recover(SurvivingReplica replica) {
+        String argument = Json.object(
+                        "auctionId", replica.auctionId(),
+                        "node", replica.node().uid(),
+                        "incarnation", replica.node().incarnation(),
+                        "epoch", replica.epoch())
+                .toString();
+        return calls.call("recover", argument).thenApply(body -> null);
+    }
+
+    private static List<SurvivingReplica> bestOfEachAuction(NodePolls.Replies replies) {
+        if (!replies.silent().isEmpty()) {
+            throw new NoAnswerException("part of the cluster has stopped responding, and may have the latest bids;"
+                    + " try again in a moment");
+        }
+        Map<String, List<Answer>> byAuction = replies.bodies().entrySet().stream()
+                .map(reply -> new Answer(reply.getKey(), parse(reply.getValue())))
+                .filter(answer -> answer.replica().auctionId() != null)
+                .collect(Collectors.groupingBy(
+                        answer -> answer.replica().auctionId(), TreeMap::new, Collectors.toList()));
+        return byAuction.values().stream()
+                .filter(answers -> any(answers, ReplicaSummary.Quorum.LOST))
+                .filter(answers -> !any(answers, ReplicaSummary.Quorum.PRESENT))
+                .map(RecoveryCalls::best)
+                .toList();
+    }
+
+    private static boolean any(List<Answer> answers, ReplicaSummary.Quorum quorum) {
+        return answers.stream().anyMatch(answer -> answer.replica().quorum() == quorum);
+    }
+
+    /** A new leader chooses its log by the same rule: the longest one may be that of a deposed leader. */
+    private static SurvivingReplica best(List<Answer> answers) {
+        Answer best = answers.stream()
+                .max(Comparator.comparing(
+                        Answer::replica,
+                        Comparator.comparingLong(ReplicaSummary::lastEpoch)
+                                .thenComparingLong(ReplicaSummary::lastIndex)))
+                .orElseThrow();
+        ReplicaSummary replica = best.replica();
+        return new SurvivingReplica(
+                replica.auctionId(),
+                replica.title(),
+                best.node(),
+                replica.lastEpoch(),
+                replica.bids(),
+                Optional.ofNullable(replica.lastBid()).map(Outcome::of),
+                replica.currency());
+    }
+
+    private static ReplicaSummary parse(String body) {
+        try {
+            return Optional.ofNullable(GSON.fromJson(body, ReplicaSummary.class))
+                    .orElse(ReplicaSummary.NONE);
+        } catch (JsonParseException e) {
+            throw new NoAnswerException("a description of a replica cannot be read: " + e.getMessage());
+        }
+    }
+}

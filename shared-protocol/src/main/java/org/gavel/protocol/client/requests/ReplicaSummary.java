@@ -1,0 +1,29 @@
+package org.gavel.protocol.client.requests;
+
+/**
+ * The answer to a {@code survivor} request: what one node's replica of an auction contains, committed or not.
+ *
+ * @param auctionId null if the node has no replica of an auction that is open
+ * @param lastBid the JSON of the last accepted bid's outcome, or null if the log has none
+ */
+public record ReplicaSummary(
+        String auctionId,
+        String title,
+        Quorum quorum,
+        long lastEpoch,
+        long lastIndex,
+        long bids,
+        String lastBid,
+        String currency) {
+    public static final ReplicaSummary NONE = new ReplicaSummary(null, "", Quorum.UNKNOWN, 0, 0, 0, null, "");
+
+    /** What a node knows about the quorum of its auction. */
+    public enum Quorum {
+        /** The node is the auctioneer and can commit. */
+        PRESENT,
+        /** The node has found that too few replicas are reachable. */
+        LOST,
+        /** The node follows an auctioneer, or expects an election to succeed. */
+        UNKNOWN
+    }
+}
