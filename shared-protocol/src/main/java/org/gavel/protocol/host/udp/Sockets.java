@@ -212,11 +212,15 @@ final class Sockets {
     /** Reads a ready channel until it is empty or has had its share of this pass. */
     void drain(SelectionKey key) {
         if (key.attachment() instanceof Peer peer) {
-            for (int i = 0; i < DATAGRAMS_PER_CHANNEL_MAX && readFrom(peer); i++) {
-                continue;
-            }
+            drain(peer);
         } else {
             ((PublicChannel) key.attachment()).read(strangers);
+        }
+    }
+
+    private void drain(Peer peer) {
+        for (int i = 0; i < DATAGRAMS_PER_CHANNEL_MAX && readFrom(peer); i++) {
+            continue;
         }
     }
 
@@ -362,8 +366,21 @@ final class Sockets {
         while (peer != null && sink.isIsolated()) {
             peer = peers.nextHint();
         }
-        crashHints += peer == null ? 0 : 1;
+        if (peer != null) {
+            crashHints++;
+            readLastWords(peer);
+        }
         return peer;
+    }
+
+    /** A peer may have said goodbye after this pass began to read. Its hint must not overtake that, or a shutdown looks like a crash. */
+    private void readLastWords(Address address) {
+        Peer peer = peers.to(address);
+        if (peer != null && policy.sharesOwnPort()) {
+            drain(peer);
+        } else {
+            ports.open().get(0).read(strangers);
+        }
     }
 
     // ---------------------------------------------------------------- the end of a pass, and of all
