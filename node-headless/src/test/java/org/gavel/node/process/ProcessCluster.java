@@ -148,11 +148,20 @@ final class ProcessCluster implements AutoCloseable {
         return processes.byUid(Uid.parseHex(status.uid())).orElseThrow();
     }
 
-    /** Waits until a peer has heard this node announce its shutdown, which a killed node cannot do. */
-    void awaitGoodbye(Uid node) throws InterruptedException {
-        assertThat(watched.await(c -> c.eventsSince(0).stream().anyMatch(event -> node.equals(event.subject()) && event.sentence().contains("announced its shutdown")),
-            PATIENCE_MS)).as(() -> "node " + node + " announces its shutdown; heard: " + describe() + "; said of it: "
-                + watched.eventsSince(0).stream().filter(event -> node.equals(event.subject())).map(TraceEvent::sentence).toList()).isTrue();
+    /** Returns the nodes that are heard now, except those that this cluster has started itself. */
+    List<Uid> guests() {
+        List<Uid> own = processes.living().stream().map(node -> node.launch().uid()).toList();
+        return watched.statuses().stream().map(status -> Uid.parseHex(status.uid())).filter(uid -> !own.contains(uid)).toList();
+    }
+
+    /**
+     * Waits until a peer has heard one of these nodes announce its shutdown, which a killed node cannot do. Only the manager watches an idle
+     * node, so if one of several nodes that stop together is the manager, only its own goodbye is reported.
+     */
+    void awaitGoodbye(List<Uid> nodes) throws InterruptedException {
+        assertThat(watched.await(c -> c.eventsSince(0).stream().anyMatch(event -> nodes.contains(event.subject()) && event.sentence().contains("announced its shutdown")),
+            PATIENCE_MS)).as(() -> "one of " + nodes + " announces its shutdown; heard: " + describe() + "; said of it: "
+                + watched.eventsSince(0).stream().filter(event -> nodes.contains(event.subject())).map(TraceEvent::sentence).toList()).isTrue();
     }
 
     void awaitAllIdle() throws InterruptedException {

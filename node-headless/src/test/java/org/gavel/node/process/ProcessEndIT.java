@@ -85,15 +85,16 @@ class ProcessEndIT {
                 demo.start(new NodeLaunch(cluster.name(), cluster.port(), new Uid(1), "demo", JvmFlags.SMALL_FOOTPRINT, List.of()));
                 cluster.awaitSettled(4);
             }
-            cluster.awaitGoodbye(new Uid(1));
+            cluster.awaitGoodbye(List.of(new Uid(1)));
 
             Process supervisor = cluster.command(home, "node", "--nodes", "2", "--uid", "2", "--exit-with-parent").start();
             try {
                 cluster.awaitSettled(5);
+                List<Uid> supervised = cluster.guests();
                 supervisor.getOutputStream().close();
 
                 assertThat(ProcessCluster.exitCode(supervisor)).isEqualTo(143);
-                cluster.awaitGoodbye(new Uid(2));
+                cluster.awaitGoodbye(supervised);
             } finally {
                 supervisor.destroyForcibly();
             }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.AfterAll;
@@ -85,12 +86,13 @@ class WindowsIT {
             cluster.start(3);
             Process supervisor = start(cluster, "node --nodes 2 --uid 1");
             cluster.awaitSettled(5);
+            List<Uid> supervised = cluster.guests();
 
             new ProcessBuilder("sh", "-c", "kill -INT " + supervisor.pid())
                     .start()
                     .waitFor();
 
-            cluster.awaitGoodbye(new Uid(1));
+            cluster.awaitGoodbye(supervised);
             assertThat(ProcessCluster.exitCode(supervisor)).isEqualTo(130);
         }
     }
