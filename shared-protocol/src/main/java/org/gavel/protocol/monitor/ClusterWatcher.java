@@ -35,12 +35,15 @@ public final class ClusterWatcher {
 
     private static final class Watched {
         private final RemoteClock clock = new RemoteClock();
+        /** Its address when it was found. Crash hints may still concern this one after it has restarted on another port. */
+        private final Address foundAt;
         private NodeRef node;
         private long heardMs;
         private long subscribedMs;
 
         private Watched(NodeRef node, long nowMs) {
             this.node = node;
+            foundAt = node.address();
             heardMs = nowMs;
             subscribedMs = nowMs;
         }
@@ -235,7 +238,12 @@ public final class ClusterWatcher {
 
         @Override
         public void onCrashHint(PeerId peer) {
+            Watched watched = nodes.get(peer);
             lose(peer, "its port is closed");
+            if (watched != null && !watched.foundAt.equals(watched.node.address())) {
+                losses.remove(peer);
+                found(watched.node);
+            }
         }
     }
 }

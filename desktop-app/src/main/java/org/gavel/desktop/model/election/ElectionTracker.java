@@ -60,6 +60,8 @@ public final class ElectionTracker {
         if (event.kind().equals("cleared")) {
             verdicts.removeIf(
                     old -> old.node().equals(event.node()) && old.subject().equals(event.subject()));
+            // A member that writes to the former port of a restarted leader takes it for crashed until it answers.
+            elections.removeIf(election -> election.restsOnlyOn(event.node(), event.subject()));
         } else if (VERDICTS.contains(event.kind()) || event.kind().equals("draining")) {
             if (verdicts.size() >= VERDICTS_MAX) {
                 verdicts.poll();

@@ -79,6 +79,17 @@ final class TrackedElection {
                         && event.epoch() <= serving.epoch();
     }
 
+    /** Returns whether nothing has happened except that this witness suspects this previous leader. */
+    boolean restsOnlyOn(Uid witness, Uid suspect) {
+        return !isFinished()
+                && claimant.isNobody()
+                && former.equals(suspect)
+                && !events.isEmpty()
+                && events.stream()
+                        .allMatch(event ->
+                                event.kind().equals("suspected") && event.node().equals(witness));
+    }
+
     void nameAuction(String name) {
         if (auctionId.isEmpty() && !name.isEmpty()) {
             auctionId = name;

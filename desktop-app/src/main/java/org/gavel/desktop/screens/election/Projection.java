@@ -43,7 +43,8 @@ final class Projection {
     private Projection(
             ClusterView view, ClusterView origin, ElectionScript script, Stage stage, Cast cast, boolean caughtUp) {
         this.view = view;
-        this.origin = origin;
+        // A step from an earlier attempt must not show the roles that nodes have taken since.
+        this.origin = origin.nowMs() > view.nowMs() ? view : origin;
         this.script = script;
         this.stage = stage;
         this.cast = cast;

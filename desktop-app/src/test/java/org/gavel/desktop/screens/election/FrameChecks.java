@@ -83,6 +83,7 @@ final class FrameChecks {
             case UNKNOWN -> truth.ever(atMs - NOTICE_MS, atMs, then -> !then.runs(uid));
             case SUSPECTED ->
                 truth.ever(atMs - VERDICT_MS, atMs, then -> isUnreachable(uid, then))
+                        || truth.wasSuspectedOfCrash(uid, atMs - DOUBT_MS, atMs)
                         || isAccusedInStep(uid, atMs)
                         || isBriefDoubt(uid, atMs);
             case MANAGER, AUCTIONEER, FOLLOWER, IDLE, CANDIDATE -> hadRole(node, atMs);

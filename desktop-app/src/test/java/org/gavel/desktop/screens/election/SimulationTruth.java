@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
@@ -55,6 +56,7 @@ final class SimulationTruth {
     /** The states of the nodes that have done nothing since they were last asked. */
     private final Map<SimulatedNode, State> states = new HashMap<>();
 
+    private final List<TraceEvent> crashSuspicions = new ArrayList<>();
     private final List<Term> terms = new ArrayList<>();
     private final Map<Long, Uid> leaders = new HashMap<>();
 
@@ -84,11 +86,22 @@ final class SimulationTruth {
     /** Notes the terms that began. They are taken from the nodes' traces, because one can be shorter than a frame. */
     void record(List<TraceEvent> events) {
         for (TraceEvent event : events) {
+            if (event.kind().equals("suspected") && ElectionEvidence.showsCrash(event)) {
+                crashSuspicions.add(event);
+            }
             if (event.protocol().equals("replication") && event.kind().equals("serving")) {
                 Uid former = leaders.put(event.group(), event.node());
                 terms.add(new Term(event.group(), event.node(), former == null ? Uid.NOBODY : former, event.atMs()));
             }
         }
+    }
+
+    /**
+     * Returns whether a member took the node for crashed in this period, as it may after writing to its former port.
+     */
+    boolean wasSuspectedOfCrash(Uid node, long fromMs, long toMs) {
+        return crashSuspicions.stream()
+                .anyMatch(event -> event.subject().equals(node) && event.atMs() >= fromMs && event.atMs() <= toMs);
     }
 
     List<Term> terms() {
