@@ -70,6 +70,7 @@ final class MessageDispatcher {
         on(Message.Goodbye.class, this::toDetector);
         on(Message.ProbeReply.class, this::onProbeReply);
         on(Message.Verdict.class, (from, notice) -> participant.onFailureNotice(notice));
+        on(Message.Forgotten.class, (from, forgotten) -> participant.onForgotten(from.peer(), forgotten.node()));
         on(Message.Multicast.class, this::toFailureNotices);
         on(Message.Stability.class, this::toFailureNotices);
 

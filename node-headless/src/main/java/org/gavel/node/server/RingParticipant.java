@@ -224,6 +224,24 @@ final class RingParticipant implements CurrentRing {
 
     @Override
     public void forget(NodeRef member) {
+        for (NodeRef other : view().nodes()) {
+            if (!context.isSelf(other)
+                    && !other.sameStart(member)
+                    && !session.ring().isDead(other.uid())) {
+                context.links().send(other, Links.NODE_GROUP, new Message.Forgotten(member));
+            }
+        }
+        forgetHere(member);
+    }
+
+    /** Obeys the command that another member has received from an operator. */
+    void onForgotten(PeerId sender, NodeRef member) {
+        if (isMember(sender) && isMember(member.peer()) && !context.isSelf(member)) {
+            forgetHere(member);
+        }
+    }
+
+    private void forgetHere(NodeRef member) {
         context.trace(
                 "ring",
                 "forgotten",

@@ -70,6 +70,26 @@ class ForgottenMachinesTest {
                 .containsExactly(ItemStatus.SOLD, LAMP));
     }
 
+    /** Only the read-only responder receives a command, but another node may be elected. */
+    @Test
+    void shouldPassAForgetCommandOnToTheOtherMembers() {
+        cluster.start(7).settle();
+        List<Running> off = List.copyOf(cluster.nodes.subList(0, 5));
+        off.forEach(node -> node.host.powerOff());
+        cluster.run(20_000);
+        Bidder olga = cluster.bidder("olga");
+        off.subList(0, 3).forEach(node -> olga.client.forget(node.node.self().name()));
+        cluster.run(5_000);
+        Running responder = cluster.nodes.get(6);
+        responder.host.powerOff();
+        cluster.run(20_000);
+
+        List.of(off.get(3), off.get(4), responder)
+                .forEach(node -> olga.client.forget(node.node.self().name()));
+
+        cluster.await("a manager", () -> cluster.inm() != null, 30_000);
+    }
+
     private void restartAfterTheForgottenMachines(List<Running> left, long gapMs) {
         List<Running> forgotten =
                 cluster.nodes.stream().filter(n -> !left.contains(n)).toList();

@@ -109,6 +109,9 @@ public sealed interface Message {
         @Override public Relayed withBytes(byte[] b) { return new Relayed(source, senderKey, b); }
     }
 
+    /** Passes an operator's {@code forget} on to the other members, because any of them may be elected. */
+    record Forgotten(NodeRef node) implements Message { }
+
     /** FIFO multicast to the view: this one is dead. Receivers probe at once. {@code crashed}: the evidence is more than silence. */
     record Verdict(NodeRef dead, String reason, boolean crashed) implements Message {
         public Verdict(NodeRef dead, String reason) {

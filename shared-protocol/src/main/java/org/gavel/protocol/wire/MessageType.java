@@ -65,7 +65,8 @@ public enum MessageType {
     UNREACHABLE(63, Message.Unreachable.class),
     PATH_CHECK(64, Message.PathCheck.class),
     RELAY(65, Message.Relay.class),
-    RELAYED(66, Message.Relayed.class);
+    RELAYED(66, Message.Relayed.class),
+    FORGOTTEN(67, Message.Forgotten.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];
     private static final ClassValue<MessageType> BY_RECORD = new ClassValue<>() {
