@@ -40,7 +40,7 @@ class ArchitectureTest {
 
     /** Every protocol and every part of a node that runs on the simulated host as well as on the real one. */
     private static final DescribedPredicate<JavaClass> BELOW_HOST =
-            resideInAnyPackage("org.gavel.protocol..", "org.gavel.node.server..")
+            resideInAnyPackage("org.gavel.protocol..", "org.gavel.node.server..", "org.gavel.node.client.event..")
                     .and(DescribedPredicate.not(resideInAnyPackage("org.gavel.protocol.host.udp..", "org.gavel.protocol.host.disk..", "org.gavel.protocol.host.simulation..")))
                     .as("classes below Host");
 

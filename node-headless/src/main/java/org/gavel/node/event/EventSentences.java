@@ -7,6 +7,10 @@ import org.gavel.protocol.web.Computer;
 
 /** Describes an event's state to an organiser. The sentences name computers, and never nodes. */
 public final class EventSentences {
+    static final String STRANDED_ADVICE =
+            "Resume the event on that computer if you still can. Otherwise, run 'gavel-node recover' to continue"
+                    + " the sale from a copy that is left, or 'gavel-node release' to abandon it.";
+
     private EventSentences() {}
 
     /** Says in one sentence, without a full stop, which failures the event survives. */
@@ -15,6 +19,7 @@ public final class EventSentences {
         return switch (protection.kind()) {
             case PROTECTED -> "Protected: any one computer may fail";
             case STILL_PROTECTED -> areOff(computers) + ": bidding continues, and one more computer may fail";
+            case PAGES_BLOCKED -> "Not protected: phones cannot reach " + names(computers);
             case COPYING -> "Not protected yet: the event is being copied";
             case TWO_COMPUTERS -> "Two computers: if either fails, bidding pauses";
             case ONLY_HERE -> "Runs on this computer only";
@@ -26,6 +31,7 @@ public final class EventSentences {
                         + " failure would pause it";
             case ONLY_BIDDING -> areOff(computers) + ": bidding continues, but check-in and payments are paused";
             case BIDDING_PAUSED -> areOff(computers) + ": bidding is paused";
+            case SALE_STRANDED -> "A sale is paused: it was stored on a computer that has been removed";
             case RECONNECTING -> "The computers are reconnecting";
             case CUT_OFF -> "This computer is cut off from the others";
             case SILENT -> "The event does not answer";
@@ -40,6 +46,8 @@ public final class EventSentences {
             case STILL_PROTECTED, VULNERABLE, ONLY_BIDDING, BIDDING_PAUSED ->
                 "Switch on " + names(protection.awaited()) + ", and resume the event there. If it is running there,"
                         + " check the network, and that the firewalls there and here allow Gavel.";
+            case PAGES_BLOCKED -> "Check that the firewall there allows Gavel.";
+            case SALE_STRANDED -> STRANDED_ADVICE;
             case COPYING -> "This takes less than a minute.";
             case TWO_COMPUTERS -> "Add a third computer.";
             case ONLY_HERE, ONLY_THERE -> "That is enough to prepare. For the evening, add two more computers.";

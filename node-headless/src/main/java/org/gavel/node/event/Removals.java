@@ -4,11 +4,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.RemovalException;
+import org.gavel.node.client.event.StrandedSales;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -27,12 +31,15 @@ public final class Removals {
     }
 
     public static CompletableFuture<ComputerRemoval> plan(AuctionHouse house, Computer chosen) {
-        return worded(ComputerRemoval.plan(house, chosen));
+        return worded(ComputerRemoval.plan(house, chosen, Removals::after));
     }
 
-    public static CompletableFuture<Void> run(AuctionHouse house, ComputerRemoval removal) {
-        return worded(removal.run(
-                house, ms -> new CompletableFuture<Void>().completeOnTimeout(null, ms, TimeUnit.MILLISECONDS)));
+    public static CompletableFuture<StrandedSales> run(AuctionHouse house, ComputerRemoval removal) {
+        return worded(removal.run(house, Removals::after));
+    }
+
+    private static CompletableFuture<Void> after(long ms) {
+        return new CompletableFuture<Void>().completeOnTimeout(null, ms, TimeUnit.MILLISECONDS);
     }
 
     /** Says what the removal will do, for the user to confirm. */
@@ -47,17 +54,34 @@ public final class Removals {
                 "The event continues without " + names
                         + ". Do this only if nobody is using Gavel there, or the event splits in two."
                         + " The latest bids and payments may exist only there, and would be lost. If you can, reconnect "
-                        + names + " instead, or save the results first.";
+                        + names + " instead, or save the results first."
+                        + describe(removal.sales(), "will continue")
+                        + (removal.alsoOff().isEmpty()
+                                ? ""
+                                : "\n\nLater bids may also be on " + EventSentences.names(removal.alsoOff())
+                                        + ". If you can, resume the event there first.");
         };
     }
 
     /** Says what the removal has done. */
-    public static String outcome(ComputerRemoval removal) {
+    public static String outcome(ComputerRemoval removal, StrandedSales sales) {
         if (removal.kind() == ComputerRemoval.Kind.HAND_OVER) {
             return consequences(removal);
         }
         return EventSentences.names(removal.computers()) + (removal.computers().size() == 1 ? " was" : " were")
-                + " removed. The event continues.";
+                + " removed. The event continues." + describe(sales, "continues");
+    }
+
+    /** Gives each sale a paragraph of its own. */
+    private static String describe(StrandedSales sales, String continues) {
+        Stream<String> survivors = sales.survivors().stream()
+                .map(replica -> "'" + replica.title() + "' " + continues + ". " + replica.describe());
+        Stream<String> lost = sales.lost().stream()
+                .map(sale -> "'" + sale.title() + "' cannot continue, because no computer that is on has a copy of it."
+                        + " Its bids are lost.");
+        return Stream.concat(survivors, lost)
+                .map(text -> "\n\n" + PlainText.line(text))
+                .collect(Collectors.joining());
     }
 
     private static <T> CompletableFuture<T> worded(CompletableFuture<T> step) {
@@ -86,6 +110,8 @@ public final class Removals {
             case OTHER_LEAVING ->
                 names + " is still handing over. Wait until it is no longer listed, or remove it if it is off.";
             case PAUSED -> "The event is paused. Switch on or remove " + names + " first.";
+            case SALE_STRANDED ->
+                "A sale is waiting for a computer that has been removed. " + EventSentences.STRANDED_ADVICE;
             case RECONNECTING -> "The computers are reconnecting. Try again in a few seconds.";
             case NO_ROOM ->
                 "Each sale needs a computer until it has ended. End a sale or add a computer before you remove " + names

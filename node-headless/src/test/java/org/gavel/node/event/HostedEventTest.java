@@ -12,6 +12,7 @@ import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.SimulatedEvent.Laptop;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -36,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class HostedEventTest {
     private static final String PROTECTED = "Protected: any one computer may fail";
+    private static final String WITHOUT_DESK_2 =
+            "Desk 2 is off or unreachable: bidding continues, but check-in and payments are paused";
     private static final long BID_WAIT_MS = 10_000;
     private static final String ALONE = "Runs on this computer only";
 
@@ -162,8 +165,7 @@ class HostedEventTest {
         first.run(first.plan(second.computer()));
         second.switchOff();
 
-        assertThat(EventSentences.advice(first.await("Desk 2 is off or unreachable: bidding is paused")))
-                .startsWith("Switch on Desk 2");
+        assertThat(EventSentences.advice(first.await(WITHOUT_DESK_2))).startsWith("Switch on Desk 2");
     }
 
     @Test
@@ -171,6 +173,7 @@ class HostedEventTest {
         Laptop first = host(15);
         Laptop second = event.add();
         first.client("robin").start(StartRequest.of("globe", 3_600_000)).join();
+        event.world.run(5_000);
         assertThatThrownBy(() -> Removals.plan(first.house, second.computer()).join())
                 .hasMessageContaining("Each sale needs a computer");
         first.house.changeEvent(second.computer().setLeaving(true)).join();
@@ -189,7 +192,7 @@ class HostedEventTest {
         Laptop second = event.add();
         Computer gone = second.computer();
         second.switchOff();
-        first.await("Desk 2 is off or unreachable: bidding is paused");
+        first.await(WITHOUT_DESK_2);
 
         ComputerRemoval removal = first.plan(gone);
         assertThat(removal.kind()).isEqualTo(ComputerRemoval.Kind.GIVE_UP);
@@ -201,6 +204,111 @@ class HostedEventTest {
         event.world.run(30_000);
         assertThat(second.handOver()).as("it learns of its removal").isEqualTo(ComputerRole.DESK);
         first.await(ALONE);
+    }
+
+    @Test
+    void shouldContinueTheSaleFromTheSecondComputerWhenTheFirstIsLost() {
+        Laptop first = host(17);
+        Laptop second = event.add();
+        first.await("Two computers: if either fails, bidding pauses");
+        event.world.run(10_000);
+        assertThat(takesABid(first)).isTrue();
+        Computer gone = first.computer();
+        first.switchOff();
+        second.await("Desk 1 is off or unreachable: bidding is paused");
+
+        ComputerRemoval removal = second.plan(gone);
+        assertThat(Removals.consequences(removal)).contains("will continue", "has 1 bid", "2,000", "by bidder 200000");
+        StrandedSales sales = second.run(removal);
+
+        assertThat(Removals.outcome(removal, sales))
+                .startsWith("Desk 1 was removed.")
+                .contains("has 1 bid");
+        assertThat(takesABid(second)).isTrue();
+        second.await(ALONE);
+        event.world.run(5_000);
+        assertThat(second.house.status().join().auctions().get(0).bids()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldContinueTheSaleAndNameBothComputersWhenTwoOfThreeAreLost() {
+        Laptop first = host(18);
+        Laptop second = event.add();
+        Laptop third = event.add();
+        third.await(PROTECTED);
+        assertThat(takesABid(third)).isTrue();
+        Computer gone = first.computer();
+        first.switchOff();
+        second.switchOff();
+        third.await("This computer is cut off from the others");
+
+        ComputerRemoval removal = third.plan(gone);
+        String question = Removals.consequences(removal);
+        String outcome = Removals.outcome(removal, third.run(removal));
+
+        assertThat(outcome).startsWith("Desk 1 and Desk 2 were removed.");
+        assertThat(List.of(question, outcome)).allSatisfy(text -> assertThat(text)
+                .contains("Desk 1 and Desk 2", "has 1 bid")
+                .doesNotContain(
+                        event.world.nodes().stream().map(SimulatedNode::name).toList()));
+        assertThat(takesABid(third)).isTrue();
+        third.await(ALONE);
+    }
+
+    @Test
+    void shouldSayThatASaleWithoutASurvivingReplicaCannotContinue() {
+        Laptop first = host(19);
+        Laptop second = event.add();
+        Laptop third = event.add();
+        first.await(PROTECTED);
+        Laptop fourth = event.add();
+        event.world.run(5_000);
+        Computer gone = first.computer();
+        List.of(first, second, third).forEach(Laptop::switchOff);
+        fourth.await("This computer is cut off from the others");
+
+        ComputerRemoval removal = fourth.plan(gone);
+
+        assertThat(List.of(Removals.consequences(removal), Removals.outcome(removal, fourth.run(removal))))
+                .allSatisfy(text -> assertThat(text).contains("cannot continue", "bids are lost"));
+        fourth.await(ALONE);
+    }
+
+    @Test
+    void shouldNotPromiseThatASaleReconnectsAfterItsComputerWasForgotten() {
+        Laptop first = host(17);
+        Laptop second = event.add();
+        event.world.run(10_000);
+        first.switchOff();
+        second.await("Desk 1 is off or unreachable: bidding is paused");
+        AuctionHouse operator = second.concurrentClient("");
+        first.ids.forEach(node -> operator.forget(node.toString()));
+        event.world.run(10_000);
+
+        second.house.changeEvent(new EventChange.RemoveComputer(first.id)).join();
+
+        assertThat(EventSentences.advice(
+                        second.await("A sale is paused: it was stored on a computer that has been removed")))
+                .contains("gavel-node recover");
+    }
+
+    @Test
+    void shouldNotSayProtectedWhilePhonesReachOnlyOneComputer() {
+        List<Laptop> laptops = List.of(host(20), event.add(), event.add());
+        List<String> urls = List.of("http://10.0.0.1:8080", "http://10.0.0.2:8080", "http://10.0.0.3:8080");
+        for (int i = 0; i < urls.size(); i++) {
+            laptops.get(i)
+                    .house
+                    .announceWebAddress(laptops.get(i).ids.get(0), urls.get(i))
+                    .join();
+        }
+        Laptop first = laptops.get(0);
+        first.await("Not protected: phones cannot reach Desk 1, Desk 2 and Desk 3");
+
+        assertThat(EventSentences.of(first.health(urls.subList(0, 1), first.id).protection()))
+                .isEqualTo("Not protected: phones cannot reach Desk 2 and Desk 3");
+        assertThat(EventSentences.of(first.health(urls.subList(0, 2), first.id).protection()))
+                .isEqualTo(PROTECTED);
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -134,11 +135,13 @@ final class SimulatedEvent {
         }
 
         ComputerRemoval plan(Computer chosen) {
-            return ComputerRemoval.plan(house, chosen).join();
+            return SimulatedEvent.this
+                    .await(ComputerRemoval.plan(concurrentClient(""), chosen, SimulatedEvent.this::after))
+                    .join();
         }
 
-        void run(ComputerRemoval removal) {
-            SimulatedEvent.this
+        StrandedSales run(ComputerRemoval removal) {
+            return SimulatedEvent.this
                     .await(removal.run(concurrentClient(""), SimulatedEvent.this::after))
                     .join();
         }

@@ -7,6 +7,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.node.client.event.ComputerRemoval;
+import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.Removals;
 import org.gavel.protocol.web.Computer;
@@ -60,14 +61,21 @@ final class ComputerDialogs {
                 () -> run(removal));
     }
 
+    private static Notice outcome(ComputerRemoval removal, StrandedSales sales) {
+        String text = Removals.outcome(removal, sales);
+        return sales.lost().isEmpty()
+                ? Notice.of("The removal is complete", text)
+                : Notice.warning("A sale cannot continue", text);
+    }
+
     private void run(ComputerRemoval removal) {
         Removals.run(desk.house(), removal)
                 .whenCompleteAsync(
-                        (nothing, failure) -> {
+                        (sales, failure) -> {
                             if (failure != null) {
                                 desk.notify(Notice.warning("The removal is not complete", Failures.message(failure)));
                             } else if (removal.kind() != ComputerRemoval.Kind.HAND_OVER) {
-                                desk.notify(Notice.of("The removal is complete", Removals.outcome(removal)));
+                                desk.notify(outcome(removal, sales));
                             }
                         },
                         desk.ui());

@@ -7,11 +7,14 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.ComputerRemoval;
+import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.event.EventClients;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.Removals;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Json;
@@ -22,7 +25,8 @@ import picocli.CommandLine.Parameters;
 /** Takes a computer out of an event. */
 @Command(
         name = "remove-computer",
-        description = "Removes a computer from an event permanently, whether it is on or off.")
+        description =
+                "Removes a computer from an event permanently, whether it is on or off. A sale that was waiting for it continues from the best surviving copy.")
 final class RemoveComputerCommand extends SavedEventCommand {
     @Parameters(
             index = "1..*",
@@ -44,8 +48,13 @@ final class RemoveComputerCommand extends SavedEventCommand {
                         Removals.consequences(removal),
                         "Continue without " + EventSentences.names(removal.computers()) + "?");
             }
-            Waiting.on(Removals.run(client, removal));
-            print(Json.object("removed", Json.array(removal.computers(), Computer::name)), Removals.outcome(removal));
+            StrandedSales sales = Waiting.on(Removals.run(client, removal));
+            print(
+                    Json.object(
+                            "removed", Json.array(removal.computers(), Computer::name),
+                            "recovered", Json.array(sales.survivors(), SurvivingReplica::auctionId),
+                            "lost", Json.array(sales.lost(), AuctionInfo::auctionId)),
+                    Removals.outcome(removal, sales).lines().toArray(String[]::new));
         }
     }
 

@@ -77,6 +77,12 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
                 && !directory.urls().contains(printed)) {
             problems.add(new EventProblem.PrintedAddressGone(printed));
         }
-        return new EventHealth(Protection.judge(presence, computers, own), rows, List.copyOf(problems));
+        List<Computer> withoutPage = computers.stream()
+                .filter(one -> !directory.addresses().isEmpty()
+                        && directory.addresses().stream()
+                                .noneMatch(address ->
+                                        one.nodes().contains(address.node()) && livingUrls.contains(address.url())))
+                .toList();
+        return new EventHealth(Protection.judge(presence, computers, withoutPage, own), rows, List.copyOf(problems));
     }
 }

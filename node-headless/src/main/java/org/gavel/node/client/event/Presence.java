@@ -86,8 +86,38 @@ record Presence(ClusterStatus status) {
                 .toList();
     }
 
+    boolean hasEnded(AuctionInfo sale) {
+        return sales().stream().noneMatch(other -> other.auctionId().equals(sale.auctionId()));
+    }
+
     boolean isAnySalePaused() {
-        return sales().stream().anyMatch(AuctionInfo::standsStill);
+        return sales().stream().anyMatch(Presence::isPaused);
+    }
+
+    /** Only a replica can report a pause, and a new manager has no reports yet, so the members are counted too. */
+    static boolean isPaused(AuctionInfo sale) {
+        return sale.standsStill()
+                || sale.active() == null && sale.followersOrNone().size() < ACCEPTORS;
+    }
+
+    /** Returns true if the sale has reachable members, but is not known to have a quorum. */
+    boolean isInDoubt(AuctionInfo sale) {
+        int quorum = ACCEPTORS - 1;
+        boolean isRunning = isWritable()
+                ? status.quorums().acceptorsOf(sale).size() >= quorum
+                : sale.status() == AuctionStatus.RUNNING
+                        && sale.followersOrNone().size() >= quorum;
+        return !isRunning && (sale.active() != null || !sale.followersOrNone().isEmpty());
+    }
+
+    /** Returns true if a sale is paused, and none of the nodes that it is waiting for is in the ring. */
+    boolean isAnySaleStranded() {
+        return sales().stream()
+                .anyMatch(sale -> sale.standsStill()
+                        ? status.nodes().stream()
+                                .map(NodeInfo::name)
+                                .noneMatch(sale.copies().missing()::contains)
+                        : sale.active() == null && sale.followersOrNone().isEmpty());
     }
 
     /** Returns true if every sale is known to have at least this many reachable acceptors. */

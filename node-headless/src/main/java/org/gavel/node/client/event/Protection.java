@@ -17,6 +17,9 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
     /** An event survives the loss of any one computer if it runs on this many. */
     public static final int COMPUTERS_MIN = 3;
 
+    /** Phones need the page on a second computer when the first is lost. */
+    private static final int PAGES_MIN = 2;
+
     /** How safe the event is. */
     public enum Level implements Worded {
         /** Any one computer may fail. */
@@ -35,6 +38,8 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
         PROTECTED(Level.PROTECTED),
         /** The computers are off, and one more may fail. */
         STILL_PROTECTED(Level.PROTECTED),
+        /** Phones cannot open the page on the computers, and at most one other serves it. */
+        PAGES_BLOCKED(Level.UNPROTECTED),
         /** There are enough computers, but the replicas are not spread over them yet. */
         COPYING(Level.UNPROTECTED),
         TWO_COMPUTERS(Level.UNPROTECTED),
@@ -51,6 +56,8 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
         ONLY_BIDDING(Level.PAUSED),
         /** The computers are off, and nobody can bid. */
         BIDDING_PAUSED(Level.PAUSED),
+        /** All computers are on, but a sale is waiting for one that has been removed. */
+        SALE_STRANDED(Level.PAUSED),
         /** Enough computers are on, and they are electing their leaders. */
         RECONNECTING(Level.PAUSED),
         /** This computer reaches none of the others. */
@@ -84,9 +91,10 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
     /**
      * Judges an event.
      *
+     * @param withoutPage the computers on which phones cannot open the page
      * @param own this computer's ID
      */
-    static Protection judge(Presence presence, List<Computer> computers, Uid own) {
+    static Protection judge(Presence presence, List<Computer> computers, List<Computer> withoutPage, Uid own) {
         List<Computer> on = computers.stream().filter(presence::isUp).toList();
         List<Computer> off = computers.stream().filter(one -> !on.contains(one)).toList();
         if (!presence.isWritable() || presence.isAnySalePaused()) {
@@ -97,6 +105,10 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
             return new Protection(Kind.HANDING_OVER, leaving, List.of());
         }
         if (survivesAnyOne(presence)) {
+            List<Computer> blocked = on.stream().filter(withoutPage::contains).toList();
+            if (!blocked.isEmpty() && on.size() - blocked.size() < PAGES_MIN) {
+                return of(Kind.PAGES_BLOCKED, blocked);
+            }
             return of(off.isEmpty() ? Kind.PROTECTED : Kind.STILL_PROTECTED, off);
         }
         return off.isEmpty() ? unprotected(presence, on, own) : of(Kind.VULNERABLE, off);
@@ -120,6 +132,9 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
     }
 
     private static Protection paused(Presence presence, List<Computer> on, List<Computer> off, Uid own) {
+        if (off.isEmpty() && presence.isWritable() && presence.isAnySaleStranded()) {
+            return of(Kind.SALE_STRANDED);
+        }
         if (off.isEmpty() || !presence.isWritable() && presence.hasMajority()) {
             return of(Kind.RECONNECTING);
         }

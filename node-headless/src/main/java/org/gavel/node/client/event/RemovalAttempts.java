@@ -2,11 +2,18 @@ package org.gavel.node.client.event;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventProfile;
@@ -23,6 +30,8 @@ final class RemovalAttempts {
     private final AuctionHouse house;
     private final LongFunction<CompletableFuture<Void>> timer;
     private final CompletableFuture<Void> deadline;
+    private final Map<String, SurvivingReplica> continued = new LinkedHashMap<>();
+    private List<AuctionInfo> lost = List.of();
 
     RemovalAttempts(ComputerRemoval removal, AuctionHouse house, LongFunction<CompletableFuture<Void>> timer) {
         this.removal = removal;
@@ -31,17 +40,19 @@ final class RemovalAttempts {
         deadline = timer.apply(TIMEOUT_MS);
     }
 
-    CompletableFuture<Void> run() {
-        return attempt().exceptionallyCompose(failure -> {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            if (!(cause instanceof ClientException)) {
-                return CompletableFuture.failedFuture(cause);
-            }
-            if (deadline.isDone()) {
-                throw new RemovalException(RemovalException.Obstacle.UNFINISHED, removal.computers());
-            }
-            return timer.apply(PAUSE_MS).thenCompose(nothing -> run());
-        });
+    CompletableFuture<StrandedSales> run() {
+        return attempt()
+                .thenApply(nothing -> new StrandedSales(List.copyOf(continued.values()), lost))
+                .exceptionallyCompose(failure -> {
+                    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                    if (!(cause instanceof ClientException)) {
+                        return CompletableFuture.failedFuture(cause);
+                    }
+                    if (deadline.isDone()) {
+                        throw new RemovalException(RemovalException.Obstacle.UNFINISHED, removal.computers());
+                    }
+                    return timer.apply(PAUSE_MS).thenCompose(nothing -> run());
+                });
     }
 
     private CompletableFuture<Void> attempt() {
@@ -51,6 +62,7 @@ final class RemovalAttempts {
             case GIVE_UP ->
                 house.status()
                         .thenCompose(status -> forget(new Presence(status)))
+                        .thenCompose(nothing -> continueSales())
                         .thenCompose(nothing -> unlist());
         };
     }
@@ -68,6 +80,46 @@ final class RemovalAttempts {
                 .flatMap(computer -> presence.missing(computer).stream())
                 .map(node -> house.forget(node.uid()))
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** This comes before the computers are unlisted, so that a removal that is interrupted can be asked for again. */
+    private CompletableFuture<Void> continueSales() {
+        return StrandedSales.find(house, timer).thenCompose(found -> house.currentWebDirectory()
+                .thenCompose(directory -> house.status().thenCompose(status -> {
+                    Presence presence = new Presence(status);
+                    if (!presence.isWritable()) {
+                        throw new NoAnswerException("the ring has no manager yet");
+                    }
+                    // The ring cancels a sale as soon as all its nodes are forgotten.
+                    lost = Stream.concat(
+                                    removal.sales().lost().stream().filter(presence::hasEnded), found.lost().stream())
+                            .toList();
+                    return recover(found, isAnotherOff(presence, directory.event()));
+                })));
+    }
+
+    private boolean isAnotherOff(Presence presence, EventProfile profile) {
+        return profile.computers().stream()
+                .filter(one -> !presence.isUp(one))
+                .anyMatch(one -> removal.computers().stream()
+                        .noneMatch(removed -> removed.id().equals(one.id())));
+    }
+
+    /** A sale that the user was not asked about keeps waiting as long as a computer that stays might restore it. */
+    private CompletableFuture<Void> recover(StrandedSales found, boolean isAnotherOff) {
+        CompletableFuture<Void> done = completedFuture(null);
+        for (SurvivingReplica replica : found.survivors()) {
+            if (!isAnotherOff || isConfirmed(replica.auctionId())) {
+                continued.put(replica.auctionId(), replica);
+                done = done.thenCompose(nothing -> house.recover(replica));
+            }
+        }
+        return done;
+    }
+
+    private boolean isConfirmed(String saleId) {
+        return removal.sales().survivors().stream()
+                .anyMatch(shown -> shown.auctionId().equals(saleId));
     }
 
     private CompletableFuture<Void> unlist() {
