@@ -36,6 +36,7 @@ public final class SimulateCommand extends BoundedCommand {
     private static final double MINUTES_MAX = 24 * 60;
     private static final int EVENTS_MAX = 1_000_000;
     private static final int SHRINK_RUNS = 400;
+    private static final List<String> NOT_FOR_EVENTS = List.of("--nodes", "--nodes-per-machine", "--auctions", "--clients", "--sales", "--catalogue", "--guests", "--history");
 
     @Option(names = "--seeds", paramLabel = "A..B", converter = RangeConverter.class, defaultValue = "1..100", description = "the random seeds to run, one run each (default: ${DEFAULT-VALUE})")
     RangeConverter.Range seeds;
@@ -140,6 +141,9 @@ public final class SimulateCommand extends BoundedCommand {
         Mode mode = chosenMode != null ? chosenMode : disasters ? Mode.DISASTERS : Mode.FAULTS;
         require(!disasters || mode == Mode.DISASTERS, "--disasters cannot be combined with --mode " + mode + "; run them one after the other");
         require(mode != Mode.DISASTERS || !catalogue, "--disasters cannot be combined with --catalogue; run them one after the other");
+        for (String option : mode == Mode.EVENTS ? NOT_FOR_EVENTS : List.<String>of()) {
+            require(!spec.commandLine().getParseResult().hasMatchedOption(option), option + " cannot be combined with --mode events, where the seed chooses the computers and the sales; leave it out");
+        }
         require(events >= 0 && events <= EVENTS_MAX, "--events must be 0 to " + EVENTS_MAX);
         int threads = jobs == null ? Math.min(Campaign.JOBS_MAX, Runtime.getRuntime().availableProcessors()) : jobs;
         require(threads >= 1 && threads <= Campaign.JOBS_MAX, "--jobs must be 1 to " + Campaign.JOBS_MAX);

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.gavel.node.verification.simulation.campaign.Campaign;
 import org.gavel.node.verification.simulation.campaign.CampaignSettings;
+import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.RunResult;
 
 /** What a person sees of a campaign: a bar while it runs, a failure with all that is needed to look into it, and what was met at the end. */
@@ -24,6 +25,11 @@ final class SimulationReport implements Campaign.Listener {
     }
 
     void begin(CampaignSettings settings) {
+        if (settings.mode() == Mode.EVENTS) {
+            out.accept("seeds " + settings.firstSeed() + ".." + settings.lastSeed() + ", events of " + settings.plannedFaults(settings.firstSeed()) + " steps each, "
+                + settings.jobs() + " at a time");
+            return;
+        }
         out.accept("seeds " + settings.firstSeed() + ".." + settings.lastSeed() + ", " + settings.durationMs() / 60_000.0 + " simulated minutes each, "
             + settings.nodesMin() + ".." + settings.nodesMax() + " nodes, " + (settings.nodesPerMachine() == 0 ? "" : settings.nodesPerMachine() + " on each machine, ")
             + settings.auctions() + " auctions, " + (settings.sales() == 0 ? "" : settings.sales() + " sales of many lots, ") + settings.clients() + " clients, " + settings.jobs() + " at a time");
@@ -53,7 +59,7 @@ final class SimulationReport implements Campaign.Listener {
 
     @Override
     public void onSmaller(RunResult failure) {
-        out.accept("  smaller: " + failure.spec().nodes() + " nodes, " + failure.faults().size() + " faults, " + failure.simulatedMs() + " ms");
+        out.accept("  smaller: " + (failure.spec().mode() == Mode.EVENTS ? "" : failure.spec().nodes() + " nodes, ") + failure.faults().size() + " faults, " + failure.simulatedMs() + " ms");
     }
 
     void end(Campaign.Summary summary, List<RunResult> failures, List<String> missing) {

@@ -46,6 +46,7 @@ public final class World {
     private long notes;
     private long clientTimeoutMs;
     private long startLagMs;
+    private boolean nodesBootstrap = true;
 
     public World(long seed) {
         this(seed, WorldSettings.DEFAULTS);
@@ -117,7 +118,7 @@ public final class World {
     private SimulatedNode add(SimulatedHost host, Uid uid, String name, int place, ProcessIdentity process) {
         SimulatedNode node = new SimulatedNode(host, new NodeSettings(settings.cluster(), uid, PersistentState.incarnation(host.store(), host.wallClockMs()), name,
             settings.lasting() ? process : process.at(0), settings.heartbeatMs(),
-            NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true), settings, nowMs(),
+            NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true, nodesBootstrap, null), settings, nowMs(),
             database.apply(host), startLagMs);
         byHost.put(host, node);
         onStart.forEach(listener -> listener.accept(node));
@@ -132,6 +133,11 @@ public final class World {
     /** Makes the nodes that start from now on receive datagrams for this long before they read their disks, as a slow process does. */
     public void startLagMs(long ms) {
         startLagMs = ms;
+    }
+
+    /** Sets whether the nodes that start from now on may create a ring, or only join one. */
+    public void letNodesBootstrap(boolean allowed) {
+        nodesBootstrap = allowed;
     }
 
     /** A client on a machine of its own. */

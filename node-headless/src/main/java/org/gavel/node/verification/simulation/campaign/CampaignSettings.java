@@ -62,6 +62,9 @@ public record CampaignSettings(long firstSeed, long lastSeed, long durationMs, i
     /** How many faults the whole plan of that seed has. */
     public int plannedFaults(long seed) {
         RunSpec spec = spec(seed);
+        if (mode == Mode.EVENTS) {
+            return EventRun.steps(spec);
+        }
         return Plan.of(new RunSpec(seed, durationMs, spec.nodes(), auctions, clients, null, sales, nodesPerMachine, catalogue, guests, mode, secured)).faults().size();
     }
 

@@ -131,8 +131,12 @@ public final class Run {
     }
 
     private static RunResult of(RunSpec spec, int recentEvents, Consumer<World> beforehand) {
-        RunResult result = new Run(spec, 0, beforehand).play();
-        return result.failed() ? new Run(spec, recentEvents, beforehand).play() : result;
+        RunResult result = once(spec, 0, beforehand);
+        return result.failed() ? once(spec, recentEvents, beforehand) : result;
+    }
+
+    private static RunResult once(RunSpec spec, int recentEvents, Consumer<World> beforehand) {
+        return spec.mode() == Mode.EVENTS ? EventRun.play(spec, recentEvents, beforehand) : new Run(spec, recentEvents, beforehand).play();
     }
 
     private RunResult play() {
@@ -161,7 +165,7 @@ public final class Run {
             plan.faults().stream().filter(f -> f.atMs() <= world.nowMs()).map(PlannedFault::number).toList(), history.lines());
     }
 
-    private static String origin(Throwable failure) {
+    static String origin(Throwable failure) {
         StringBuilder text = new StringBuilder();
         for (StackTraceElement frame : failure.getStackTrace()) {
             if (frame.getClassName().startsWith("org.gavel.node.verification.simulation") || text.length() > 1_500) {

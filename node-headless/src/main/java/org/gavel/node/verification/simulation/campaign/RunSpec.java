@@ -70,7 +70,11 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
     public String command() {
         String only = faults == null ? "" : " --faults " + (faults.isEmpty() ? "none" : faults.stream().map(String::valueOf).collect(Collectors.joining(",")));
         String minutes = String.format(Locale.ROOT, "%.5f", durationMs / 60_000.0).replaceAll("\\.?0+$", "");
-        return "java -jar gavel-node.jar simulate --seeds " + seed + " --minutes " + minutes + " --nodes " + nodes + " --auctions " + auctions + " --clients "
+        String start = "java -jar gavel-node.jar simulate --seeds " + seed + " --minutes " + minutes;
+        if (mode == Mode.EVENTS) {
+            return start + " --mode " + mode + (secured ? " --secured" : "") + only;
+        }
+        return start + " --nodes " + nodes + " --auctions " + auctions + " --clients "
             + clients + (sales == 0 ? "" : " --sales " + sales) + (nodesPerMachine == 0 ? "" : " --nodes-per-machine " + nodesPerMachine)
             + (catalogue ? " --catalogue" : "") + (guests ? " --guests" : "") + (mode == Mode.FAULTS ? "" : " --mode " + mode) + (secured ? " --secured" : "") + only;
     }

@@ -31,6 +31,10 @@ final class Shrinker {
     /** The smallest found; {@code failed} itself if nothing smaller fails alike. */
     RunResult shrink(RunResult failed) {
         best = failed;
+        if (failed.spec().mode() == Mode.EVENTS) {
+            fewerFaults(); // An event's steps decide its length and its size.
+            return best;
+        }
         shorten();
         RunResult before;
         do {

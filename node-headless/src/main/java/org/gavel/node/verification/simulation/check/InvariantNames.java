@@ -38,6 +38,10 @@ public final class InvariantNames {
     public static final String SURVIVES_A_MACHINE = "survives-one-machine";
     /** Bids, payments and starts succeed in time on a majority of machines that can talk, whatever the others do. */
     public static final String MAJORITY_PROGRESSES = "majority-makes-progress";
+    /** An event takes bids whenever it says so. If it says "Protected", it still does after any one computer is lost. */
+    public static final String PROTECTION_TRUE = "protection-is-true";
+    /** An event carries out the removals that it offers, and ends up listing exactly the computers that run it. */
+    public static final String EVENT_SETTLES = "event-settles";
     /** Each view of a foundation is built on the one installed before it (protocol.md section 8). */
     public static final String VIEWS_FOLLOW = "views-follow-each-other";
     /** An auction whose claim was released is never opened, nor the other way about (protocol.md section 8). */

@@ -1,0 +1,219 @@
+package org.gavel.node.verification.simulation.events;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.gavel.node.client.event.Enrolment;
+import org.gavel.node.verification.simulation.MachineFault;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.node.verification.simulation.WorldSettings;
+import org.gavel.node.verification.simulation.check.InvariantNames;
+import org.gavel.node.verification.simulation.check.Invariants;
+import org.gavel.node.verification.simulation.check.Violation;
+import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.web.Computer;
+
+/** Takes an event through numbered steps that its seed chooses, and checks what its computers say in between. */
+public final class EventScenario {
+    /** A step and the pause after it take about this long. */
+    private static final long STEP_MS = 10_000;
+
+    private static final long SHORT_PAUSE_MS_MAX = 2_000;
+    private static final long LONG_PAUSE_MS = ProtectionCheck.NOTICE_MS + 3_000;
+    private static final long JOIN_MS = 30_000;
+    private static final long BUSY_MS = 15_000;
+    private static final long STALL_MS_MAX = 1_500;
+
+    /** Five computers can lose two, and more would only make a run slower. */
+    private static final int COMPUTERS_MAX = 5;
+
+    private static final int SALES_MAX = 2;
+
+    /** What can happen, with its relative frequency. */
+    private enum Step {
+        JOIN(4),
+        RESUME(6),
+        STOP(2),
+        POWER_CUT(2),
+        LOSS(2),
+        REMOVAL(4),
+        REMOVAL_WHILE_BUSY(1),
+        SALE(1),
+        NETWORK_FAULT(3);
+
+        private static final List<Step> DRAW = Stream.of(values())
+                .flatMap(step -> Collections.nCopies(step.weight, step).stream())
+                .toList();
+
+        private final int weight;
+
+        Step(int weight) {
+            this.weight = weight;
+        }
+    }
+
+    private static final List<MachineFault> NETWORK_FAULTS =
+            List.of(MachineFault.DEAF, MachineFault.MUTE, MachineFault.FIREWALL, MachineFault.FIREWALL);
+
+    private final long seed;
+    private final Venue venue;
+    private final Sales sales;
+    private final Organiser organiser;
+    private final ProtectionCheck protection;
+
+    /**
+     * Prepares the event in an empty world with the {@link #settings}.
+     *
+     * @param coverage counts what the run meets
+     */
+    public EventScenario(World world, long seed, Consumer<String> coverage) {
+        this.seed = seed;
+        world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
+        Invariants invariants = new Invariants(world);
+        invariants.disturbed(true);
+        venue = new Venue(world, coverage);
+        sales = new Sales(venue);
+        organiser = new Organiser(venue, sales, invariants::suspend);
+        protection = new ProtectionCheck(venue, sales);
+    }
+
+    /** Returns the settings with which an event starts its nodes. */
+    public static WorldSettings settings() {
+        return WorldSettings.DEFAULTS.withLasting(true).withFounders(Enrolment.NODES_PER_COMPUTER);
+    }
+
+    /** Returns how many steps fit into this much simulated time. */
+    public static int steps(long durationMs) {
+        return (int) Math.max(1, durationMs / STEP_MS);
+    }
+
+    /** Creates the event on one computer, opens a sale, and lets up to three more computers join. */
+    public void begin() {
+        SplittableRandom random = random(0);
+        SimulatedComputer first = venue.add(random);
+        if (!venue.await(first::isStaying, JOIN_MS) || !sales.start(first)) {
+            throw new Violation(InvariantNames.EVENT_SETTLES, "the first computer could not open a sale");
+        }
+        protection.requireBids(first, "a sale has opened, but");
+        for (int joins = 1 + random.nextInt(3); joins > 0; joins--) {
+            SimulatedComputer next = venue.add(random);
+            if (!venue.await(next::isStaying, JOIN_MS)) {
+                throw new Violation(InvariantNames.EVENT_SETTLES, next + " could not join: " + venue.describe());
+            }
+        }
+        pause(random);
+    }
+
+    /**
+     * Plays the step with this number, counted from 1. Each step has its own random numbers, so any may be left out.
+     */
+    public void play(int number) {
+        SplittableRandom random = random(number);
+        Step step;
+        do {
+            step = Step.DRAW.get(random.nextInt(Step.DRAW.size()));
+        } while (!take(step, random));
+        venue.count(step.toString());
+        pause(random);
+    }
+
+    /** Requires the event to recover from all that has happened. */
+    public void end() {
+        new Settlement(venue, organiser, sales).require(random(-1));
+    }
+
+    private SplittableRandom random(int step) {
+        return new SplittableRandom(seed * 1_000_003 + step).split();
+    }
+
+    /** Returns false if the step is not possible now. Some computer can always be stopped or resumed. */
+    private boolean take(Step step, SplittableRandom random) {
+        return switch (step) {
+            case JOIN -> join(random);
+            case RESUME -> disturb(SimulatedComputer::canResume, SimulatedComputer::switchOn, random);
+            case STOP -> disturb(SimulatedComputer::isOn, SimulatedComputer::stop, random);
+            case POWER_CUT -> disturb(SimulatedComputer::isOn, SimulatedComputer::cutPower, random);
+            case LOSS -> disturb(one -> one.isOn() && venue.canSpare(one), SimulatedComputer::lose, random);
+            case REMOVAL -> remove(false, random);
+            case REMOVAL_WHILE_BUSY -> remove(true, random);
+            case SALE -> startSale(random);
+            case NETWORK_FAULT ->
+                disturb(
+                        one -> one.isWorking() && venue.canSpare(one),
+                        one -> one.impair(NETWORK_FAULTS.get(random.nextInt(NETWORK_FAULTS.size())), random),
+                        random);
+        };
+    }
+
+    private boolean disturb(
+            Predicate<SimulatedComputer> possible, Consumer<SimulatedComputer> action, SplittableRandom random) {
+        Optional<SimulatedComputer> chosen = venue.pick(possible, random);
+        chosen.ifPresent(computer -> {
+            action.accept(computer);
+            venue.disturb(0);
+        });
+        return chosen.isPresent();
+    }
+
+    /** A computer can only join an event that it finds on the network. */
+    private boolean join(SplittableRandom random) {
+        boolean isPossible =
+                venue.computers(one -> one.isOn() || one.canResume()).size() < COMPUTERS_MAX
+                        && desk(random).isPresent();
+        if (isPossible) {
+            venue.add(random);
+        }
+        return isPossible;
+    }
+
+    private Optional<SimulatedComputer> desk(SplittableRandom random) {
+        return venue.pick(one -> one.isStaying() && one.report().isPresent(), random);
+    }
+
+    private boolean startSale(SplittableRandom random) {
+        Optional<SimulatedComputer> desk = desk(random).filter(any -> sales.started() < SALES_MAX);
+        desk.ifPresent(sales::start);
+        return desk.isPresent();
+    }
+
+    /** The organiser may remove any listed computer, even the one in use, and is likelier to choose one that is off. */
+    private boolean remove(boolean isBusy, SplittableRandom random) {
+        Optional<SimulatedComputer> desk = desk(random);
+        List<Computer> choices = desk.flatMap(SimulatedComputer::report).stream()
+                .flatMap(report -> report.health().computers().stream())
+                .filter(row -> venue.canSpare(venue.behind(row.computer())))
+                .flatMap(row -> Collections.nCopies(row.connected() ? 1 : 3, row.computer()).stream())
+                .toList();
+        if (choices.isEmpty()) {
+            return false;
+        }
+        if (isBusy) {
+            venue.disturb(BUSY_MS + STALL_MS_MAX);
+            desk.get().keepBusy(venue.world().nowMs() + BUSY_MS, STALL_MS_MAX, random.split());
+        }
+        organiser.remove(desk.get(), choices.get(random.nextInt(choices.size())));
+        return true;
+    }
+
+    /** The next step follows at once, or after the Overviews have been put to the test. */
+    private void pause(SplittableRandom random) {
+        switch (random.nextInt(3)) {
+            case 0 -> venue.world().run(1 + random.nextLong(SHORT_PAUSE_MS_MAX));
+            case 1 -> {
+                venue.world().run(LONG_PAUSE_MS);
+                protection.verify(random);
+            }
+            default -> {
+                venue.await(() -> protection.promise().isPresent(), LONG_PAUSE_MS);
+                protection
+                        .promise()
+                        .ifPresentOrElse(
+                                promise -> protection.challenge(promise, random), () -> protection.verify(random));
+            }
+        }
+    }
+}

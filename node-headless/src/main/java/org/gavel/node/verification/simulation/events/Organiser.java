@@ -1,0 +1,123 @@
+package org.gavel.node.verification.simulation.events;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.event.ComputerRemoval;
+import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.RemovalException;
+import org.gavel.node.client.event.StrandedSales;
+import org.gavel.node.verification.simulation.check.InvariantNames;
+import org.gavel.node.verification.simulation.check.Violation;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.SurvivingReplica;
+import org.gavel.protocol.web.Computer;
+
+/** Removes computers as a careful organiser does, who gives up only those that are really off. */
+final class Organiser {
+    /** Planning takes a few requests of up to 15 s each. */
+    private static final long PLAN_MS = 60_000;
+
+    /** A removal gives up by itself after a minute and one more attempt. */
+    private static final long REMOVAL_MS = 120_000;
+
+    private final Venue venue;
+    private final Sales sales;
+    private final Runnable onGiveUp;
+
+    /** Creates an organiser who runs the action before a removal that may lose acknowledged bids. */
+    Organiser(Venue venue, Sales sales, Runnable onGiveUp) {
+        this.sales = sales;
+        this.venue = venue;
+        this.onGiveUp = onGiveUp;
+    }
+
+    /** Tries to remove a computer. The event may refuse, but must complete a removal that it has offered. */
+    void remove(SimulatedComputer desk, Computer chosen) {
+        AuctionHouse house = desk.open("");
+        List<ComputerRemoval> offer = new ArrayList<>();
+        CompletableFuture<ComputerRemoval> planned = ComputerRemoval.plan(house, chosen, desk::timer);
+        desk.whenDone(planned, offer::add, failure -> venue.count("removals refused: " + reason(failure)));
+        venue.await(planned::isDone, PLAN_MS);
+        venue.world().run(1);
+        offer.stream().filter(this::isSensible).forEach(removal -> run(desk, house, removal));
+        desk.close(house);
+    }
+
+    private static String reason(RuntimeException failure) {
+        return failure instanceof RemovalException refusal ? refusal.obstacle().toString() : "no answer";
+    }
+
+    private boolean hasOpenedOnARunningComputer(String sale) {
+        return venue.computers(SimulatedComputer::canTalk).stream()
+                .flatMap(computer -> computer.nodes().stream())
+                .anyMatch(node -> node.isAlive()
+                        && sale.equals(node.inside().auctionId())
+                        && node.inside().auctionGroup().lastIndex() >= sales.openedAtIndex(sale));
+    }
+
+    private boolean isSensible(ComputerRemoval removal) {
+        return removal.kind() != ComputerRemoval.Kind.GIVE_UP
+                || removal.computers().stream().map(venue::behind).noneMatch(SimulatedComputer::isOn);
+    }
+
+    private void run(SimulatedComputer desk, AuctionHouse house, ComputerRemoval removal) {
+        List<SimulatedComputer> removed =
+                removal.computers().stream().map(venue::behind).toList();
+        String what = "the removal (" + removal.kind() + ") of " + removed + " on " + desk;
+        venue.world().network().note(what + " is confirmed");
+        removed.forEach(SimulatedComputer::markAsRemoved);
+        if (removal.kind() == ComputerRemoval.Kind.GIVE_UP) {
+            onGiveUp.run();
+            sales.keepOnly(this::hasOpenedOnARunningComputer);
+            // Together they could run the event separately, and the question warns of that.
+            removed.stream().skip(1).forEach(SimulatedComputer::lose);
+        }
+        CompletableFuture<StrandedSales> done = removal.run(house, desk::timer);
+        desk.whenDone(done, nothing -> venue.count("removals done: " + removal.kind()), failure -> {
+            // A failure that the plan could not know of yet may take the quorum away.
+            if (venue.computers(one -> !one.isWorking() && one.role() != ComputerRole.DESK).stream()
+                    .allMatch(one -> removal.kind() != ComputerRemoval.Kind.HAND_OVER && removed.contains(one))) {
+                throw violation(what + " failed with " + failure);
+            }
+            venue.count("removals interrupted");
+        });
+        if (!venue.await(() -> done.isDone() || !desk.isOn(), REMOVAL_MS)) {
+            throw violation(what + " did not end");
+        }
+        venue.world().run(1);
+        venue.disturb(0);
+        if (removal.kind() == ComputerRemoval.Kind.GIVE_UP && done.isDone() && !done.isCompletedExceptionally()) {
+            removal.sales().survivors().forEach(shown -> requireLastBid(house, shown));
+            done.join().lost().forEach(sale -> abandon(house, sale));
+        }
+    }
+
+    /** The bid that the question has shown must stand. */
+    private void requireLastBid(AuctionHouse house, SurvivingReplica shown) {
+        venue.count("sales continued");
+        long shownCents = shown.lastBid().map(Outcome::amountCents).orElse(0L);
+        answer(house.sale(shown.auctionId())).ifPresent(sale -> {
+            if (shownCents > 0 && sale.lots().stream().allMatch(lot -> lot.priceCents() < shownCents)) {
+                throw violation(shown.auctionId() + " has lost a bid that was shown: " + shown.describe());
+            }
+        });
+    }
+
+    private void abandon(AuctionHouse house, AuctionInfo sale) {
+        venue.count("sales without a replica");
+        answer(house.release(sale.itemId()));
+    }
+
+    private <T> Optional<T> answer(CompletableFuture<T> call) {
+        venue.await(call::isDone, PLAN_MS);
+        return Optional.ofNullable(call.exceptionally(failure -> null).getNow(null));
+    }
+
+    private Violation violation(String sentence) {
+        return new Violation(InvariantNames.EVENT_SETTLES, sentence + " (now: " + venue.describe() + ")");
+    }
+}

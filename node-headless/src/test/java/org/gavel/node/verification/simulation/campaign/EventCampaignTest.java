@@ -1,0 +1,42 @@
+package org.gavel.node.verification.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.gavel.node.TestProfile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs seeds of {@code simulate --mode events}. Every third one is secured. */
+@Tag("scaled")
+class EventCampaignTest {
+    private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(3, 20));
+
+    private static RunSpec spec(long seed, List<Integer> steps) {
+        return new RunSpec(seed, 90_000, 0, 0, 0, steps, 0, 0, false, false, Mode.EVENTS, seed % 3 == 0);
+    }
+
+    @Test
+    void shouldKeepEveryPromiseOfTheProtectionSentence() {
+        Coverage coverage = new Coverage();
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            RunResult result = Run.of(spec(seed, null));
+            assertThat(result.failed())
+                    .as("%s: %s", result.spec().command(), result.sentence())
+                    .isFalse();
+            coverage.add(result.coverage());
+        }
+        assertThat(coverage.of("events: bids accepted")).isGreaterThan(SEEDS);
+    }
+
+    @Test
+    void shouldRepeatExactlyTheChosenSteps() {
+        RunSpec spec = spec(1, List.of(2));
+
+        RunResult result = Run.of(spec);
+
+        assertThat(result.faults()).containsExactly(2);
+        assertThat(Run.of(spec).traceHash()).isEqualTo(result.traceHash());
+        assertThat(spec.command()).endsWith("simulate --seeds 1 --minutes 1.5 --mode events --faults 2");
+    }
+}
