@@ -167,7 +167,13 @@ final class ClusterReporter {
     private NodeRef auctioneerOf(DirectoryEntry auction) {
         Message.ActiveReport report = replicas.auctioneerReport(auction);
         NodeRef auctioneer = report == null ? auction.group().activeNode() : report.active();
-        return auctioneer == null || !health.isReachable(auctioneer) ? null : auctioneer;
+        if (auctioneer == null || current.view().contains(auctioneer.peer())) {
+            return auctioneer == null || !health.isReachable(auctioneer) ? null : auctioneer;
+        }
+        // Nobody monitors an auctioneer that the ring has evicted, so it counts only for as long as it reports.
+        boolean isReporting =
+                current.isManager() ? current.desk().hasRecentReport(auction.auctionId()) : report != null;
+        return isReporting && current.ring().deadOutside(auctioneer.peer()).isEmpty() ? auctioneer : null;
     }
 
     List<AuctionInfo> auctions(boolean includeFinished) {

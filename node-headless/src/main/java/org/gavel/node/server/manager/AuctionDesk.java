@@ -80,6 +80,11 @@ public final class AuctionDesk {
         return reports.get(auctionId);
     }
 
+    /** Returns true if the auctioneer's last report is not yet outdated. */
+    public boolean hasRecentReport(String auctionId) {
+        return isRecent(heardAtMs.get(auctionId));
+    }
+
     /** True if that node is a follower of an auction whose living active answers for it, and names it: one that was only assigned may never get there. */
     public boolean isAnsweredFor(NodeRef node) {
         DirectoryEntry auction = state().auctionOf(node.uid()).orElse(null);
