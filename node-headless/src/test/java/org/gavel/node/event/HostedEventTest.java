@@ -159,6 +159,25 @@ class HostedEventTest {
     }
 
     @Test
+    void shouldStayListedUntilItsLastNodeHasBeenReplaced() {
+        Laptop first = host(21);
+        event.add();
+        Laptop third = event.add();
+        first.await(PROTECTED);
+        first.run(first.plan(third.computer()));
+
+        while (third.nodes().anyMatch(SimulatedNode::isAlive)) {
+            assertThat(first.protection().level()).isNotEqualTo(Protection.Level.PROTECTED);
+            assertThat(third.update()).isEqualTo(ComputerRole.MEMBER);
+            assertThat(event.world.nowMs()).isLessThan(3 * SimulatedEvent.PATIENCE_MS);
+            event.world.run(2_000);
+        }
+
+        assertThat(first.protection().kind()).isEqualTo(Protection.Kind.TWO_COMPUTERS);
+        assertThat(third.handOver()).isEqualTo(ComputerRole.DESK);
+    }
+
+    @Test
     void shouldAskForAComputerThatIsSwitchedOffBeforeItHasHandedOver() {
         Laptop first = host(14);
         Laptop second = event.add();

@@ -17,7 +17,7 @@ final class Handover {
     /** What a check has found. */
     enum Progress {
         UNDER_WAY,
-        /** Only the last node runs, and the event can do without it. */
+        /** All nodes have stopped, and the event has replaced them. */
         COMPLETE,
         /** The event has paused, and may need the stopped nodes to continue. */
         INTERRUPTED,
@@ -46,7 +46,7 @@ final class Handover {
         if (steadyChecks < STEADY_CHECKS) {
             return ++checks < CHECKS_MAX ? Progress.UNDER_WAY : Progress.IMPOSSIBLE;
         }
-        if (stopped == nodes.size() - 1) {
+        if (stopped == nodes.size()) {
             return Progress.COMPLETE;
         }
         stopped++;

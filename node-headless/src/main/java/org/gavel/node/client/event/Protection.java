@@ -104,25 +104,29 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
         if (!leaving.isEmpty()) {
             return new Protection(Kind.HANDING_OVER, leaving, List.of());
         }
-        if (survivesAnyOne(presence)) {
+        // A leaving computer stays listed for a few seconds after it has stopped its last node.
+        List<Computer> failed = off.stream()
+                .filter(one -> !one.leaving() || presence.missing(one).size() > 1)
+                .toList();
+        // The nodes of an unlisted computer do not count, because it is about to leave if it is not about to join.
+        int machines = Math.min(presence.machines().size(), on.size());
+        if (machines >= COMPUTERS_MIN && hasNoRisk(presence)) {
             List<Computer> blocked = on.stream().filter(withoutPage::contains).toList();
             if (!blocked.isEmpty() && on.size() - blocked.size() < PAGES_MIN) {
                 return of(Kind.PAGES_BLOCKED, blocked);
             }
-            return of(off.isEmpty() ? Kind.PROTECTED : Kind.STILL_PROTECTED, off);
+            return of(failed.isEmpty() ? Kind.PROTECTED : Kind.STILL_PROTECTED, failed);
         }
-        return off.isEmpty() ? unprotected(presence, on, own) : of(Kind.VULNERABLE, off);
+        return failed.isEmpty() ? unprotected(machines, on, own) : of(Kind.VULNERABLE, failed);
     }
 
     /** The status lists no risk for a sale whose acceptors are unknown or already too few, so they are counted here. */
-    private static boolean survivesAnyOne(Presence presence) {
-        return presence.machines().size() >= COMPUTERS_MIN
-                && presence.hasAcceptors(Presence.ACCEPTORS)
+    private static boolean hasNoRisk(Presence presence) {
+        return presence.hasAcceptors(Presence.ACCEPTORS)
                 && presence.status().machineRisks().isEmpty();
     }
 
-    private static Protection unprotected(Presence presence, List<Computer> on, Uid own) {
-        int machines = presence.machines().size();
+    private static Protection unprotected(int machines, List<Computer> on, Uid own) {
         if (machines > 1) {
             return of(machines >= COMPUTERS_MIN ? Kind.COPYING : Kind.TWO_COMPUTERS);
         }

@@ -61,7 +61,8 @@ final class LimitCheck {
         if (world.nowNs() - secondBeganNs >= 1_000_000_000L) {
             double seconds = (world.nowNs() - secondBeganNs) / 1e9;
             long livesNow = world.nodes().stream().filter(SimulatedNode::isAlive).count() + world.clients().stream().filter(c -> c.host().isAlive()).count();
-            long living = Math.max(livedThen, livesNow);
+            // Before the first look, every host has been alive at some time.
+            long living = Math.max(secondBeganSteps == 0 ? hosts : livedThen, livesNow);
             limit("steps in a second", (long) ((steps - secondBeganSteps) / seconds), living * (STEPS_PER_SECOND_MAX + living * STEPS_PER_SECOND_AND_OTHER_MAX));
             secondBeganNs = world.nowNs();
             secondBeganSteps = steps;
