@@ -93,6 +93,32 @@ class EventCommandsIT {
     }
 
     @Test
+    void shouldNameAFirewallAndContinueTheSaleWhenTheFirstOfTwoComputersIsLost() throws Exception {
+        String created = run(1, 0, "gavel-node event create Fair --currency € --json");
+        String passphrase = JsonParser.parseString(created.lines().findFirst().orElseThrow())
+                .getAsJsonObject()
+                .get("passphrase")
+                .getAsString();
+        run(2, 0, "echo " + passphrase + " | gavel-node event join Fair --passphrase-file -");
+        run(1, 0, "gavel-node start lamp --duration 1h --event Fair");
+        run(2, 0, "gavel-node bid lamp-1 500 --event Fair");
+        String status = "gavel-node event status Fair";
+        await(2, "gavel-node web-address --json --event Fair", "192.168.1.1:8080");
+
+        // A rule that discards replies from the page's port has the same effect on phones as a firewall.
+        run(1, 0, "ip rule add ipproto tcp sport 8080 blackhole");
+        await(2, status, "Phones cannot reach Desk 1");
+
+        machines.cutPower(1);
+        await(2, status, "Desk 1 is off or unreachable");
+        String remove = "gavel-node event remove-computer Fair Desk 1";
+        assertThat(run(2, 2, remove)).contains("the last is", "500", "--yes");
+        assertThat(run(2, 0, remove + " --yes")).contains("Desk 1 was removed", "has 1 bid");
+        run(2, 0, "gavel-node bid lamp-1 600 --as Robin --event Fair");
+        await(2, status, "Runs on this computer only");
+    }
+
+    @Test
     void shouldRefuseToStartWithABusyPortOrAFullDiskAndLeaveNothingBehind() throws Exception {
         machines.type(
                 1,
