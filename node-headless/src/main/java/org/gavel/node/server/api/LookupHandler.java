@@ -1,5 +1,7 @@
 package org.gavel.node.server.api;
 
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.server.auction.AuctionGroup;
@@ -9,6 +11,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.BoundedCollections;
+import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
@@ -162,13 +165,21 @@ public final class LookupHandler {
     private List<NodeRef> servers(RingView view, long requestId) {
         List<NodeRef> reachable = view == null
                 ? List.of()
-                : view.nodes().stream().filter(health::isReachable).toList();
+                : alternatingMachines(view.nodes().stream().filter(health::isReachable).toList());
         long pages = (reachable.size() + SERVERS_PER_REPLY - 1) / SERVERS_PER_REPLY;
         return reachable.stream()
                 .skip(pages == 0 ? 0 : Math.floorMod(requestId, pages) * SERVERS_PER_REPLY)
                 .limit(SERVERS_PER_REPLY)
                 .map(this::atCurrentAddress)
                 .toList();
+    }
+
+    /** Orders the nodes so that a page names several machines, because a client may need one of them as a relay. */
+    private List<NodeRef> alternatingMachines(List<NodeRef> nodes) {
+        Map<MachineId, Integer> seen = new HashMap<>();
+        Map<NodeRef, Integer> rank = new HashMap<>();
+        nodes.forEach(node -> rank.put(node, seen.merge(context.machineOf(node), 1, Integer::sum)));
+        return nodes.stream().sorted(Comparator.comparing(rank::get)).toList();
     }
 
     /**

@@ -180,9 +180,22 @@ final class FollowerReplacement {
         boolean membersRecorded =
                 committed.index() > 0 && GroupMembers.parse(committed.payload()).equals(members);
         if (wanted.size() == AuctionGroup.ACCEPTORS
+                && !concentratesWithoutConsent(committed.acceptors(), wanted)
                 && !(same && (membersRecorded || committed.index() == 0 && lost.isEmpty()))) {
             log.reconfigure(wanted, GroupMembers.payload(members));
         }
+    }
+
+    /**
+     * Returns true if the change would move the quorum onto one machine, although the ring has not yet given away the
+     * place of an acceptor that is presumed dead. That machine may be the faulty one: if it is deaf, all others look dead to
+     * it, and they could never elect a successor afterwards.
+     */
+    private boolean concentratesWithoutConsent(List<Acceptor> current, List<Acceptor> wanted) {
+        return placement.isConcentrated(wanted.stream().map(Acceptor::node).toList())
+                && !placement.isConcentrated(current.stream().map(Acceptor::node).toList())
+                && current.stream()
+                        .anyMatch(a -> !roster.isLiving(a.node().peer()) && !roster.isLost(a) && directory.isAssigned(a.node()));
     }
 
     private static boolean sameAcceptors(List<Acceptor> one, List<Acceptor> other) {

@@ -32,6 +32,11 @@ public final class Placement {
         return machines(nodes.stream()) >= AuctionGroup.ACCEPTORS;
     }
 
+    /** Returns true if a majority of these nodes runs on one machine. */
+    boolean isConcentrated(List<NodeRef> nodes) {
+        return nodes.stream().anyMatch(node -> 2 * onMachineOf(node, nodes) > nodes.size());
+    }
+
     /** Chooses the members of a new auction, in the order of the idle nodes. */
     public List<NodeRef> firstMembers(List<NodeRef> idle) {
         List<NodeRef> chosen = additions(List.of(), idle, Placement::firstAuctioneer);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.NoAnswerException;
@@ -48,6 +49,10 @@ public final class ServerCalls {
     /** The reads that every web node repeats all evening. */
     private static final Set<String> POLLS = Set.of("ledger", "web", "auctions");
 
+    /** A reply names only a few nodes, so those of the latest replies are all kept as relays. */
+    private static final int RELAYS_MAX = 16;
+
+    private List<NodeRef> relays = List.of();
     private final Host host;
     private final Links links;
     private final ClientSettings settings;
@@ -214,7 +219,8 @@ public final class ServerCalls {
             ownHeardMs = host.nowMs();
         }
         servers = serversOf(reply);
-        links.relays(servers);
+        relays = Stream.concat(servers.stream(), relays.stream()).distinct().limit(RELAYS_MAX).toList();
+        links.relays(relays);
         boolean allPlaced = true;
         boolean used = false;
         for (Call call : calls.values()) {

@@ -141,7 +141,9 @@ final class Liveness {
             running.forEach((auctionId, isSale) -> bidders.computeIfAbsent(
                     auctionId, id -> new User("a bid in " + id, BOUND_MS, client -> bid(client, id, isSale))));
             bidders.forEach((auctionId, bidder) -> bidder.step(running.containsKey(auctionId)));
-            payer.step(true);
+            payer.step(coreNodes().stream() // Only the clerks of a sale may use a desk that is closed.
+                    .map(SimulatedNode::inside)
+                    .noneMatch(node -> node.isMember() && node.ringState().checkoutDesk().isClosed()));
             seller.step(coreNodes().stream()
                             .filter(node -> node.inside().auctionId() == null)
                             .count()
