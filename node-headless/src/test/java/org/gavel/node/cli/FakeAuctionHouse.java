@@ -23,11 +23,13 @@ import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.ledger.Ledger;
 
 /** Answers at once what a test put there, and notes what it was asked. */
 public final class FakeAuctionHouse implements AuctionHouse {
     static final NodeInfo AMBER = new NodeInfo("00000000000000a1", "amber", "127.0.0.1:4711", "active", "lamp-3", 7, 140);
+    List<SurvivingReplica> survivors = List.of();
     static final NodeInfo BIRCH = new NodeInfo("b200000000000000", "birch", "127.0.0.1:4712", "inm", null, 8, 0);
 
     public final List<String> asked = new ArrayList<>();
@@ -124,6 +126,16 @@ public final class FakeAuctionHouse implements AuctionHouse {
     @Override
     public CompletableFuture<NodeInfo> forget(String node) {
         return answer("forget " + node, AMBER);
+    }
+
+    @Override
+    public CompletableFuture<List<SurvivingReplica>> survivingReplicas() {
+        return CompletableFuture.completedFuture(survivors);
+    }
+
+    @Override
+    public CompletableFuture<Void> recover(SurvivingReplica replica) {
+        return answer("recover " + replica.auctionId(), null);
     }
 
     @Override

@@ -42,7 +42,8 @@ class PausedAuctionCommandsTest {
         assertThat(program.out)
                 .contains(
                         SENTENCE,
-                        "If they never come back, 'release lamp' abandons the auction. It shows what may be lost and asks first.")
+                        "If they never come back, 'recover lamp-3' continues the auction from a surviving replica, and"
+                                + " 'release lamp' abandons it. Both show what may be lost and ask first.")
                 .noneMatch(line -> line.contains("electing"));
         assertThat(program.out)
                 .anyMatch(line -> line.startsWith("lamp-3   lamp  no quorum")

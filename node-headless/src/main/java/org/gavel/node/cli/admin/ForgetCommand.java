@@ -1,6 +1,8 @@
 package org.gavel.node.cli.admin;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
@@ -20,6 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(name = "forget", description = "Permanently removes a dead node, so that it no longer counts towards the quorum. Data that only this node has may be lost.",
         footer = {"", "Examples:", "  gavel-node forget amber", "  gavel-node forget 3fa9 --yes"})
 public final class ForgetCommand extends ClientCommand {
+    private static final int MANAGER_POLLS = 12;
+    private static final long MANAGER_POLL_MS = 250;
+
     @Parameters(paramLabel = "NODE", description = "the node's name, the first digits of its node ID, or its address")
     String node;
 
@@ -47,13 +52,25 @@ public final class ForgetCommand extends ClientCommand {
         return ExitCode.DONE;
     }
 
+    private boolean hasManagerSoon(AuctionHouse house) {
+        for (int poll = 0; poll < MANAGER_POLLS; poll++) {
+            ClusterStatus status = await(house.status());
+            if (status.inm() != null && !status.inm().isEmpty()) {
+                return true;
+            }
+            await(new CompletableFuture<Boolean>().completeOnTimeout(true, MANAGER_POLL_MS, TimeUnit.MILLISECONDS));
+        }
+        return false;
+    }
+
     /** A script is only told how to recover, because its {@code --yes} was not given for that. */
     private void offerRecovery(AuctionHouse house) {
         List<SurvivingReplica> replicas;
         try {
-            ClusterStatus status = await(house.status());
-            boolean isComplete = status.nodes().stream().noneMatch(NodeInfo::isMissing);
-            replicas = isComplete ? await(house.survivingReplicas()) : List.of();
+            replicas = await(house.survivingReplicas());
+            if (replicas.isEmpty() || !hasManagerSoon(house)) {
+                return; // If more nodes have to be forgotten, the offer comes after the last one.
+            }
         } catch (ClientException | CliException e) {
             return; // The node is removed all the same, and 'status' names the auctions that are still paused.
         }

@@ -165,7 +165,8 @@ public final class LookupHandler {
     private List<NodeRef> servers(RingView view, long requestId) {
         List<NodeRef> reachable = view == null
                 ? List.of()
-                : alternatingMachines(view.nodes().stream().filter(health::isReachable).toList());
+                : alternatingMachines(
+                        view.nodes().stream().filter(health::isReachable).toList());
         long pages = (reachable.size() + SERVERS_PER_REPLY - 1) / SERVERS_PER_REPLY;
         return reachable.stream()
                 .skip(pages == 0 ? 0 : Math.floorMod(requestId, pages) * SERVERS_PER_REPLY)

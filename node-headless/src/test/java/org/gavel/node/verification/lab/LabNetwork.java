@@ -73,6 +73,11 @@ final class LabNetwork {
         nft("add element bridge lab cut { " + pair(from, to) + " }");
     }
 
+    /** The host still sends, but receives no IP packet from the others. */
+    void deafen(Machine machine) throws InterruptedException {
+        nft("add rule bridge lab faults ether type ip oifname \"" + machine.name() + "\" drop");
+    }
+
     /** Nothing passes between the two sides. */
     void part(Collection<Machine> one, Collection<Machine> other) throws InterruptedException {
         StringJoiner pairs = new StringJoiner(", ");

@@ -11,9 +11,9 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
- * The scenario in which three machines run two nodes each, and each machine in turn is unplugged during one auction. In
- * odd rounds a machine stays away until the ring has evicted its nodes. In even rounds it returns as soon as bids are
- * accepted again.
+ * The scenario in which three machines run two nodes each, and each machine in turn is unplugged or deaf during one
+ * auction. In odd rounds a machine stays away until the ring has evicted its nodes. In even rounds it returns as soon
+ * as bids are accepted again.
  */
 final class MachineLoss {
     static final List<Machine> MACHINES = LabNetwork.SERVERS.subList(0, 3);
@@ -22,9 +22,13 @@ final class MachineLoss {
     static final long EXTEND_WINDOW_MS = 5_000;
 
     private final Round round;
+    /** Whether a machine can still send while it is away. */
+    private final boolean isOnlyDeaf;
+
     private final LabCluster cluster;
 
-    private MachineLoss(Round round) {
+    private MachineLoss(Round round, boolean isOnlyDeaf) {
+        this.isOnlyDeaf = isOnlyDeaf;
         this.round = round;
         cluster = round.cluster();
     }
@@ -35,7 +39,16 @@ final class MachineLoss {
                 "three machines with two nodes each; each in turn is unplugged and comes back",
                 EXTEND_WINDOW_MS,
                 Nodes.ON_THREE_MACHINES,
-                round -> new MachineLoss(round).run());
+                round -> new MachineLoss(round, false).run());
+    }
+
+    static Scenario deafScenario() {
+        return new Scenario(
+                "deaf-machines",
+                "three machines with two nodes each; each in turn can send but receives nothing",
+                EXTEND_WINDOW_MS,
+                Nodes.ON_THREE_MACHINES,
+                round -> new MachineLoss(round, true).run());
     }
 
     private void run() throws InterruptedException {
@@ -51,9 +64,13 @@ final class MachineLoss {
     }
 
     private void unplug(Machine machine) throws InterruptedException {
-        round.note("unplugged " + machine.name() + " " + rolesOn(machine));
+        round.note((isOnlyDeaf ? "deafened " : "unplugged ") + machine.name() + " " + rolesOn(machine));
         Moment start = Moment.now();
-        round.network().portDown(machine);
+        if (isOnlyDeaf) {
+            round.network().deafen(machine);
+        } else {
+            round.network().portDown(machine);
+        }
         SilentFailures.measureWait(round, start);
         if (round.isSound() && round.number() % 2 == 1) {
             round.await("the eviction of " + machine.name(), Round.HEAL_MS, this::pendingEviction);

@@ -68,6 +68,7 @@ final class Scenarios {
         all.addAll(SilentFailures.all());
         all.add(calm.scenario());
         all.add(MachineLoss.scenario());
+        all.add(MachineLoss.deafScenario());
         return all;
     }
 

@@ -11,6 +11,7 @@ import org.gavel.node.verification.simulation.campaign.RunSpec;
  */
 public final class Trial {
     private static final long DURATION_MS = 90_000;
+    private static final long LIVENESS_MS = 48_000;
     private static final long SALES_MS = 70_000;
 
     private Trial() { }
@@ -31,6 +32,7 @@ public final class Trial {
             case "sales" -> sales(seed);
             case "guests" -> told(Run.of(new RunSpec(seed, SALES_MS, 9, 1, 2, null, 1, 0, false, true, Mode.FAULTS, false)));
             case "catalogue" -> told(Run.of(new RunSpec(seed, DURATION_MS, 7, 1, 3, null, 0, 0, true, false, Mode.FAULTS, false)));
+            case "liveness" -> told(Run.of(new RunSpec(seed, LIVENESS_MS, 9, 1, 2, null, 0, 3, false, false, Mode.LIVENESS, false)));
             case "events" -> told(Run.of(new RunSpec(seed, DURATION_MS, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false)));
             case "disasters" -> told(Run.of(new RunSpec(seed, DURATION_MS, 6, 1 - (int) (seed % 2), 2, null, (int) (seed % 2), 2, false, false, Mode.DISASTERS, false)));
             default -> throw new IllegalArgumentException("there is no profile '" + profile + "'");

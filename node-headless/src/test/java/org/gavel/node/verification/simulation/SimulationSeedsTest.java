@@ -23,6 +23,7 @@ class SimulationSeedsTest {
     private static final long GUEST_SEEDS = Math.max(4, SEEDS / 15);
     private static final long MACHINE_SEEDS = Math.max(10, SEEDS / 5);
     private static final long DISASTER_SEEDS = Math.max(10, SEEDS / 10);
+    private static final long LIVENESS_SEEDS = Math.max(4, SEEDS / 15);
     private static final long DURATION_MS = 60_000;
 
     @Test
@@ -61,6 +62,16 @@ class SimulationSeedsTest {
         Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2));
         assertThat(campaign.summary().coverage().of("bids answered without a machine")).isGreaterThan(MACHINE_SEEDS / 3);
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldServeAMajorityOfMachinesWhateverTheOthersDo(boolean secured) throws InterruptedException {
+        long first = secured ? LIVENESS_SEEDS + 1 : 1;
+        Campaign campaign = run(new CampaignSettings(first, first + LIVENESS_SEEDS - 1, 48_000, 9, 9, 1, 2, null, 2, true, 0, 0, 3, false, false, Mode.LIVENESS, secured));
+        for (String path : List.of("liveness: a bid", "liveness: a payment", "liveness: a start")) {
+            assertThat(campaign.summary().coverage().of(path)).as(path).isPositive();
+        }
     }
 
     @Test

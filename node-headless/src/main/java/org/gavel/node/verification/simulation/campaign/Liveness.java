@@ -143,7 +143,8 @@ final class Liveness {
             bidders.forEach((auctionId, bidder) -> bidder.step(running.containsKey(auctionId)));
             payer.step(coreNodes().stream() // Only the clerks of a sale may use a desk that is closed.
                     .map(SimulatedNode::inside)
-                    .noneMatch(node -> node.isMember() && node.ringState().checkoutDesk().isClosed()));
+                    .noneMatch(node ->
+                            node.isMember() && node.ringState().checkoutDesk().isClosed()));
             seller.step(coreNodes().stream()
                             .filter(node -> node.inside().auctionId() == null)
                             .count()
