@@ -42,11 +42,14 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
     /** Returns what happened to the previous leader. */
     public Cause cause() {
         List<TraceEvent> verdicts = verdicts();
+        boolean yielded = events.stream().anyMatch(event -> event.kind().equals("draining"));
         if (former.isNobody()) {
             return Cause.FIRST;
-        } else if (verdicts.stream().anyMatch(ElectionEvidence::showsCrash)) {
-            return Cause.ENDED;
-        } else if (events.stream().anyMatch(event -> event.kind().equals("draining"))) {
+        } else if (verdicts.stream()
+                .anyMatch(verdict ->
+                        showsCrash(verdict) && (!yielded || verdict.kind().equals("dead")))) {
+            return Cause.ENDED; // A mere suspicion does not outweigh the leader's own word that it steps down.
+        } else if (yielded) {
             return Cause.YIELDED;
         } else if (!verdicts.isEmpty()) {
             return Cause.SILENT;

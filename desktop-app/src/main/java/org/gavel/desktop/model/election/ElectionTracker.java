@@ -61,7 +61,9 @@ public final class ElectionTracker {
             verdicts.removeIf(
                     old -> old.node().equals(event.node()) && old.subject().equals(event.subject()));
             // A member that writes to the former port of a restarted leader takes it for crashed until it answers.
-            elections.removeIf(election -> election.restsOnlyOn(event.node(), event.subject()));
+            if (verdicts.stream().noneMatch(old -> old.subject().equals(event.subject()))) {
+                elections.removeIf(election -> election.isMereSuspicionOf(event.subject()));
+            }
         } else if (VERDICTS.contains(event.kind()) || event.kind().equals("draining")) {
             if (verdicts.size() >= VERDICTS_MAX) {
                 verdicts.poll();

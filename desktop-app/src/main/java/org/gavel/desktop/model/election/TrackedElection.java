@@ -79,15 +79,13 @@ final class TrackedElection {
                         && event.epoch() <= serving.epoch();
     }
 
-    /** Returns whether nothing has happened except that this witness suspects this previous leader. */
-    boolean restsOnlyOn(Uid witness, Uid suspect) {
+    /** Returns whether nothing has happened except that members have suspected this previous leader. */
+    boolean isMereSuspicionOf(Uid suspect) {
         return !isFinished()
                 && claimant.isNobody()
                 && former.equals(suspect)
                 && !events.isEmpty()
-                && events.stream()
-                        .allMatch(event ->
-                                event.kind().equals("suspected") && event.node().equals(witness));
+                && events.stream().allMatch(event -> event.kind().equals("suspected"));
     }
 
     void nameAuction(String name) {

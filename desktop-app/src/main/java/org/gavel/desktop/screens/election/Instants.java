@@ -31,8 +31,9 @@ final class Instants {
             if (earlier == null || !earlier.isFinished()) {
                 origins.put(script.id(), previous);
             }
-            if (earlier != null && earlier.cause() != Cause.ENDED && script.cause() == Cause.ENDED) {
-                // The steps now begin with a crash, which had not happened at their earlier instants.
+            boolean hasFailed = script.cause() == Cause.ENDED || script.cause() == Cause.SILENT;
+            if (earlier != null && earlier.cause() != script.cause() && hasFailed) {
+                // The steps now begin with a failure, which had not happened at their earlier instants.
                 views.remove(script.id());
             }
             if (earlier != script) {
