@@ -61,6 +61,7 @@ public final class LookupHandler {
     private final Map<Long, NodeRef> unanswered = BoundedCollections.map(MAX_UNANSWERED);
 
     private long nextForwardMs = Long.MIN_VALUE;
+    private long nextAuctioneerForwardMs = Long.MIN_VALUE;
 
     LookupHandler(
             NodeContext context, CurrentRing current, Auctions auctions, RingHealth health, ReplicaReports replicas) {
@@ -88,6 +89,9 @@ public final class LookupHandler {
             reply(sender, lookup, lookup.auctionId() == null ? Location.NONE : locateInDirectory(lookup.auctionId()));
         } else if (!forwarded) { // A lookup is forwarded only once, even if it reached a node that is not the manager.
             forward(sender, lookup);
+        }
+        if (local != null && !isAuctioneer && !forwarded && isDirectoryOutdated(local)) {
+            forwardToAuctioneer(sender, lookup, local.auctioneer());
         }
     }
 
@@ -200,6 +204,34 @@ public final class LookupHandler {
             context.links()
                     .sendUnreliable(
                             manager,
+                            Links.NODE_GROUP,
+                            new Message.Lookup(lookup.requestId(), lookup.auctionId(), client));
+        }
+    }
+
+    private boolean isDirectoryOutdated(AuctionGroup local) {
+        return local.auctioneer() != null
+                && current.ring() != null
+                && current.ring()
+                        .state()
+                        .auction(local.auctionId())
+                        .map(auction -> auction.group().activeNode())
+                        .filter(listed -> !listed.sameStart(local.auctioneer()))
+                        .isPresent();
+    }
+
+    /**
+     * A ring without a quorum keeps naming an auctioneer that has been replaced. The present one does not hear the
+     * client's broadcasts if it is behind a firewall, so its followers pass them on.
+     */
+    private void forwardToAuctioneer(NodeRef client, Message.Lookup lookup, NodeRef auctioneer) {
+        long nowMs = context.host().nowMs();
+        if (nowMs >= nextAuctioneerForwardMs) {
+            nextAuctioneerForwardMs = nowMs + FORWARD_INTERVAL_MS;
+            unanswered.put(lookup.requestId(), client);
+            context.links()
+                    .sendUnreliable(
+                            auctioneer,
                             Links.NODE_GROUP,
                             new Message.Lookup(lookup.requestId(), lookup.auctionId(), client));
         }
