@@ -117,7 +117,9 @@ record Presence(ClusterStatus status) {
                         ? status.nodes().stream()
                                 .map(NodeInfo::name)
                                 .noneMatch(sale.copies().missing()::contains)
-                        : sale.active() == null && sale.followersOrNone().isEmpty());
+                        : sale.active() == null
+                                && sale.followersOrNone().size() < ACCEPTORS - 1
+                                && missing().isEmpty());
     }
 
     /** Returns true if every sale is known to have at least this many reachable acceptors. */

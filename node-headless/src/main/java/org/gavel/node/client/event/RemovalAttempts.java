@@ -84,18 +84,27 @@ final class RemovalAttempts {
 
     /** This comes before the computers are unlisted, so that a removal that is interrupted can be asked for again. */
     private CompletableFuture<Void> continueSales() {
-        return StrandedSales.find(house, timer).thenCompose(found -> house.currentWebDirectory()
-                .thenCompose(directory -> house.status().thenCompose(status -> {
-                    Presence presence = new Presence(status);
-                    if (!presence.isWritable()) {
-                        throw new NoAnswerException("the ring has no manager yet");
-                    }
-                    // The ring cancels a sale as soon as all its nodes are forgotten.
-                    lost = Stream.concat(
-                                    removal.sales().lost().stream().filter(presence::hasEnded), found.lost().stream())
-                            .toList();
-                    return recover(found, isAnotherOff(presence, directory.event()));
-                })));
+        return writable()
+                .thenCompose(before -> StrandedSales.find(house, timer))
+                .thenCompose(found -> house.currentWebDirectory()
+                        .thenCompose(directory -> writable().thenCompose(presence -> {
+                            // The ring cancels a sale as soon as all its nodes are forgotten.
+                            lost = Stream.concat(
+                                            removal.sales().lost().stream().filter(presence::hasEnded),
+                                            found.lost().stream())
+                                    .toList();
+                            return recover(found, isAnotherOff(presence, directory.event()));
+                        })));
+    }
+
+    /** Until the ring has a manager, a computer that has just returned may answer with what it knew long ago. */
+    private CompletableFuture<Presence> writable() {
+        return house.status().thenApply(status -> {
+            if (!status.quorums().writable()) {
+                throw new NoAnswerException("the ring has no manager yet");
+            }
+            return new Presence(status);
+        });
     }
 
     private boolean isAnotherOff(Presence presence, EventProfile profile) {

@@ -172,7 +172,7 @@ final class ClusterReporter {
         }
         // Nobody monitors an auctioneer that the ring has evicted, so it counts only for as long as it reports.
         boolean isReporting =
-                current.isManager() ? current.desk().hasRecentReport(auction.auctionId()) : report != null;
+                report != null && (!current.isManager() || current.desk().hasRecentReport(auction.auctionId()));
         return isReporting && current.ring().deadOutside(auctioneer.peer()).isEmpty() ? auctioneer : null;
     }
 

@@ -24,6 +24,11 @@ final class Organiser {
     /** A removal gives up by itself after a minute and one more attempt. */
     private static final long REMOVAL_MS = 120_000;
 
+    /** A new manager refuses a release until the auctioneers have had time to report. */
+    private static final int RELEASE_ATTEMPTS = 4;
+
+    private static final long RELEASE_PAUSE_MS = 3_000;
+
     private final Venue venue;
     private final Sales sales;
     private final Runnable onGiveUp;
@@ -109,7 +114,14 @@ final class Organiser {
 
     private void abandon(AuctionHouse house, AuctionInfo sale) {
         venue.count("sales without a replica");
-        answer(house.release(sale.itemId()));
+        sales.keepOnly(other -> !other.equals(sale.auctionId()));
+        for (int attempt = 0;
+                attempt < RELEASE_ATTEMPTS
+                        && answer(house.release(sale.itemId()).thenApply(nothing -> true))
+                                .isEmpty();
+                attempt++) {
+            venue.world().run(RELEASE_PAUSE_MS);
+        }
     }
 
     private <T> Optional<T> answer(CompletableFuture<T> call) {
