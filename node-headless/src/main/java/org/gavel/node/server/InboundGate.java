@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.ClusterListing;
 
@@ -17,7 +18,7 @@ final class InboundGate implements DatagramReceiver {
     /** A disk that needs longer than this for one write is taken to hang. */
     private static final long WRITE_MS_MAX = 4_000;
 
-    private final DatagramReceiver links;
+    private final LinkLayer links;
     private final Supplier<ClusterListing> listing;
     private final NodeContext context;
     private boolean open;
@@ -25,7 +26,7 @@ final class InboundGate implements DatagramReceiver {
     private long writeSinceMs;
     private boolean diskHangs;
 
-    InboundGate(DatagramReceiver links, Supplier<ClusterListing> listing, NodeContext context) {
+    InboundGate(LinkLayer links, Supplier<ClusterListing> listing, NodeContext context) {
         this.context = context;
         this.listing = listing;
         this.links = links;
@@ -46,6 +47,7 @@ final class InboundGate implements DatagramReceiver {
         boolean hangs = write != 0 && nowMs - writeSinceMs >= WRITE_MS_MAX;
         if (hangs != diskHangs) {
             diskHangs = hangs;
+            links.ignoreRelays(hangs);
             context.trace(
                     "heartbeat",
                     hangs ? "disk-hangs" : "disk-recovered",

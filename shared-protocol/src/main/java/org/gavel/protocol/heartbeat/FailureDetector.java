@@ -128,6 +128,9 @@ public final class FailureDetector {
             prober.probeAgain(peer.peer);
         } else if (peer != null && (peer.verification == null || peer.verification.poll == null)) {
             onHeard(peer);
+        } else if (peer != null && !peer.verification.poll.isSending) {
+            peer.verification.poll.isSending = true;
+            peer.verification.poll.aloneAtMs += settings.silenceMs();
         }
     }
 
@@ -539,7 +542,9 @@ public final class FailureDetector {
 
     /** A slow network lengthens the wait. The observer's lateness (Lifeguard) and the peer's estimate the same stall, so the longer one counts. */
     private long patienceMs(Watched peer) {
-        return Math.max(basePatienceMs(peer), 4 * beat.slownessMs()) + 4 * links.roundTripMicros(peer.peer) / 1_000;
+        long patienceMs = Math.max(basePatienceMs(peer), 4 * beat.slownessMs()) + 4 * links.roundTripMicros(peer.peer) / 1_000;
+        // A slow peer that is still sending is probably working off a backlog, so its allowance for slowness counts twice.
+        return peer.verification.poll.isSending ? 2 * patienceMs - settings.patienceMs() : patienceMs;
     }
 
     /** A peer that has been slow gets longer, but still less time than one whose heartbeats are missing. */

@@ -21,7 +21,9 @@ final class Poll {
     final long nonce;
 
     /** The time from which this node decides without a majority, because the witnesses may be dead or cut off. */
-    final long aloneAtMs;
+    long aloneAtMs;
+    /** Whether the peer has sent anything during this poll. It is then either deaf or overloaded. */
+    boolean isSending;
 
     private final boolean firstHand;
     private final Set<PeerId> agreeing = new LinkedHashSet<>();

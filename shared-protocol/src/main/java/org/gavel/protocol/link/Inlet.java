@@ -282,7 +282,7 @@ final class Inlet {
                 outlet.along(request.target(), null, new Message.Relayed(from, host.senderKey(), request.bytes()));
             }
         } else if (message instanceof Message.Relayed relayed) {
-            if (relay == null && detours.accepts(relayed.source(), from)) {
+            if (relay == null && !layer.isIgnoringRelays() && detours.accepts(relayed.source(), from)) {
                 onRelayed(from, relayed);
             }
         } else {

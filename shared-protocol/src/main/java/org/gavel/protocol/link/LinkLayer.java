@@ -38,6 +38,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
     private ArrayList<Link> dirty = new ArrayList<>();
     private ArrayList<Link> flushing = new ArrayList<>();
     private List<NodeRef> relays = List.of();
+    private boolean ignoringRelays;
     private boolean flushPlanned;
     private Host.Cancellable greeting;
     /** Counts up over all links, so that a forgotten link's number never comes again. */
@@ -335,6 +336,15 @@ public final class LinkLayer implements Links, DatagramReceiver {
     @Override
     public void relays(List<NodeRef> nodes) {
         relays = List.copyOf(nodes);
+    }
+
+    /** Drops or accepts what relays pass on. A receiver that ignores other machines must not hear them through a relay on its own. */
+    public void ignoreRelays(boolean ignore) {
+        ignoringRelays = ignore;
+    }
+
+    boolean isIgnoringRelays() {
+        return ignoringRelays;
     }
 
     private void sendPathCheck(Address peer, Address relay) {

@@ -81,6 +81,19 @@ class DetoursTest {
     }
 
     @Test
+    void shouldDeliverNothingWhileTheReceiverIgnoresRelays() {
+        receiver.links.ignoreRelays(true);
+        sender.send(receiver, Party.number(1));
+        network.run(3_000);
+        assertThat(receiver.got).isEmpty();
+
+        receiver.links.ignoreRelays(false);
+        network.run(4_000);
+
+        assertThat(receiver.numbersFrom(sender)).containsExactly(1L);
+    }
+
+    @Test
     void shouldIgnoreARelayThatIsNoMember() {
         receiver.links.relays(List.of(receiver.ref));
 

@@ -17,7 +17,7 @@ class SendHalfTest {
     /** One datagram per message: each nearly fills one. */
     private void queue(int messages) {
         for (int i = 0; i < messages; i++) {
-            Message message = Party.large(i, 1100);
+            Message message = Party.large(i, 900);
             send.add(new Outgoing(5, message, codec.encode(5, message), DatagramCodec.DATAGRAM_BYTES_MAX), now);
         }
     }

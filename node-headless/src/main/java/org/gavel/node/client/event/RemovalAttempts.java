@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongFunction;
@@ -13,6 +14,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventChange;
@@ -118,17 +120,28 @@ final class RemovalAttempts {
     private CompletableFuture<Void> recover(StrandedSales found, boolean isAnotherOff) {
         CompletableFuture<Void> done = completedFuture(null);
         for (SurvivingReplica replica : found.survivors()) {
-            if (!isAnotherOff || isConfirmed(replica.auctionId())) {
-                continued.put(replica.auctionId(), replica);
-                done = done.thenCompose(nothing -> house.recover(replica));
+            Optional<SurvivingReplica> confirmed = removal.sales().survivors().stream()
+                    .filter(shown -> shown.auctionId().equals(replica.auctionId()))
+                    .findFirst();
+            if (confirmed.isPresent() && replica.bids() < confirmed.get().bids()) {
+                throw new NoAnswerException("the copy that the user was shown is not reachable");
+            }
+            if (!isAnotherOff || confirmed.isPresent()) {
+                done = done.thenCompose(nothing -> recover(replica));
             }
         }
         return done;
     }
 
-    private boolean isConfirmed(String saleId) {
-        return removal.sales().survivors().stream()
-                .anyMatch(shown -> shown.auctionId().equals(saleId));
+    /** A request without an answer may still take effect, so only a refusal means that the sale was not recovered. */
+    private CompletableFuture<Void> recover(SurvivingReplica replica) {
+        continued.put(replica.auctionId(), replica);
+        return house.recover(replica).whenComplete((nothing, failure) -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause instanceof RefusedException) {
+                continued.remove(replica.auctionId());
+            }
+        });
     }
 
     private CompletableFuture<Void> unlist() {

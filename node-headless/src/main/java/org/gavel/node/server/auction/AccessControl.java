@@ -64,8 +64,8 @@ final class AccessControl {
 
     /**
      * Returns true if a command must wait until this node is back in the ring. Somebody who is not an operator is a
-     * clerk only by a bidder ID, and only the ring knows whose that is. Bids never wait, because the lots' time runs
-     * on.
+     * clerk only by a bidder ID, and only the ring knows whose that is. Bidders and guests never wait, because the
+     * lots' time runs on.
      */
     boolean mustWait(NodeRef client, Message.Submit submit) {
         return context.host().isSealed()

@@ -222,8 +222,11 @@ public final class AuctionGroup {
 
     /** Describes this replica to an operator who considers a recovery. */
     public ReplicaSummary summary(Predicate<NodeRef> isReachable) {
-        if (isOver() || log.committedConfiguration() == null) {
+        if (log.committedConfiguration() == null) {
             return ReplicaSummary.NONE;
+        }
+        if (isOver()) {
+            return ReplicaSummaries.of(replica, ReplicaSummary.Quorum.PRESENT);
         }
         ReplicaSummary.Quorum unlessLost =
                 isAuctioneer() ? ReplicaSummary.Quorum.PRESENT : ReplicaSummary.Quorum.UNKNOWN;

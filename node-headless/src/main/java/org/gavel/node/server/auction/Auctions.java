@@ -256,7 +256,8 @@ public final class Auctions {
     /** Returns true if this node's replica of the ring's log has all that remains of the auction. */
     private boolean isResultKept(AuctionGroup group) {
         RingState state = listener.ringState();
-        return state != null && state.auctionOfGroup(group.number()).filter(a -> a.stage() == AuctionStage.FINISHED && !a.lacksLots()).isPresent();
+        return state != null && state.auctionOfGroup(group.number()).filter(a -> a.stage() == AuctionStage.FINISHED && !a.lacksLots()
+            && !group.predates(a.group().epoch())).isPresent();
     }
 
     /**

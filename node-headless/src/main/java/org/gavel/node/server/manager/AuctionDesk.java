@@ -68,7 +68,7 @@ public final class AuctionDesk {
         starts = new StartAuctionService(context, ring, idle, answers, names, external.claims(), reports::get);
         replacements = new ReplacementDesk(context, ring, idle, reports::get);
         rebalancer = new Rebalancer(context, ring, idle);
-        recoveries = new RecoveryService(ring, answers, auctionId -> reports.containsKey(auctionId) && sells(reports.get(auctionId)));
+        recoveries = new RecoveryService(ring, answers, auctionId -> reports.containsKey(auctionId) && sells(reports.get(auctionId)), this::mayBeLed);
     }
 
     private RingState state() {

@@ -17,9 +17,16 @@ public final class RecoveryService {
     private final RingGroup ring;
     private final Answers answers;
     private final Predicate<String> isRunning;
+    private final Predicate<DirectoryEntry> mayBeRunning;
 
-    /** The predicate says whether an auction has an auctioneer that can commit. */
-    RecoveryService(RingGroup ring, Answers answers, Predicate<String> isRunning) {
+    /**
+     * Creates the service.
+     *
+     * @param isRunning whether an auction has an auctioneer that can commit
+     * @param mayBeRunning whether it may have one that has not reported to this manager yet
+     */
+    RecoveryService(RingGroup ring, Answers answers, Predicate<String> isRunning, Predicate<DirectoryEntry> mayBeRunning) {
+ this.mayBeRunning = mayBeRunning;
         this.ring = ring;
         this.answers = answers;
         this.isRunning = isRunning;
@@ -63,6 +70,9 @@ public final class RecoveryService {
         if (!ring.isMember(node) || ring.isDead(node.uid()) || !isFree) {
             throw new IllegalArgumentException(
                     "that copy of " + auction.auctionId() + " is no longer available; try again in a moment");
+        }
+        if (mayBeRunning.test(auction)) {
+            return;
         }
         // If both halves of a cluster recover the auction, the half whose ring prevails has the higher generation.
         long epoch = EpochGeneration.above(

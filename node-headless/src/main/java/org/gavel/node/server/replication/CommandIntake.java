@@ -64,9 +64,9 @@ final class CommandIntake {
             return answered(key, m.sequence());
         }
         long highest = Math.max(applied, underWay.getOrDefault(key, 0L));
-        if (EpochGeneration.of(epoch) > 0 && !replica.sessions().isRetired(key)) {
-            highest = Math.max(highest, m.lowestUnanswered() - 1); // A recovery may have lost commands that were answered.
-        }
+        // A recovery may have lost commands that were answered.
+        long lost = EpochGeneration.of(epoch) > 0 && !replica.sessions().isRetired(key) ? m.lowestUnanswered() - 1 : 0;
+        highest = Math.max(highest, lost);
         if (m.sequence() <= highest) {
             return SubmitResult.DUPLICATE_PENDING;
         }
@@ -76,7 +76,7 @@ final class CommandIntake {
         if (m.sequence() > highest + 1) {
             return SubmitResult.gap(highest + 1);
         }
-        if (m.sequence() - applied > settings.repliesMax() || replica.log().last() - replica.committedIndex() >= settings.uncommittedMax()
+        if (m.sequence() - Math.max(applied, lost) > settings.repliesMax() || replica.log().last() - replica.committedIndex() >= settings.uncommittedMax()
                 || queue.size() >= settings.queuedMax()) {
             meter.onTurnedAway();
             return SubmitResult.busy("too many commands are in flight; try again");

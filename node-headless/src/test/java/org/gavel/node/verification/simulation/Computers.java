@@ -9,8 +9,8 @@ import org.gavel.protocol.identity.Uid;
 /** A simulated event: computers with four durable nodes each, and one auction whose replicas are spread over them. */
 final class Computers {
     static final long PATIENCE_MS = 60_000;
+    static final long AUCTION_MS = 240_000;
     private static final int NODES_PER_COMPUTER = 4;
-    private static final long AUCTION_MS = 3_600_000;
 
     final World world;
     final List<String> computers;

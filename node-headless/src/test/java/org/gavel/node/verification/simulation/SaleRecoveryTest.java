@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SaleRecoveryTest {
     private static final long NOTICED_MS = 15_000;
 
+    /** A session may have 1,024 commands in flight. */
+    private static final int MORE_THAN_A_WINDOW = 1_100;
+
     private Computers event;
     private World world;
     private String survivor;
@@ -94,7 +97,9 @@ class SaleRecoveryTest {
         operator = local.client();
         world.partition(here, beyond);
         event.bid(early);
-        event.bid(late);
+        for (int i = 0; i < (seed == 1 ? MORE_THAN_A_WINDOW : 1); i++) {
+            event.bid(late);
+        }
         world.run(NOTICED_MS);
         recover();
         event.bid(local);
@@ -138,6 +143,27 @@ class SaleRecoveryTest {
 
         event.bid(event.clientOn(survivor));
         assertThat(auction().auctionState().standing().bids()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldKeepAnOverruledLogThatReturnsAfterTheAuctionHasEnded() {
+        begin(new Computers(1, false), "olive");
+        event.bid(event.clientOn(survivor));
+        SimulatedNode follower = world.followers(event.auctionId).stream()
+                .filter(lost::contains)
+                .findFirst()
+                .orElseThrow();
+        long group = follower.inside().auctionNumber();
+        lost.forEach(SimulatedNode::powerOff);
+        world.run(NOTICED_MS);
+        recover();
+        world.run(Computers.AUCTION_MS);
+
+        SimulatedNode returned = world.restart(follower, true, true);
+        world.run(Computers.PATIENCE_MS);
+
+        assertThat(returned.inside().auctionId()).isNull();
+        assertThat(returned.host().setAsideLogs().keySet()).anyMatch(log -> log.group() == group);
     }
 
     @Test

@@ -3,7 +3,7 @@ package org.gavel.protocol.client.requests;
 /**
  * The answer to a {@code survivor} request: what one node's replica of an auction contains, committed or not.
  *
- * @param auctionId null if the node has no replica of an auction that is open
+ * @param auctionId null if the node has no replica
  * @param lastBid the JSON of the last accepted bid's outcome, or null if the log has none
  */
 public record ReplicaSummary(
@@ -19,7 +19,7 @@ public record ReplicaSummary(
 
     /** What a node knows about the quorum of its auction. */
     public enum Quorum {
-        /** The node is the auctioneer and can commit. */
+        /** The node is the auctioneer and can commit, or it knows the result, which needs no quorum. */
         PRESENT,
         /** The node has found that too few replicas are reachable. */
         LOST,
