@@ -83,7 +83,7 @@ class MachineAdviceTest {
     }
 
     @Test
-    void shouldExplainAReelectionAfterAPartitionWithoutAQuorum() {
+    void shouldKeepTheManagerThroughAPartitionWithoutAQuorum() {
         ElectionAccounts accounts = new ElectionAccounts();
         world.traces(accounts::add);
         startCluster("aabb");
@@ -93,6 +93,22 @@ class MachineAdviceTest {
         world.run(25_000);
         world.heal();
         world.run(20_000);
+
+        assertThat(accounts.take(Long.MAX_VALUE - 1)).singleElement().satisfies(account -> assertThat(account.leader())
+                .isEqualTo(world.manager().uid()));
+    }
+
+    @Test
+    void shouldExplainAReelectionAfterAnElectionWithoutAQuorum() {
+        ElectionAccounts accounts = new ElectionAccounts();
+        World durable = new World(1, WorldSettings.DEFAULTS.withLasting(true));
+        durable.traces(accounts::add);
+        durable.startNodes(4).run(10_000);
+        List<SimulatedNode> crashed = List.of(durable.manager(), durable.nodes().get(0));
+        crashed.forEach(SimulatedNode::kill);
+        durable.run(25_000);
+        crashed.forEach(node -> durable.restart(node, true, true));
+        durable.run(20_000);
 
         List<ElectionAccount> all = accounts.take(Long.MAX_VALUE - 1);
         assertThat(all.get(all.size() - 1).sentence(new NodeNameIndex()))

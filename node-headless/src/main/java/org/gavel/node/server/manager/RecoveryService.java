@@ -25,8 +25,9 @@ public final class RecoveryService {
      * @param isRunning whether an auction has an auctioneer that can commit
      * @param mayBeRunning whether it may have one that has not reported to this manager yet
      */
-    RecoveryService(RingGroup ring, Answers answers, Predicate<String> isRunning, Predicate<DirectoryEntry> mayBeRunning) {
- this.mayBeRunning = mayBeRunning;
+    RecoveryService(
+            RingGroup ring, Answers answers, Predicate<String> isRunning, Predicate<DirectoryEntry> mayBeRunning) {
+        this.mayBeRunning = mayBeRunning;
         this.ring = ring;
         this.answers = answers;
         this.isRunning = isRunning;

@@ -37,6 +37,16 @@ public final class ManagerElection extends LeaderElection {
         }
     }
 
+    /** Starts an election after a death, unless one is running: a higher epoch would only depose its winner. */
+    void startAfterDeath(String reason) {
+        installRing();
+        if (lcr().isRunning()) {
+            scheduleRetryIfIdle();
+        } else {
+            start(reason);
+        }
+    }
+
     /**
      * Starts the election with which the manager steps down, even if it serves an auction and so is not a candidate.
      */

@@ -206,9 +206,10 @@ public final class RingGroup {
         }
         group.peerDown(node);
         if (leader.equals(node.uid())) {
-            electAgain(node + " is dead: " + why);
+            leader = Uid.NOBODY;
+            election.startAfterDeath(node + " is dead: " + why);
         } else if (leader.isNobody()) {
-            elect("there is no manager, and " + node + " is dead");
+            election.startAfterDeath("there is no manager, and " + node + " is dead");
         }
     }
 

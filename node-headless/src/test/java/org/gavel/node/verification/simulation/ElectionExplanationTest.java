@@ -30,6 +30,9 @@ import org.junit.jupiter.api.Test;
 class ElectionExplanationTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(10, 40));
 
+    /** The longest delay of the simulated network. */
+    private static final long DELAY_MS_MAX = 300;
+
     private record LogEpoch(long log, long epoch) {}
 
     /** One cluster, with the ground truth that an all-seeing observer has about it. */
@@ -125,8 +128,10 @@ class ElectionExplanationTest {
                         && l.epoch() < account.epoch()
                         && account.cause() != Cause.UNKNOWN);
         if (account.cause() != Cause.FIRST || account.group() != Links.RING_GROUP) {
+            // Without its sender's events, a message is known only from its arrival.
+            long fromMs = account.sinceMs() - (account.isWhole() ? 0 : DELAY_MS_MAX);
             long messages = observed.tap.messages(
-                    account.log(), account.formerEpoch(), account.epoch(), account.sinceMs(), account.atMs());
+                    account.log(), account.formerEpoch(), account.epoch(), fromMs, account.atMs());
             if (account.isWhole()) {
                 assertThat((long) account.messages()).as(as).isEqualTo(messages);
             } else {
