@@ -53,6 +53,12 @@ class SimulateCommandTest {
     }
 
     @Test
+    void shouldRefuseAnOptionThatTheEventsModeWouldIgnore() {
+        assertThat(program.run("simulate", "--mode", "events", "--nodes", "9")).isEqualTo(2);
+        assertThat(String.join("\n", program.err)).contains("--nodes cannot be combined with --mode events");
+    }
+
+    @Test
     void shouldWriteAHistoryThatCheckHistoryJudges() throws IOException {
         Path file = folder.resolve("run.jsonl");
         assertThat(program.run("simulate", "--seeds", "3", "--minutes", "0.8", "--nodes", "6", "--auctions", "1", "--clients", "2", "--faults", "none", "--jobs", "1",
