@@ -77,6 +77,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         this.seed = seed;
         random = new Random(seed);
         world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
+        world.network().withoutDetours(); // A link that a lesson cuts is meant to keep two nodes apart.
         world.clientTimeoutMs(CALL_TIMEOUT_MS);
         world.traces(this::onTrace);
         world.traceMessages();

@@ -31,6 +31,7 @@ public final class WatchedWorld {
     /** Creates a world without nodes. Its nodes will have disks. */
     public WatchedWorld(long seed) {
         world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
+        world.network().withoutDetours(); // The app's own simulation has none either.
         world.traces(event -> buffer.events(List.of(event), 0));
         world.traceMessages();
         host = world.newHost("window");

@@ -180,8 +180,11 @@ public final class LinkLayer implements Links, DatagramReceiver {
         if (frame.length > 0) {
             outlet.unnumbered(links.find(receiver), to, receiver, frame);
         }
-        if (message instanceof Message.Probe) {
+        if (message instanceof Message.Probe probe) {
             detours.onUnanswered(to);
+            if (group != LINK_GROUP && linkedAt(probe.target()) == null) {
+                whereabouts.ofUnlinked(probe.target(), to); // If the peer has sent from another address, the next probe goes there.
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One of three computers gets a fault that never ends, and the guests on the other two go on bidding. */
 class LastingFaultTest {
@@ -54,6 +55,25 @@ class LastingFaultTest {
         assertThat(event.answer(guests.get(0).client().record(ledger.changes().name(7, "Noor"), ""))
                         .guest("7"))
                 .isNotNull();
+    }
+
+    /** The first node has declared all others dead by then, and its probes must find them at their new ports. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void shouldResumeWhenNodesReturnLateAndAtOtherPorts(int first) {
+        World world = new World(SEED, WorldSettings.DEFAULTS.withLasting(true)).startNodes(5);
+        assertThat(world.runUntil(world::isSettled, Computers.PATIENCE_MS)).isTrue();
+        world.newClient("sela").start("lamp", Computers.AUCTION_MS);
+        world.run(5_000);
+        List<SimulatedNode> nodes = new ArrayList<>(world.nodes());
+        nodes.forEach(SimulatedNode::powerOff);
+        world.restart(nodes.remove(first), false, true);
+        world.run(10_000);
+
+        nodes.forEach(node -> world.restart(node, false, true));
+
+        assertThat(world.runUntil(() -> world.manager() != null && world.active("lamp-1") != null, 10_000))
+                .isTrue();
     }
 
     @ParameterizedTest
