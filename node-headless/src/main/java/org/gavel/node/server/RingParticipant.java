@@ -236,7 +236,10 @@ final class RingParticipant implements CurrentRing {
 
     /** Obeys the command that another member has received from an operator. */
     void onForgotten(PeerId sender, NodeRef member) {
-        if (isMember(sender) && isMember(member.peer()) && !context.isSelf(member)) {
+        if (isMember(sender)
+                && !context.isSelf(member)
+                && (isMember(member.peer())
+                        || session.ring().awaitedJoiners().stream().anyMatch(member::sameStart))) {
             forgetHere(member);
         }
     }

@@ -113,6 +113,9 @@ final class RingWatch {
                 view.nodes().forEach(n -> wanted.put(n, "member of a ring without an INM"));
             }
         }
+        if (view != null && ring.hasThisNode()) {
+            ring.awaitedJoiners().forEach(n -> wanted.putIfAbsent(n, "member of an uncommitted view"));
+        }
         auctions.monitored().forEach(n -> wanted.putIfAbsent(n, "member of the auction"));
         wanted.keySet().removeIf(context::isSelf);
         context.watchlist().set(wanted.keySet());

@@ -64,20 +64,11 @@ final class ClusterReporter {
     String status() {
         RingView view = current.view();
         List<NodeInfo> nodes = new ArrayList<>();
-        for (NodeRef member : view.nodes()) {
-            DirectoryEntry auction =
-                    current.ring().state().auctionOf(member.uid()).orElse(null);
-            long lastHeardMs = context.isSelf(member) ? 0 : context.watchlist().lastHeardAgoMs(member.uid());
-            nodes.add(new NodeInfo(
-                    member.uid().toString(),
-                    member.name(),
-                    context.links().current(member).address().toString(),
-                    role(member, auction).word(),
-                    auction == null ? null : auction.auctionId(),
-                    member.incarnation(),
-                    lastHeardMs,
-                    health.isReachable(member) ? null : true));
-        }
+        view.nodes().forEach(member -> nodes.add(describe(member, !health.isReachable(member))));
+        current.ring().awaitedJoiners().stream()
+                .filter(joiner -> view.member(joiner.uid()).isEmpty()
+                        && context.watchlist().isDead(joiner))
+                .forEach(joiner -> nodes.add(describe(joiner, true)));
         NodeRef manager = current.ring().leader();
         return GSON.toJson(new ClusterStatus(
                 context.settings().cluster(),
@@ -92,6 +83,19 @@ final class ClusterReporter {
                 machineRisks(),
                 current.desk().catalogueStatus().orElse(null),
                 quorums()));
+    }
+
+    private NodeInfo describe(NodeRef member, boolean isMissing) {
+        DirectoryEntry auction = current.ring().state().auctionOf(member.uid()).orElse(null);
+        return new NodeInfo(
+                member.uid().toString(),
+                member.name(),
+                context.links().current(member).address().toString(),
+                role(member, auction).word(),
+                auction == null ? null : auction.auctionId(),
+                member.incarnation(),
+                context.isSelf(member) ? 0 : context.watchlist().lastHeardAgoMs(member.uid()),
+                isMissing ? true : null);
     }
 
     private Quorums quorums() {

@@ -203,6 +203,9 @@ public final class RequestHandler {
         // be waiting for confirmation that the node is dead, so the search includes former members.
         Optional.ofNullable(member)
                 .or(() -> current.ring().deadOutside(target))
+                .or(() -> current.ring().awaitedJoiners().stream()
+                        .filter(joiner -> joiner.peer().equals(target))
+                        .findFirst())
                 .or(() -> findInAuctions(target))
                 .ifPresent(current::forget);
         reply(client, request, ReplyCode.OK, "{\"forgotten\":\"" + target.uid() + "\"}");

@@ -18,6 +18,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -229,6 +230,12 @@ public final class RingGroup {
         if (leader.isNobody() || leader.equals(node.uid())) {
             electAgain("the operator forgot " + node);
         }
+    }
+
+    /** Returns the nodes that an uncommitted view would admit, while the ring has no quorum. That view may be committed, so they count towards the next one. */
+    public List<NodeRef> awaitedJoiners() {
+        return isLed() || view() == null ? List.of() : group.configurations().stream().flatMap(c -> c.acceptors().stream()).map(Acceptor::node)
+            .filter(node -> !view().contains(node.peer()) && !context.isSelf(node)).distinct().toList();
     }
 
     public void onAlive(NodeRef node) {

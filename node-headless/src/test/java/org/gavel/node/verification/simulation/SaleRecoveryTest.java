@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -164,6 +166,30 @@ class SaleRecoveryTest {
 
         assertThat(returned.inside().auctionId()).isNull();
         assertThat(returned.host().setAsideLogs().keySet()).anyMatch(log -> log.group() == group);
+    }
+
+    /** The view that admits the third computer cannot commit, but the next manager needs a quorum of it too. */
+    @Test
+    void shouldOfferToForgetNodesThatWereLostWhileJoining() {
+        begin(new Computers(1, false, List.of("olive", "pearl")), "pearl");
+        for (int i = 1; i <= 4; i++) {
+            world.startNode(new Uid(i), "quartz");
+        }
+        ReplicatedGroup ring = world.manager().inside().ringGroup();
+        assertThat(world.runUntil(() -> ring.configurations().size() > 1, NOTICED_MS))
+                .isTrue();
+        List<SimulatedNode> others = world.livingNodes().stream()
+                .filter(node -> !node.machine().equals(world.manager().machine()))
+                .toList();
+        operator = event.clientOn(world.manager().machine()).client();
+        others.forEach(SimulatedNode::powerOff);
+        world.run(2 * NOTICED_MS);
+
+        assertThat(event.answer(operator.status()).nodes().stream().filter(NodeInfo::isMissing))
+                .hasSizeGreaterThan(4);
+        forgetMissingNodes();
+
+        assertThat(event.answer(operator.status()).quorums().writable()).isTrue();
     }
 
     @Test
