@@ -56,7 +56,8 @@ public final class EventSentences {
             case CUT_OFF ->
                 "Check its network connection, that its firewall allows Gavel, and that the event is running on the"
                         + " other computers.";
-            case SILENT -> "It needs half a minute to start, or to move to another network.";
+            case SILENT ->
+                "It needs half a minute to start, or to move to another network. If it stays silent, check that this computer's firewall allows Gavel.";
             case STOPPED -> "Resume it on the Overview. Nothing has been lost.";
         };
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,8 +21,13 @@ class RecoverCommandTest {
     void loseTheQuorum() {
         Outcome bid = Outcome.ofFields(
                 "type", "bid", "result", "accepted", "name", "mika", "amountCents", 12_500, "lot", "4");
+        program.house.auctions = List.of(auction("fair-1", "fair"), auction("lamp-2", "lamp"));
         program.house.survivors = List.of(
                 new SurvivingReplica("fair-1", "Spring fair", FakeAuctionHouse.BIRCH, 2, 3, Optional.of(bid), "EUR"));
+    }
+
+    private static AuctionInfo auction(String id, String item) {
+        return new AuctionInfo(id, 4, item, item, "electing", null, List.of(), 0, null, 0, 0, null);
     }
 
     @Test
@@ -32,7 +38,7 @@ class RecoverCommandTest {
         assertThat(program.run("recover", "fair-1")).isEqualTo(4);
 
         assertThat(program.err.get(0)).isEqualTo(LAST_BID);
-        assertThat(program.house.asked).isEmpty();
+        assertThat(program.house.asked).containsExactly("status");
     }
 
     @Test
@@ -42,12 +48,19 @@ class RecoverCommandTest {
 
         assertThat(program.run("recover", "fair-1", "--yes", "--json")).isZero();
         assertThat(program.out).containsExactly("{\"recovered\":\"fair-1\",\"node\":\"birch\",\"bids\":3}");
-        assertThat(program.house.asked).containsExactly("recover fair-1");
+        assertThat(program.house.asked).containsOnlyOnce("recover fair-1");
+    }
+
+    @Test
+    void shouldTakeAnItemForItsAuction() {
+        assertThat(program.run("recover", "fair", "--yes")).isZero();
+
+        assertThat(program.house.asked).last().isEqualTo("recover fair-1");
     }
 
     @Test
     void shouldNameWhatCanBeRecovered() {
-        assertThat(program.run("recover", "fair", "--yes")).isEqualTo(4);
+        assertThat(program.run("recover", "lamp-2", "--yes")).isEqualTo(4);
 
         assertThat(program.err).singleElement().asString().endsWith("these can be recovered: fair-1");
     }

@@ -3,6 +3,7 @@ package org.gavel.node.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -127,6 +128,27 @@ class HostedEventTest {
         third.switchOn();
         first.await("Desk 2 is off or unreachable: bidding continues, but a second failure would pause it");
         assertThat(takesABid(first)).isTrue();
+    }
+
+    /** After the first failure, one of the two computers that are left has the sale's quorum. */
+    @Test
+    void shouldSayThatBiddingContinuesOnTheLastComputerIfItDoes() {
+        List<Boolean> tookBids = new ArrayList<>();
+        for (int last = 0; last < 2; last++) {
+            List<Laptop> laptops = List.of(host(4), event.add(), event.add());
+            laptops.get(0).await(PROTECTED);
+            laptops.get(2).switchOff();
+            event.world.run(30_000);
+            laptops.get(1 - last).switchOff();
+            event.world.run(30_000);
+
+            Laptop survivor = laptops.get(last);
+            Protection said =
+                    survivor.health(List.of(), survivor.computer().id()).protection();
+            tookBids.add(takesABid(survivor));
+            assertThat(said.isBiddingPaused()).isEqualTo(!tookBids.get(last));
+        }
+        assertThat(tookBids).containsExactlyInAnyOrder(true, false);
     }
 
     @Test

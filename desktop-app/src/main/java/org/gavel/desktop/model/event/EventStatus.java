@@ -42,8 +42,9 @@ public record EventStatus(
                 : health.map(EventHealth::protection).orElse(CONNECTING);
     }
 
+    /** Returns true if nobody can bid. */
     public boolean isPaused() {
-        return protection().level() == Protection.Level.PAUSED;
+        return protection().isBiddingPaused();
     }
 
     /** Returns what every screen must say while something is wrong. */
@@ -61,6 +62,8 @@ public record EventStatus(
         if (cause instanceof RefusedException refusal) {
             return refusal.code() == RefusalCode.NO_IDLE_NODES ? Optional.of(NO_ROOM) : Optional.empty();
         }
-        return cause instanceof ClientException && isPaused() ? alarm() : Optional.empty();
+        return cause instanceof ClientException && protection().level() == Protection.Level.PAUSED
+                ? alarm()
+                : Optional.empty();
     }
 }

@@ -7,6 +7,8 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -28,6 +30,15 @@ public final class RecoverCommand extends ClientCommand {
 
     @Override
     public int run(AuctionHouse house) {
+        ClusterStatus status = await(house.status());
+        if (status.auctions().stream().noneMatch(auction -> auction.auctionId().equals(auctionId))) {
+            throw new RefusedException("there is no auction '" + auctionId + "'; 'status' shows the auctions");
+        }
+        if (status.inm() == null || status.inm().isEmpty()) {
+            throw new CliException(
+                    ExitCode.REFUSED,
+                    "the ring has no manager, so nothing was changed; if the missing nodes that 'status' lists never come back, 'forget' them first");
+        }
         List<SurvivingReplica> replicas = await(house.survivingReplicas());
         SurvivingReplica replica = replicas.stream()
                 .filter(each -> each.auctionId().equals(auctionId))
@@ -52,7 +63,7 @@ public final class RecoverCommand extends ClientCommand {
 
     private String nothingToRecover(List<SurvivingReplica> replicas) {
         List<String> others = replicas.stream().map(SurvivingReplica::auctionId).toList();
-        return "no reachable node has a replica of '" + Tables.plain(auctionId) + "' that is waiting for a quorum; "
+        return auctionId + " cannot be recovered: it is running or over, or none of its nodes is reachable; "
                 + (others.isEmpty()
                         ? "'status' shows the auctions and their nodes"
                         : "these can be recovered: " + String.join(", ", others));

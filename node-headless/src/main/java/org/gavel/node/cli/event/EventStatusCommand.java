@@ -35,6 +35,10 @@ final class EventStatusCommand extends SavedEventCommand {
                     + (row.connected() ? "connected" : "not connected"));
         }
         lines.addAll(problems);
+        if (protection.level() == Protection.Level.PAUSED
+                && health.computers().stream().anyMatch(row -> !row.own() && !row.connected())) {
+            lines.add("If a computer will never return, 'gavel-node event remove-computer' continues without it.");
+        }
         print(
                 Json.add(
                         toJson(folder),

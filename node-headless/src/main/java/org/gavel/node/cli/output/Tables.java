@@ -44,7 +44,7 @@ public final class Tables {
             lines.add(plain(status.notice()));
         }
         if (status.notice() != null && status.nodes().stream().anyMatch(NodeInfo::isMissing)) {
-            lines.add("If they never come back, 'forget NODE' lets the others continue. It shows what may be lost and asks first.");
+            lines.add("If they never come back, 'forget NODE' for each of them lets the others continue; all stay listed until enough are forgotten. It shows what may be lost and asks first.");
         }
         if (status.notice() != null && status.notice().startsWith("read-only")) {
             lines.add("Running auctions continue if they have their own quorum. "

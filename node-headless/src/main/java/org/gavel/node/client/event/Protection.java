@@ -88,6 +88,11 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
         return kind.level;
     }
 
+    /** Returns true if nobody can bid here. The level is also {@code PAUSED} while only the checkout has stopped. */
+    public boolean isBiddingPaused() {
+        return level() == Level.PAUSED && kind != Kind.ONLY_BIDDING;
+    }
+
     /**
      * Judges an event.
      *
@@ -144,7 +149,9 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
         }
         // One silent computer may simply be off, unless this one has no network at all.
         boolean isAlone = on.size() == 1 && on.get(0).id().equals(own);
-        if (isAlone && (off.size() > 1 || presence.machines().stream().allMatch(MachineId::isLocal))) {
+        if (isAlone
+                && !takesBids(presence)
+                && (off.size() > 1 || presence.machines().stream().allMatch(MachineId::isLocal))) {
             return of(Kind.CUT_OFF);
         }
         // A computer that the ring has evicted has no current replica, so it cannot restore the ring's quorum.
