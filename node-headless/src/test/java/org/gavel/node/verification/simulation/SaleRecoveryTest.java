@@ -112,7 +112,7 @@ class SaleRecoveryTest {
 
         event.bid(early);
         long cents = event.bid(late);
-        world.run(1_000);
+        world.run(NOTICED_MS); // The manager may still be spreading the replicas over the computers.
         assertThat(world.livingNodes().stream()
                         .filter(node -> event.auctionId.equals(node.inside().auctionId()))
                         .map(node -> node.inside().auctionState().standing()))
