@@ -26,6 +26,8 @@ final class Detours {
 
     /** The rounds of a search are further apart, because the peer may merely be overloaded. */
     private static final long SEARCH_MS = 1_000;
+
+    private static final long SEARCH_MS_MAX = 5_000;
     /** A late answer lengthens the wait for that peer for this long, up to the limit below. */
     private static final long MEMORY_MS = 60_000;
 
@@ -125,6 +127,10 @@ final class Detours {
             path.lateAtMs = nowMs;
         }
         path.unansweredSinceMs = NEVER;
+        if (path.relay == null && path.missed > 1) {
+            path.missed = 1; // The peer is back, so a later search starts at full speed.
+            path.nextRoundMs = Math.min(path.nextRoundMs, nowMs + SEARCH_MS);
+        }
         if (path.relay == null && nowMs - path.lateAtMs >= MEMORY_MS && nowMs >= path.nextRoundMs) {
             paths.remove(peer);
         }
@@ -168,9 +174,14 @@ final class Detours {
         if (path.missed >= MISSED_MAX) {
             path.relay = null;
         }
-        path.nextRoundMs = host.nowMs() + (path.relay == null ? SEARCH_MS : ROUND_MS);
+        path.nextRoundMs = host.nowMs() + (path.relay == null ? searchPauseMs(path.missed) : ROUND_MS);
         path.missed++;
         checked.forEach(relay -> sendCheck.accept(peer, relay));
+    }
+
+    /** A search that finds nothing slows down, because the peer is probably dead and each check burdens a relay. */
+    private static long searchPauseMs(int missed) {
+        return Math.min(SEARCH_MS_MAX, Math.max(1, missed) * SEARCH_MS);
     }
 
     /** Returns one relay on each of a few machines. Every other round includes the most promising one. */
@@ -189,7 +200,8 @@ final class Detours {
         return byMachine.values().stream().limit(MACHINES_PER_ROUND).toList();
     }
 
-    private boolean isUnanswered(Address peer) {
+    /** Returns true if this endpoint's own checks do not reach the peer directly. */
+    boolean isUnanswered(Address peer) {
         Path path = paths.get(peer);
         return path != null && (path.relay != null || path.missed > 0 && host.nowMs() < path.nextRoundMs);
     }

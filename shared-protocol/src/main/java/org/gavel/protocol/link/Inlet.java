@@ -278,7 +278,7 @@ final class Inlet {
             onPathCheck(from, check);
         } else if (message instanceof Message.Relay request) {
             // A relay serves only its own cluster's nodes, and a datagram takes at most one detour.
-            if (relay == null && (detours.isRelay(from) || detours.isRelay(request.target()))) {
+            if (relay == null && (detours.isRelay(from) || detours.isRelay(request.target())) && !detours.isUnanswered(request.target())) {
                 outlet.along(request.target(), null, new Message.Relayed(from, host.senderKey(), request.bytes()));
             }
         } else if (message instanceof Message.Relayed relayed) {
