@@ -146,10 +146,14 @@ class DesktopArchitectureTest {
         classes().that().haveSimpleName("GavelDesktop").should().notBeAssignableTo(javafx.application.Application.class).check(window);
     }
 
-    /** Windows refuses a rename or a deletion while a virus scanner has the file open, and only FileNames retries. */
+    /**
+     * Windows refuses a rename or a deletion while a virus scanner has the file open, and only FileNames retries. The launcher's cache is exempt: it must
+     * load no further class once its jar may have been replaced, and a later start removes what it leaves behind.
+     */
     @Test
     void shouldRenameAndDeleteFilesThroughFileNames() {
-        noClasses().should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
+        noClasses().that().haveNameNotMatching(".*\\.(CachedCopy|LockedFolder)")
+            .should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
             .orShould().callMethod(Files.class, "delete", Path.class).orShould().callMethod(Files.class, "deleteIfExists", Path.class).check(window);
     }
 }

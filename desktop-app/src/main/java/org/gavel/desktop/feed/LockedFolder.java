@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.gavel.protocol.host.disk.FileNames;
 
 /**
  * A folder on which the programs that use it hold a lock, so that a later run can recognise and delete one that nobody
@@ -125,7 +124,7 @@ public final class LockedFolder implements AutoCloseable {
     private static boolean withdraw(Path folder) throws IOException {
         try (FileChannel channel =
                 FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            return channel.tryLock() != null && FileNames.delete(folder.resolve(LOCK));
+            return channel.tryLock() != null && Files.deleteIfExists(folder.resolve(LOCK));
         }
     }
 
@@ -138,6 +137,6 @@ public final class LockedFolder implements AutoCloseable {
                 }
             }
         }
-        FileNames.delete(path);
+        Files.deleteIfExists(path);
     }
 }

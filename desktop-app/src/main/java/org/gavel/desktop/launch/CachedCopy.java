@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -22,8 +23,6 @@ import java.util.zip.CRC32;
 import org.gavel.desktop.feed.LockedFolder;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.text.SystemText;
-import org.gavel.protocol.host.disk.FileNames;
-import org.gavel.protocol.host.disk.Fsync;
 
 /**
  * A {@link PrivateCopy} that stays in the user's cache folder, because a {@link ClassArchives class archive} fits only
@@ -194,9 +193,7 @@ final class CachedCopy implements AutoCloseable {
 
     /** Moves a finished file into the copy. */
     void add(Path finished) throws IOException {
-        Path moved = file(finished.getFileName().toString());
-        FileNames.rename(finished, moved, Fsync.SYSTEM);
-        list(moved);
+        list(Files.move(finished, file(finished.getFileName().toString()), StandardCopyOption.ATOMIC_MOVE));
         writeIndex();
     }
 
@@ -216,7 +213,7 @@ final class CachedCopy implements AutoCloseable {
         try (OutputStream out = Files.newOutputStream(next)) {
             index.store(out, null);
         }
-        FileNames.rename(next, file(INDEX), Fsync.SYSTEM);
+        Files.move(next, file(INDEX), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Leaves the copy for the next start. */
