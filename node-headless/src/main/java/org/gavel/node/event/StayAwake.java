@@ -64,7 +64,7 @@ public final class StayAwake implements AutoCloseable {
         }
         List<String> systemd =
                 List.of("systemd-inhibit", "--what=sleep:idle", "--who=Gavel", "--why=An event is running", "cat");
-        // GNOME blanks its display whatever systemd is told.
+        // GNOME blanks its display regardless of a systemd inhibitor.
         return display && hasGnome
                 ? List.of(systemd, List.of(GNOME_INHIBIT.toString(), "--inhibit", "idle", "cat"))
                 : List.of(systemd);

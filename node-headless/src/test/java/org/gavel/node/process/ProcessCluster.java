@@ -148,7 +148,7 @@ final class ProcessCluster implements AutoCloseable {
         return processes.byUid(Uid.parseHex(status.uid())).orElseThrow();
     }
 
-    /** Returns the nodes that are heard now, except those that this cluster has started itself. */
+    /** Returns the nodes that are responding, except those that this cluster has started itself. */
     List<Uid> guests() {
         List<Uid> own = processes.living().stream().map(node -> node.launch().uid()).toList();
         return watched.statuses().stream().map(status -> Uid.parseHex(status.uid())).filter(uid -> !own.contains(uid)).toList();

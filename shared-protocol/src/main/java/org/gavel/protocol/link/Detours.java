@@ -14,7 +14,7 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 
 /**
- * Finds a way round a broken link (protocol.md section 4). A peer that does not answer this endpoint may still answer
+ * Finds a way round a broken link (protocol.md section 2). A peer that does not answer this endpoint may still answer
  * others, for example behind a firewall that admits only known senders. Datagrams for it then travel through one relay,
  * until the direct path works again. A path is used only after a check has travelled along it in both directions.
  */

@@ -15,7 +15,7 @@ import org.gavel.protocol.identity.Uid;
  * </pre>
  * The checksum is there because a datagram that was damaged on its way is still believed: UDP's own has 16 bits, is optional, and often
  * computed by the very card that damages. A changed number in an append or a 'held' would be a lost bid. It is no signature.
- * A closed cluster seals all of it ({@code org.gavel.protocol.seal}); {@link DatagramCodec#DATAGRAM_BYTES_MAX} leaves room for that.
+ * A secured cluster encrypts all of it ({@code org.gavel.protocol.seal}); {@link DatagramCodec#DATAGRAM_BYTES_MAX} leaves room for that.
  *
  * @param flags      see the constants
  * @param cluster    {@link DatagramCodec#clusterId} of the cluster's name

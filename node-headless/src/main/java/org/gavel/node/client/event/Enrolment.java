@@ -38,7 +38,7 @@ public final class Enrolment {
     private String title;
     private String currency;
     private long checks;
-    /** The handover that is under way, or null. */
+    /** The handover in progress, or null. */
     private Handover handover;
 
     /** Continues from what the computer has saved. */

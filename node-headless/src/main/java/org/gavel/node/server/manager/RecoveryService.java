@@ -10,8 +10,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 
 /**
- * Continues an auction that has lost its quorum for good from one replica (protocol.md section 9). The ring records
- * that replica's node as the auctioneer of an epoch in a new generation, and every node acts when it reads that.
+ * Continues an auction from one replica after a permanent loss of quorum (protocol.md section 9). The ring records that
+ * replica's node as the auctioneer of an epoch in a new generation, and every node acts when it reads that.
  */
 public final class RecoveryService {
     private final RingGroup ring;

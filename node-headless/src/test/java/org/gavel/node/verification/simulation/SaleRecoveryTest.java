@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An operator continues an auction whose quorum is lost for good from the best replica that is left. */
+/** An operator continues an auction whose quorum is lost permanently from the best replica that is left. */
 class SaleRecoveryTest {
     private static final long NOTICED_MS = 15_000;
 

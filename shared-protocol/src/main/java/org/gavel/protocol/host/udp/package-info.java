@@ -12,7 +12,7 @@
  * <p>A broadcast leaves by one way, {@code DiscoveryRoute}, and every host listens to both: the broadcast address, or multicast on the
  * same card where that has none, or where nobody hears it (127.255.255.255 on macOS).
  * <p>Its address: a host that receives on a card looks once a second whether the machine still has that address ({@code AddressWatch}); where it has another one, both
- * channels are opened there, the watched peers go on being watched, and the receiver is told. {@code NetworkFailover} decides when it returns to a network that it had to leave.
+ * channels are opened there, the same peers are watched, and the receiver is notified. {@code NetworkFailover} decides when it returns to a network that it had to leave.
  * <p>A pass ({@code HostLoop}): select; read every ready channel until empty or {@code DATAGRAMS_PER_CHANNEL_MAX}; crash hints; tasks posted by other threads; due
  * timers; then the end of the pass in its ranks. While datagrams follow each other closely it looks for the next before it sleeps ({@code Polling}).
  * A paused host does none of it and hears afterwards what its sockets kept.

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks what a user is told when the system refuses to send. */
+/** Checks the message that a user sees when the system refuses to send. */
 class SendFailuresTest {
     private final List<String> notices = new ArrayList<>();
     private final SendFailures failures = new SendFailures("Mac OS X", notices::add);

@@ -159,7 +159,7 @@ final class SimulatedComputer {
         end("loses power", SimulatedNode::powerOff);
     }
 
-    /** Switches it off for good. */
+    /** Switches it off permanently. */
     void lose() {
         lost = true;
         end("is lost", SimulatedNode::powerOff);
