@@ -75,7 +75,12 @@ public final class AuctionGroup {
         directory = new DirectoryView(() -> node.entry(terms.auctionId()));
         election = new AuctioneerElection(context, number, log, roster, node::isReplaced);
         lostReplicas = new LostReplicas(log, roster);
-        reachable = new ReachableReplicas(context, replica, roster, election);
+        reachable = new ReachableReplicas(
+                context,
+                replica,
+                roster,
+                election,
+                other -> node.ringState() != null && node.ringState().view().contains(other.peer()));
         heartbeats = new HeartbeatSender(context, replica, roster, election::view);
         results = new ResultReporter(context, replica, directory, node::inm, election::isLedByAnother);
         retirement = new Retirement(context, replica, directory, election::auctioneer);

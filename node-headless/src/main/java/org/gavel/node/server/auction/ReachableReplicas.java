@@ -21,8 +21,15 @@ public final class ReachableReplicas {
     private final ReplicatedGroup log;
     private final Roster roster;
     private final AuctioneerElection election;
+    private final Predicate<NodeRef> isInRing;
 
-    ReachableReplicas(NodeContext context, AuctionReplica replica, Roster roster, AuctioneerElection election) {
+    ReachableReplicas(
+            NodeContext context,
+            AuctionReplica replica,
+            Roster roster,
+            AuctioneerElection election,
+            Predicate<NodeRef> isInRing) {
+        this.isInRing = isInRing;
         this.context = context;
         this.replica = replica;
         this.roster = roster;
@@ -47,21 +54,29 @@ public final class ReachableReplicas {
 
     /** Returns the nodes that the auction is waiting for, or nothing if it has a quorum or has not begun. */
     Optional<List<NodeRef>> awaitedNodes(Predicate<NodeRef> isReachable) {
-        Configuration committed = election.hasEverElected() ? log.committedConfiguration() : null;
-        if (committed == null || (log.isServing() ? !replica.isPaused() : election.auctioneer() != null)) {
+        if (!election.hasEverElected() || (log.isServing() ? !replica.isPaused() : election.auctioneer() != null)) {
             return Optional.empty();
         }
-        List<NodeRef> missing = committed.acceptors().stream()
+        // An uncommitted configuration may have been committed elsewhere, so an election needs its quorum too.
+        return log.configurations().stream()
+                .flatMap(configuration -> awaitedIn(configuration, isReachable).stream())
+                .findFirst();
+    }
+
+    private Optional<List<NodeRef>> awaitedIn(Configuration configuration, Predicate<NodeRef> isReachable) {
+        List<NodeRef> missing = configuration.acceptors().stream()
                 .filter(a -> !isAvailable(a) || !isReachable.test(a.node()))
                 .map(Acceptor::node)
                 .toList();
-        int replicas = committed.acceptors().size();
+        int replicas = configuration.acceptors().size();
         return replicas - missing.size() > replicas / 2 ? Optional.empty() : Optional.of(missing);
     }
 
+    /** The roster does not know an acceptor that only an uncommitted configuration names. */
     private boolean isAvailable(Acceptor acceptor) {
-        return context.isSelf(acceptor.node())
-                || roster.isLiving(acceptor.node().peer()) && !roster.isLost(acceptor);
+        NodeRef node = acceptor.node();
+        boolean isLiving = roster.contains(node.peer()) ? roster.isLiving(node.peer()) : isInRing.test(node);
+        return context.isSelf(node) || isLiving && !roster.isLost(acceptor);
     }
 
     private Message.CopyReport report(AuctionState state, List<NodeRef> missing) {

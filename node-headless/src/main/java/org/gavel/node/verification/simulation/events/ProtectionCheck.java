@@ -89,8 +89,16 @@ final class ProtectionCheck {
         if (!bidding.isEmpty()) {
             Report report = bidding.get(random.nextInt(bidding.size()));
             venue.count("bids tried on " + report.protection().kind());
-            requireBids(report.computer(), report + ", but");
+            requireBids(bidder(report), report + ", but");
         }
+    }
+
+    /** A firewall admits an open connection's answers but no new process, unless another computer relays for it. */
+    private SimulatedComputer bidder(Report report) {
+        List<SimulatedComputer> connected = venue.computers(one -> one.canTalk() && report.showsConnected(one));
+        return connected.isEmpty() || connected.stream().anyMatch(SimulatedComputer::isWorking)
+                ? report.computer()
+                : connected.get(0);
     }
 
     /** A computer that others cannot reach must be shown as not connected, or as having a blocked page. */

@@ -29,6 +29,16 @@ class EventCampaignTest {
         assertThat(coverage.of("events: bids accepted")).isGreaterThan(SEEDS);
     }
 
+    /** Two of the three acceptors of an uncommitted configuration are on a computer that is lost. */
+    @Test
+    void shouldContinueASaleThatLostItsQuorumDuringAConfigurationChange() {
+        RunResult result =
+                Run.of(new RunSpec(64_000_123, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
+
+        assertThat(result.failed()).as(result.sentence()).isFalse();
+        assertThat(result.coverage().of("events: sales continued")).isOne();
+    }
+
     @Test
     void shouldRepeatExactlyTheChosenSteps() {
         RunSpec spec = spec(1, List.of(2));
