@@ -93,12 +93,13 @@ final class ProtectionCheck {
         }
     }
 
-    /** A firewall admits an open connection's answers but no new process, unless another computer relays for it. */
+    /** A new process that has no node on its own computer searches by broadcast, which a firewall at either end blocks. */
     private SimulatedComputer bidder(Report report) {
         List<SimulatedComputer> connected = venue.computers(one -> one.canTalk() && report.showsConnected(one));
-        return connected.isEmpty() || connected.stream().anyMatch(SimulatedComputer::isWorking)
-                ? report.computer()
-                : connected.get(0);
+        SimulatedComputer own = report.computer();
+        boolean findsTheEvent = connected.contains(own)
+                || own.isWorking() && connected.stream().anyMatch(SimulatedComputer::isWorking);
+        return findsTheEvent || connected.isEmpty() ? own : connected.get(0);
     }
 
     /** A computer that others cannot reach must be shown as not connected, or as having a blocked page. */
