@@ -8,6 +8,7 @@ import org.gavel.node.server.replication.Configuration;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
@@ -31,6 +32,17 @@ final class RingBorder {
     void turnAwayStranger(NodeRef sender, Message message) {
         if (message.type() == MessageType.HEARTBEAT || message.type() == MessageType.APPEND || message.type() == MessageType.PREPARE) {
             turnAway(sender);
+        }
+        if (message instanceof Message.Heartbeat heartbeat) {
+            referToManager(sender, heartbeat.view());
+        }
+    }
+
+    /** An evicted node behind a firewall hears no broadcast, and would follow a former manager for ever. */
+    private void referToManager(NodeRef node, ViewId itsView) {
+        RingGroup ring = seat.ring();
+        if (!seat.isManager() && ring.leader() != null && ring.view() != null && !ring.isMember(node.peer()) && ring.view().id().isNewerThan(itsView)) {
+            context.links().sendUnreliable(node, Links.NODE_GROUP, new Message.Announce(ring.view().id(), ring.leader(), ring.view().size(), ring.state().sold()));
         }
     }
 

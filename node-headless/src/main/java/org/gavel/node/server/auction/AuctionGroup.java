@@ -345,7 +345,7 @@ public final class AuctionGroup {
         }
         if (!isMember(sender.peer())) {
             retirement.releaseIfUnneeded(sender);
-        } else if (isAuctioneer() && heartbeat.epoch() < log.epoch()) {
+        } else if (isAuctioneer() && heartbeat.epoch() < log.epoch() && roster.isLiving(sender.peer())) {
             log.peerUp(sender); // The sender has been away and does not know who leads.
         }
     }

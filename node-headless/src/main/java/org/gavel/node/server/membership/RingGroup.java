@@ -297,7 +297,7 @@ public final class RingGroup {
 
     /** A sign of life, noted below already; from a serving INM it also says who leads, should we have missed its appends. */
     private void onHeartbeat(NodeRef sender, Message.Heartbeat beat) {
-        if (group.isServing() && beat.epoch() < group.epoch() && isMember(sender.peer())) {
+        if (group.isServing() && beat.epoch() < group.epoch() && isMember(sender.peer()) && !isDead(sender.uid())) {
             group.peerUp(sender); // it has been away, and does not know who leads
         }
         if (leader.isNobody() && beat.epoch() > 0 && beat.epoch() == group.epoch() && group.leader().equals(sender.uid()) && !isDead(sender.uid())) {
