@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param writable whether the ring has a manager with a quorum
  * @param split whether another ring of this cluster has also run auctions
  * @param acceptors the node IDs of each auction's reachable acceptors, by auction ID. An auction is listed only while
- *     the ring is writable, and its auctioneer is reachable and has reported that it takes bids.
+ *     the ring is writable, its auctioneer has reported that it takes bids, and that node and a quorum are reachable.
  */
 public record Quorums(boolean writable, boolean split, Map<String, List<String>> acceptors) {
     /** Stands in where a status says nothing about its groups. */

@@ -78,7 +78,7 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, StrandedSales
         List<Computer> others =
                 all.stream().filter(one -> !one.id().equals(chosen.id())).toList();
         List<Computer> othersOn = others.stream().filter(presence::isUp).toList();
-        if (!presence.isWritable() || !presence.hasAcceptors(Presence.ACCEPTORS - 1)) {
+        if (!presence.isWritable() || !presence.sales().stream().allMatch(presence::hasQuorum)) {
             throw new RemovalException(Obstacle.RECONNECTING, List.of(chosen));
         }
         if (!presence.isUp(chosen)) {

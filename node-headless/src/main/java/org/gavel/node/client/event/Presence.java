@@ -97,16 +97,21 @@ record Presence(ClusterStatus status) {
     /** Only a replica can report a pause, and a new manager has no reports yet, so the members are counted too. */
     static boolean isPaused(AuctionInfo sale) {
         return sale.standsStill()
+                || sale.status() == AuctionStatus.PAUSED
                 || sale.active() == null && sale.followersOrNone().size() < ACCEPTORS;
+    }
+
+    /** Returns true if the sale is known to have a quorum. One that was recovered may have a single acceptor. */
+    boolean hasQuorum(AuctionInfo sale) {
+        return !status.quorums().acceptorsOf(sale).isEmpty();
     }
 
     /** Returns true if the sale has reachable members, but is not known to have a quorum. */
     boolean isInDoubt(AuctionInfo sale) {
-        int quorum = ACCEPTORS - 1;
         boolean isRunning = isWritable()
-                ? status.quorums().acceptorsOf(sale).size() >= quorum
+                ? hasQuorum(sale)
                 : sale.status() == AuctionStatus.RUNNING
-                        && sale.followersOrNone().size() >= quorum;
+                        && sale.followersOrNone().size() >= ACCEPTORS - 1;
         return !isRunning && (sale.active() != null || !sale.followersOrNone().isEmpty());
     }
 

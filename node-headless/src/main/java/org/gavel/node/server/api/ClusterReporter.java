@@ -107,7 +107,9 @@ final class ClusterReporter {
             Message.ActiveReport report = replicas.auctioneerReport(auction);
             if (report != null
                     && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
-                    && auctioneerOf(auction) != null) {
+                    && auctioneerOf(auction) != null
+                    && 2 * reachableAcceptors(report).size()
+                            > report.acceptors().size()) {
                 acceptors.put(
                         auction.auctionId(),
                         reachableAcceptors(report).stream()

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.World;
@@ -27,6 +28,9 @@ public final class EventScenario {
     private static final long JOIN_MS = 30_000;
     private static final long BUSY_MS = 15_000;
     private static final long STALL_MS_MAX = 1_500;
+
+    /** A deaf node still sends, so it may be merely slow. Nodes that cannot replace it wait that much longer. */
+    private static final long DEAF_EXTRA_MS = 8_000;
 
     /** Five computers can lose two, and more would only make a run slower. */
     private static final int COMPUTERS_MAX = 5;
@@ -154,9 +158,15 @@ public final class EventScenario {
         Optional<SimulatedComputer> chosen = venue.pick(possible, random);
         chosen.ifPresent(computer -> {
             action.accept(computer);
-            venue.disturb(0);
+            venue.disturb(isDeafWithoutMajority() ? DEAF_EXTRA_MS : 0);
         });
         return chosen.isPresent();
+    }
+
+    private boolean isDeafWithoutMajority() {
+        List<SimulatedComputer> counted = venue.computers(one -> one.role() == ComputerRole.MEMBER);
+        return counted.stream().anyMatch(one -> one.isOn() && one.fault().equals(Optional.of(MachineFault.DEAF)))
+                && 2 * counted.stream().filter(SimulatedComputer::canTalk).count() <= counted.size();
     }
 
     /** A computer can only join an event that it finds on the network. */

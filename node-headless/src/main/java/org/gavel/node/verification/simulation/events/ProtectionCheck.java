@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.EventProblem;
@@ -89,8 +90,16 @@ final class ProtectionCheck {
         if (!bidding.isEmpty()) {
             Report report = bidding.get(random.nextInt(bidding.size()));
             venue.count("bids tried on " + report.protection().kind());
-            requireBids(bidder(report), report + ", but");
+            requireBids(bidder(report), report + ", but", sale -> report.protection().level() != Protection.Level.PAUSED || knows(report, sale));
         }
+    }
+
+    /** Computers without the ring's quorum cannot know of a sale that began while they were off. */
+    private boolean knows(Report report, String sale) {
+        return venue.computers(report::showsConnected).stream()
+                .flatMap(computer -> computer.nodes().stream())
+                .filter(node -> node.isAlive() && node.inside().isMember())
+                .anyMatch(node -> node.inside().ringState().auction(sale).isPresent());
     }
 
     /** A new process that has no node on its own computer searches by broadcast, which a firewall at either end blocks. */
@@ -117,7 +126,11 @@ final class ProtectionCheck {
     }
 
     void requireBids(SimulatedComputer computer, String claim) {
-        List<String> silent = sales.bidFrom(computer);
+        requireBids(computer, claim, sale -> true);
+    }
+
+    private void requireBids(SimulatedComputer computer, String claim, Predicate<String> isMeant) {
+        List<String> silent = sales.bidFrom(computer, isMeant);
         if (!silent.isEmpty()) {
             throw violation(claim + " " + computer + " could not bid in " + silent + " for " + Sales.BID_MS + " ms");
         }

@@ -77,10 +77,16 @@ final class Sales {
 
     /** Bids in every sale from a computer, and returns the sales that did not accept the bid in time. */
     List<String> bidFrom(SimulatedComputer computer) {
-        List<String> waiting = new ArrayList<>(open.keySet());
+        return bidFrom(computer, sale -> true);
+    }
+
+    /** Does the same for some of the sales. */
+    List<String> bidFrom(SimulatedComputer computer, Predicate<String> isTried) {
+        List<String> tried = open.keySet().stream().filter(isTried).toList();
+        List<String> waiting = new ArrayList<>(tried);
         AuctionHouse house = computer.open("bidder " + ++bidders);
         long endMs = venue.world().nowMs() + BID_MS;
-        open.keySet().forEach(sale -> bid(computer, house, sale, waiting, endMs));
+        tried.forEach(sale -> bid(computer, house, sale, waiting, endMs));
         venue.await(() -> waiting.isEmpty() || !computer.isOn(), BID_MS);
         computer.close(house);
         return computer.isOn() ? List.copyOf(waiting) : List.of();

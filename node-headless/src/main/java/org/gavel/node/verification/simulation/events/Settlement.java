@@ -33,6 +33,10 @@ final class Settlement {
         venue.disturb(0);
         long endMs = venue.world().nowMs() + SETTLED_MS;
         while (!venue.await(this::isSettled, LOOK_MS)) {
+            if (venue.world().nowMs() > endMs && isOnlyRejoining()) {
+                venue.count("events left to a computer that was rejoining");
+                return;
+            }
             if (venue.world().nowMs() > endMs) {
                 throw violation("the event has not settled in " + SETTLED_MS + " ms");
             }
@@ -45,6 +49,15 @@ final class Settlement {
         if (!silent.isEmpty()) {
             throw violation(desk + " could not bid in " + silent + " at the end");
         }
+    }
+
+    /** The ring had evicted the surviving nodes, and was lost while it admitted them again. They must claim nothing. */
+    private boolean isOnlyRejoining() {
+        List<SimulatedComputer> on = venue.computers(SimulatedComputer::isOn);
+        return on.stream().allMatch(computer -> computer.report().isEmpty())
+                && on.stream()
+                        .flatMap(computer -> computer.nodes().stream())
+                        .allMatch(node -> node.isAlive() && node.inside().view() != null && !node.inside().isMember());
     }
 
     private void removeLostComputer(Report report) {

@@ -32,11 +32,27 @@ class EventCampaignTest {
     /** Two of the three acceptors of an uncommitted configuration are on a computer that is lost. */
     @Test
     void shouldContinueASaleThatLostItsQuorumDuringAConfigurationChange() {
-        RunResult result =
-                Run.of(new RunSpec(64_000_123, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
+        assertThat(coverageOfPassing(64_000_123).of("events: sales continued")).isOne();
+    }
 
+    /** The other sale leaves no idle node for the one that was continued. */
+    @Test
+    void shouldRemoveAComputerWhileASaleHasASingleReplica() {
+        assertThat(coverageOfPassing(64_001_189).of("events: removals done: UNLIST"))
+                .isOne();
+    }
+
+    /** A new manager hears that the sale is paused before it hears which replicas are missing. */
+    @Test
+    void shouldSayThatBiddingIsPausedRightAfterANewManagerIsElected() {
+        assertThat(coverageOfPassing(64_001_223).of("events: removals done: HAND_OVER"))
+                .isOne();
+    }
+
+    private static Coverage coverageOfPassing(long seed) {
+        RunResult result = Run.of(new RunSpec(seed, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
         assertThat(result.failed()).as(result.sentence()).isFalse();
-        assertThat(result.coverage().of("events: sales continued")).isOne();
+        return result.coverage();
     }
 
     @Test
