@@ -34,13 +34,18 @@ final class RingWatch {
     }
 
     void beat() {
-        if (seat.leader() != null && !seat.isManager() && !auctions.follows()) {
+        if (seat.leader() != null && !seat.isManager() && (!auctions.follows() || isSilent(seat.leader()))) {
             beatTo(seat.leader());
         } else if (isLeaderless()) {
             seat.view().nodes().stream().filter(n -> !context.isSelf(n) && !seat.ring().isDead(n.uid())).forEach(this::beatTo);
         }
         askTheDead();
         monitorPeers();
+    }
+
+    /** A manager that answers probes but announces nothing may have been deposed, and then names its successor. */
+    private boolean isSilent(NodeRef manager) {
+        return context.watchlist().lastHeardAgoMs(manager.uid()) > 2 * context.settings().heartbeatMs();
     }
 
     /**

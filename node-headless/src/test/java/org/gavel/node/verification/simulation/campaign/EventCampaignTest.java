@@ -49,6 +49,12 @@ class EventCampaignTest {
                 .isOne();
     }
 
+    /** The manager's computer gets a firewall, and its other nodes miss the broadcasts of the successor. */
+    @Test
+    void shouldReadmitEvictedNodesBehindAFirewall() {
+        assertThat(coverageOfPassing(64_001_359).of("events: NETWORK_FAULT")).isEqualTo(3);
+    }
+
     private static Coverage coverageOfPassing(long seed) {
         RunResult result = Run.of(new RunSpec(seed, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
         assertThat(result.failed()).as(result.sentence()).isFalse();
