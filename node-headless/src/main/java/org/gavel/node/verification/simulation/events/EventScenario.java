@@ -186,7 +186,10 @@ public final class EventScenario {
 
     private boolean startSale(SplittableRandom random) {
         Optional<SimulatedComputer> desk = desk(random).filter(any -> sales.started() < SALES_MAX);
-        desk.ifPresent(sales::start);
+        desk.ifPresent(computer -> {
+            sales.start(computer);
+            venue.disturb(0);
+        });
         return desk.isPresent();
     }
 
