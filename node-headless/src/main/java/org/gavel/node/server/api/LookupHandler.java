@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.auction.ReachableReplicas;
@@ -140,7 +141,7 @@ public final class LookupHandler {
                                 view == null ? ViewId.NONE : view.id(),
                                 atCurrentAddress(context.self()),
                                 atCurrentAddress(managerWithQuorum()),
-                                servers(view, lookup.requestId()),
+                                withRelayFirst(servers(view, lookup.requestId()), lookup, auction),
                                 lookup.auctionId(),
                                 auction.state() == null ? null : auction.state().word(),
                                 auction.group(),
@@ -176,6 +177,23 @@ public final class LookupHandler {
                 .skip(pages == 0 ? 0 : Math.floorMod(requestId, pages) * SERVERS_PER_REPLY)
                 .limit(SERVERS_PER_REPLY)
                 .map(this::atCurrentAddress)
+                .toList();
+    }
+
+    /** A firewall in front of the auctioneer admits its followers, so one on another machine is a client's best relay. */
+    private List<NodeRef> withRelayFirst(List<NodeRef> servers, Message.Lookup lookup, Location auction) {
+        if (auction.auctioneer() == null || current.ring() == null) {
+            return servers;
+        }
+        Stream<NodeRef> follower = current.ring().state().auction(lookup.auctionId()).stream()
+                .flatMap(entry -> entry.group().members().stream())
+                .filter(member -> health.isReachable(member)
+                        && !context.machineOf(member).equals(context.machineOf(auction.auctioneer())))
+                .limit(1)
+                .map(this::atCurrentAddress);
+        return Stream.concat(follower, servers.stream())
+                .distinct()
+                .limit(SERVERS_PER_REPLY)
                 .toList();
     }
 

@@ -25,7 +25,7 @@ final class Organiser {
     private static final long REMOVAL_MS = 120_000;
 
     /** A new manager refuses a release until the auctioneers have had time to report. */
-    private static final int RELEASE_ATTEMPTS = 4;
+    private static final int RELEASE_ATTEMPTS = 10;
 
     private static final long RELEASE_PAUSE_MS = 3_000;
 

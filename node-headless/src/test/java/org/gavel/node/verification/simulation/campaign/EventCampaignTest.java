@@ -55,6 +55,13 @@ class EventCampaignTest {
         assertThat(coverageOfPassing(64_001_359).of("events: NETWORK_FAULT")).isEqualTo(3);
     }
 
+    /** The first of two computers has the quorum and gets a firewall, which admits only one node of the other. */
+    @Test
+    void shouldLetANewClientBidThroughAFollower() {
+        assertThat(coverageOfPassing(64_003_311).of("events: bids tried on TWO_COMPUTERS"))
+                .isPositive();
+    }
+
     private static Coverage coverageOfPassing(long seed) {
         RunResult result = Run.of(new RunSpec(seed, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
         assertThat(result.failed()).as(result.sentence()).isFalse();
