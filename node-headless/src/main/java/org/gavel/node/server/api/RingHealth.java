@@ -8,6 +8,7 @@ import org.gavel.node.server.membership.MissingNodes;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.Message;
@@ -49,7 +50,9 @@ public final class RingHealth {
         NodeRef manager = current.leader();
         return manager != null
                 ? manager
-                : view.nodes().stream()
+                : view.members().stream()
+                        .filter(member -> !current.ring().lostCopies().isGone(member))
+                        .map(Member::node)
                         .filter(node -> isReachable(node) && !isOutdated(node))
                         .max(Comparator.comparing(NodeRef::uid))
                         .orElse(null);

@@ -176,7 +176,9 @@ final class Acceptance {
         boolean known = prev <= log.last() && prev >= log.base();
         boolean equal = known && log.checksumAt(prev) == m.prevChecksum();
         boolean contradicts = known && !equal && prev <= replica.committedIndex() && replica.knowsConfiguration() && m.epoch() >= replica.promisedEpoch();
-        if (contradicts) {
+        // An entry inside the snapshot cannot be compared. The leader of a new generation sends one only if it lacks what is committed here.
+        boolean isBehind = prev < log.base() && m.epoch() >= replica.promisedEpoch() && EpochGeneration.isHigher(m.epoch(), log.epochAt(replica.committedIndex()));
+        if (contradicts || isBehind) {
             foreign(from, prev, m.epoch());
             return;
         }

@@ -1,5 +1,6 @@
 package org.gavel.node.server.replication;
 
+import java.util.Collections;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,12 +22,21 @@ final class Reachability {
      * Otherwise the result is empty, because the operator's command is not needed and must change nothing.
      */
     Set<Long> excludedLogIds() {
+        Set<Long> logIds = givenUp();
+        return logIds.isEmpty() || isQuorumReachable(Set.of()) ? Set.of() : logIds;
+    }
+
+    /** An operator sees only which nodes are missing, so the command also covers replicas that living nodes lack. */
+    private Set<Long> givenUp() {
         Set<Long> logIds = replica.configurations().all().stream()
                 .flatMap(c -> c.acceptors().stream())
                 .map(Acceptor::logId)
                 .collect(Collectors.toSet());
-        logIds.retainAll(links.forgottenLogs());
-        return logIds.isEmpty() || isQuorumReachable(Set.of()) ? Set.of() : logIds;
+        if (Collections.disjoint(logIds, links.forgottenLogs())) {
+            return Set.of();
+        }
+        logIds.removeIf(logId -> !links.forgottenLogs().contains(logId) && !links.isDropped(logId));
+        return logIds;
     }
 
     /**
@@ -44,7 +54,7 @@ final class Reachability {
      * an operator has removed. The test is lenient, because only the promises decide who leads.
      */
     boolean isQuorumWith(Set<PeerId> peers) {
-        return Stream.of(Set.<Long>of(), links.forgottenLogs())
+        return Stream.of(Set.<Long>of(), givenUp())
                 .map(without -> new Quorum(links.ended(), without))
                 .anyMatch(quorum -> replica.configurations().all().stream()
                         .anyMatch(c -> quorum.reached(

@@ -6,6 +6,8 @@ import java.util.List;
 import org.gavel.node.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs seeds of {@code simulate --mode events}. Every third one is secured. */
 @Tag("scaled")
@@ -31,12 +33,14 @@ class EventCampaignTest {
 
     /** Two of the three acceptors of an uncommitted configuration are on a computer that is lost. */
     @Test
+    @Tag("full")
     void shouldContinueASaleThatLostItsQuorumDuringAConfigurationChange() {
         assertThat(coverageOfPassing(64_000_123).of("events: sales continued")).isOne();
     }
 
     /** The other sale leaves no idle node for the one that was continued. */
     @Test
+    @Tag("full")
     void shouldRemoveAComputerWhileASaleHasASingleReplica() {
         assertThat(coverageOfPassing(64_001_189).of("events: removals done: UNLIST"))
                 .isOne();
@@ -44,6 +48,7 @@ class EventCampaignTest {
 
     /** A new manager hears that the sale is paused before it hears which replicas are missing. */
     @Test
+    @Tag("full")
     void shouldSayThatBiddingIsPausedRightAfterANewManagerIsElected() {
         assertThat(coverageOfPassing(64_001_223).of("events: removals done: HAND_OVER"))
                 .isOne();
@@ -51,15 +56,25 @@ class EventCampaignTest {
 
     /** The manager's computer gets a firewall, and its other nodes miss the broadcasts of the successor. */
     @Test
+    @Tag("full")
     void shouldReadmitEvictedNodesBehindAFirewall() {
         assertThat(coverageOfPassing(64_001_359).of("events: NETWORK_FAULT")).isEqualTo(3);
     }
 
     /** The first of two computers has the quorum and gets a firewall, which admits only one node of the other. */
     @Test
+    @Tag("full")
     void shouldLetANewClientBidThroughAFollower() {
         assertThat(coverageOfPassing(64_003_311).of("events: bids tried on TWO_COMPUTERS"))
                 .isPositive();
+    }
+
+    /** Some survivors had been evicted, and were copying a log that the others no longer have. */
+    @ParameterizedTest
+    @ValueSource(longs = {64_004_078, 64_004_176})
+    @Tag("full")
+    void shouldContinueWithComputersThatWereRejoining(long seed) {
+        assertThat(coverageOfPassing(seed).of("events: removals done: GIVE_UP")).isOne();
     }
 
     private static Coverage coverageOfPassing(long seed) {
