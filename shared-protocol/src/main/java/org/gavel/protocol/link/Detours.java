@@ -184,7 +184,7 @@ final class Detours {
         return Math.min(SEARCH_MS_MAX, Math.max(1, missed) * SEARCH_MS);
     }
 
-    /** Returns one relay on each of a few machines. Every other round takes the most promising one of each. */
+    /** Returns one relay on each of a few machines. Every other round includes the most promising one. */
     private List<Address> candidates(Address peer) {
         List<Address> usable = new ArrayList<>(relays.get());
         usable.removeIf(relay -> relay.equals(peer) || relay.equals(host.address()) || isUnanswered(relay));
@@ -192,9 +192,14 @@ final class Detours {
             return usable;
         }
         Map<Integer, Address> byMachine = new LinkedHashMap<>();
-        if (rounds++ % 2 == 1) {
-            Collections.rotate(usable, rounds / 2);
+        if (rounds++ % 2 == 0) {
+            // Whatever blocks the peer probably blocks the other nodes of its machine too.
+            usable.stream()
+                    .filter(relay -> relay.ipv4() != peer.ipv4())
+                    .findFirst()
+                    .ifPresent(relay -> byMachine.put(relay.ipv4(), relay));
         }
+        Collections.rotate(usable, rounds);
         usable.forEach(relay -> byMachine.putIfAbsent(relay.ipv4(), relay));
         return byMachine.values().stream().limit(MACHINES_PER_ROUND).toList();
     }

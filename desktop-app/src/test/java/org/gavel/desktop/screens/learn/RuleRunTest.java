@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class RuleRunTest {
     private static final BrokenRule RULE = BrokenRule.named("answer-at-once").orElseThrow();
     /** Without the rule, this scenario loses a bid. */
-    private static final long VOTE_SEED = 1;
+    private static final long VOTE_SEED = 6;
 
     @Test
     void shouldMarkTheLostBidInReplicasAndMessages() {
