@@ -5,8 +5,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Request;
@@ -170,20 +173,41 @@ public final class HttpPort implements AutoCloseable {
                             client.onWriting();
                             writer.write(reply, request, response, done, client);
                         })
-                        .exceptionally(failure -> refuse(failure, response, done, client));
+                        .exceptionally(failure -> refuse(failure, request, response, done, client));
             } catch (RuntimeException e) {
-                refuse(e, response, done, client);
+                refuse(e, request, response, done, client);
             }
         }
 
-        private Void refuse(Throwable failure, Response response, Callback done, OpenConnections.Client client) {
+        private Void refuse(
+                Throwable failure, Request request, Response response, Callback done, OpenConnections.Client client) {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (!(cause instanceof Problem)) {
                 LOG.warn("a web request failed", cause);
             }
             client.onWriting();
-            writer.writeProblem(cause instanceof Problem problem ? problem : Problem.ofStatus(500), response, done);
+            Problem problem = cause instanceof Problem known ? known : Problem.ofStatus(500);
+            if (hasUnreadBody(request) && problem.status() != HttpStatus.REQUEST_TIMEOUT_408) {
+                response.getHeaders().put(HttpHeader.CONNECTION, "close");
+                writer.writeProblem(problem, response, afterTheBody(request, done));
+            } else {
+                writer.writeProblem(problem, response, done);
+            }
             return null;
+        }
+
+        private static boolean hasUnreadBody(Request request) {
+            return request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING)
+                    || Request.getContentBytesRead(request) < request.getLength();
+        }
+
+        /**
+         * Closing a socket with unread data resets the connection, and the client may then lose the refusal. So the
+         * rest of the body is discarded first, within the time that the client has to read a response.
+         */
+        private static Callback afterTheBody(Request request, Callback done) {
+            return Callback.from(
+                    () -> Content.Source.consumeAll(request, Callback.from(done::succeeded)), done::failed);
         }
     }
 }

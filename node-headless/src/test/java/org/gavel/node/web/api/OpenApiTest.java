@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.Phone.API;
 import static org.gavel.node.web.api.FakeModel.SALE;
 
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  * does not describe, and this test provokes every response that it does describe.
  */
 class OpenApiTest {
-    private static final int UPLOAD_ATTEMPTS = 5;
     private static final String NAME = "{\"name\":\"Anna\"}";
     private static final String TOO_LARGE = " ".repeat(Limits.JSON_BYTES + 1);
     private static final List<String> CHECK_INS = List.of(API + "/bidders", API + "/sales/" + SALE + "/bidders");
@@ -152,18 +150,6 @@ class OpenApiTest {
         callEverythingThatNeedsTheCluster(server.stranger, 401);
     }
 
-    /** The server refuses at once and closes the connection, which can reach the client before the answer does. */
-    private void uploadTooMuch(String path, int attempts) throws Exception {
-        try {
-            visitor.send("PUT", path, new byte[StoredPicture.BYTES_MAX + 1]);
-        } catch (IOException e) {
-            if (attempts == 1) {
-                throw e;
-            }
-            uploadTooMuch(path, attempts - 1);
-        }
-    }
-
     private void usePictures() throws Exception {
         String path = API + "/pictures/" + lamp.id();
         String unknown = API + "/pictures/" + "0".repeat(32);
@@ -171,7 +157,7 @@ class OpenApiTest {
         visitor.send("PUT", path, lamp.bytes());
         visitor.send("PUT", path, lamp.bytes());
         visitor.send("PUT", unknown, lamp.bytes());
-        uploadTooMuch(unknown, UPLOAD_ATTEMPTS);
+        visitor.send("PUT", unknown, new byte[StoredPicture.BYTES_MAX + 1]);
         for (String size : List.of("/small", "/large")) {
             visitor.get(path + size);
             visitor.get(unknown + size);

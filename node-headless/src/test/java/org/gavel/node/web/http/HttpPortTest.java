@@ -121,6 +121,15 @@ class HttpPortTest {
         assertProblem(POST + "Transfer-Encoding: chunked\r\n\r\n6\r\n012345\r\n6\r\n012345\r\n", 413, "too-large");
     }
 
+    /** The body is larger than the sockets' buffers, so it can only be sent if the server reads it. */
+    @Test
+    void shouldLetAClientFinishItsUploadAndReadTheRefusal() throws IOException {
+        serve();
+        String body = "x".repeat(32 << 20);
+
+        assertProblem(POST + "Content-Length: " + body.length() + "\r\n\r\n" + body, 413, "too-large");
+    }
+
     @Test
     void shouldCompressOnlyForAClientThatAcceptsIt() throws IOException {
         serve();
