@@ -54,7 +54,11 @@ final class Journal implements AutoCloseable {
     /** Creates a new file, replacing any file of that name. */
     static Journal create(Path file, long store, Fsync disk) throws IOException {
         Journal journal = new Journal(file, store, null, disk);
-        journal.rewrite(List.of());
+        try {
+            journal.rewrite(List.of());
+        } catch (IOException e) {
+            throw journal.closeAfter(e);
+        }
         return journal;
     }
 
@@ -64,13 +68,27 @@ final class Journal implements AutoCloseable {
         journal.end = read.offset();
         journal.checksum = read.checksum();
         journal.allocated = read.offset();
-        journal.channel.truncate(read.offset());
-        disk.force(
-                file,
-                journal.channel,
-                true); // A killed process may have left data in the page cache that this one will acknowledge.
-        journal.rememberFile();
+        try {
+            journal.channel.truncate(read.offset());
+            // A killed process may have left data in the page cache that this one will acknowledge.
+            disk.force(file, journal.channel, true);
+            journal.rememberFile();
+        } catch (IOException e) {
+            throw journal.closeAfter(e);
+        }
         return journal;
+    }
+
+    /** Windows keeps a file locked for as long as it is open. */
+    private IOException closeAfter(IOException failure) {
+        try {
+            if (channel != null) {
+                channel.close();
+            }
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+        return failure;
     }
 
     /** Appends the changes, and returns once they are fsynced. */
@@ -120,13 +138,13 @@ final class Journal implements AutoCloseable {
         FileChannel before = channel;
         channel = FileChannel.open(
                 written, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        if (before != null) {
+            before.close();
+        }
         end = channel.write(header.bytes(), 0);
         allocated = end;
         checksum = header.checksum();
         append(changes);
-        if (before != null) {
-            before.close();
-        }
         move();
         FileNames.force(file, disk);
     }
