@@ -35,6 +35,7 @@ import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.PlainText;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -159,6 +160,9 @@ public final class GavelNode {
         line.getCommandSpec().usageMessage().description(DESCRIPTION);
         commands.forEach(line::addSubcommand);
         line.setCommandName(name);
+        HelpLayout.apply(line);
+        // On Windows, picocli takes the variable TERM for a terminal even if the output is redirected.
+        line.setColorScheme(CommandLine.Help.defaultColorScheme(context.interactive() ? Ansi.AUTO : Ansi.OFF));
         line.setSubcommandsCaseInsensitive(true);
         line.setOptionsCaseInsensitive(true);
         line.setCaseInsensitiveEnumValuesAllowed(true);

@@ -56,52 +56,72 @@ import picocli.CommandLine.HelpCommand;
  * run, so a run creates only the one that it names.
  */
 enum Subcommand {
-    NODE(Place.PROGRAM),
-    EVENT(Place.PROGRAM),
-    STATUS(Place.ALSO_IN_SHELL),
-    CLIENT(Place.PROGRAM),
-    CLUSTERS(Place.ALSO_IN_SHELL),
-    LIST(Place.ALSO_IN_SHELL),
-    START(Place.ALSO_IN_SHELL),
-    JOIN(Place.ALSO_IN_SHELL),
-    BID(Place.ALSO_IN_SHELL),
-    LEAVE(Place.ALSO_IN_SHELL),
-    KILL(Place.ALSO_IN_SHELL),
-    PAUSE(Place.ALSO_IN_SHELL),
-    ISOLATE(Place.ALSO_IN_SHELL),
-    FORGET(Place.ALSO_IN_SHELL),
-    RECOVER(Place.ALSO_IN_SHELL),
-    RELEASE(Place.ALSO_IN_SHELL),
-    MOVE_NAME(Place.ALSO_IN_SHELL),
-    SELL(Place.ALSO_IN_SHELL),
-    SALE(Place.ALSO_IN_SHELL),
-    CLERK(Place.ALSO_IN_SHELL),
-    CANCEL(Place.ALSO_IN_SHELL),
-    RESULTS(Place.ALSO_IN_SHELL),
-    CORRECT(Place.ALSO_IN_SHELL),
-    CHECKOUT(Place.ALSO_IN_SHELL),
-    GUESTS(Place.ALSO_IN_SHELL),
-    CHARGE(Place.ALSO_IN_SHELL),
-    LEDGER(Place.ALSO_IN_SHELL),
-    CARDS(Place.ALSO_IN_SHELL),
-    PICTURES(Place.ALSO_IN_SHELL),
-    WEB_ADDRESS(Place.ALSO_IN_SHELL),
-    ERASE_NAMES(Place.ALSO_IN_SHELL),
-    EXPLAIN(Place.ALSO_IN_SHELL),
-    ITEM(Place.ALSO_IN_SHELL),
-    DEMO(Place.PROGRAM),
-    BENCH(Place.PROGRAM),
-    PHRASE(Place.PROGRAM),
-    OPERATOR(Place.PROGRAM),
-    LOTS(Place.PROGRAM),
-    CATALOGUE(Place.PROGRAM),
-    CHECK_HISTORY(Place.PROGRAM),
-    LOG(Place.PROGRAM),
-    SIMULATE(Place.PROGRAM),
-    BREAK_RULE(Place.PROGRAM),
-    CONFIG(Place.PROGRAM),
-    COMPLETION(Place.PROGRAM),
-    HELP(Place.PROGRAM);
+    NODE(Topic.AUCTIONS, Place.PROGRAM, "Run one or more server nodes"),
+    LIST(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "List the items and the running auctions"),
+    START(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Start an auction of one item"),
+    JOIN(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Follow an auction until it closes"),
+    BID(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Place a bid"),
+    LEAVE(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Leave an auction"),
+    STATUS(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Show the ring, its leaders and the auctions"),
+    CLIENT(Topic.AUCTIONS, Place.PROGRAM, "Open a shell for these commands"),
+    ITEM(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Add, change, remove or import items"),
+    EVENT(Topic.SALES, Place.PROGRAM, "Host, join and manage an event"),
+    LOTS(Topic.SALES, Place.PROGRAM, "Preview a list of lots"),
+    SELL(Topic.SALES, Place.ALSO_IN_SHELL, "Start a live, timed or silent sale"),
+    SALE(Topic.SALES, Place.ALSO_IN_SHELL, "Show the lots of a sale"),
+    CLERK(Topic.SALES, Place.ALSO_IN_SHELL, "Run a sale as its clerk"),
+    PICTURES(Topic.SALES, Place.ALSO_IN_SHELL, "Add photos to lots"),
+    CARDS(Topic.SALES, Place.ALSO_IN_SHELL, "Save paddle cards or lot cards for printing"),
+    WEB_ADDRESS(Topic.SALES, Place.ALSO_IN_SHELL, "Show the address and QR code for phones"),
+    CANCEL(Topic.SALES, Place.ALSO_IN_SHELL, "Cancel a sale"),
+    GUESTS(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "List, import or change guests"),
+    CHECKOUT(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "Show a bill, and mark it paid or collected"),
+    CHARGE(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "Add a donation or another extra to a bill"),
+    CORRECT(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "Change who bought a lot or for how much"),
+    RESULTS(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "Show or save the results and bills"),
+    LEDGER(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "List corrections, charges and payments"),
+    ERASE_NAMES(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "Erase guests' names and contact details"),
+    DEMO(Topic.TEACHING, Place.PROGRAM, "Watch a failover on local nodes"),
+    KILL(Topic.TEACHING, Place.ALSO_IN_SHELL, "Crash a node"),
+    PAUSE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Freeze a node for a while"),
+    ISOLATE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Cut a node off from the network for a while"),
+    EXPLAIN(Topic.TEACHING, Place.ALSO_IN_SHELL, "Explain how each leader was elected"),
+    SIMULATE(Topic.TEACHING, Place.PROGRAM, "Test whole clusters on a simulated network"),
+    BREAK_RULE(Topic.TEACHING, Place.PROGRAM, "Remove a protocol rule and see what fails"),
+    CHECK_HISTORY(Topic.TEACHING, Place.PROGRAM, "Check a history for linearizability"),
+    BENCH(Topic.TEACHING, Place.PROGRAM, "Measure throughput, latency and failover"),
+    CLUSTERS(Topic.OPERATIONS, Place.ALSO_IN_SHELL, "List the clusters that answer"),
+    PHRASE(Topic.OPERATIONS, Place.PROGRAM, "Generate a passphrase"),
+    OPERATOR(Topic.OPERATIONS, Place.PROGRAM, "Become an operator of a secured cluster"),
+    MOVE_NAME(Topic.OPERATIONS, Place.ALSO_IN_SHELL, "Transfer a name to another machine"),
+    FORGET(Topic.OPERATIONS, Place.ALSO_IN_SHELL, "Remove a dead node permanently"),
+    RECOVER(Topic.OPERATIONS, Place.ALSO_IN_SHELL, "Continue an auction from its best surviving replica"),
+    RELEASE(Topic.OPERATIONS, Place.ALSO_IN_SHELL, "Abandon an auction whose nodes are lost"),
+    LOG(Topic.OPERATIONS, Place.PROGRAM, "Inspect the logs in a node's data folder"),
+    CATALOGUE(Topic.OPERATIONS, Place.PROGRAM, "Prepare and inspect a PostgreSQL catalogue"),
+    CONFIG(Topic.PROGRAM, Place.PROGRAM, "Show the settings and where they come from"),
+    COMPLETION(Topic.PROGRAM, Place.PROGRAM, "Print a completion script for bash or zsh"),
+    HELP(Topic.PROGRAM, Place.PROGRAM, "Explain a command");
+
+    /** The task under which the help lists a command. */
+    enum Topic {
+        AUCTIONS("Run and use auctions"),
+        SALES("Sell a list of lots"),
+        CHECKOUT("Check out guests"),
+        TEACHING("Study faults and elections"),
+        OPERATIONS("Operate a cluster"),
+        PROGRAM("Get help and set up");
+
+        private final String heading;
+
+        Topic(String heading) {
+            this.heading = heading;
+        }
+
+        String heading() {
+            return heading;
+        }
+    }
 
     /** Says where a command can be typed. */
     private enum Place {
@@ -109,10 +129,23 @@ enum Subcommand {
         ALSO_IN_SHELL
     }
 
+    private final Topic topic;
     private final Place place;
+    private final String summary;
 
-    Subcommand(Place place) {
+    Subcommand(Topic topic, Place place, String summary) {
+        this.topic = topic;
         this.place = place;
+        this.summary = summary;
+    }
+
+    Topic topic() {
+        return topic;
+    }
+
+    /** Returns the command's line in the list of commands. */
+    String summary() {
+        return summary;
     }
 
     /** Returns the commands that a run with these arguments needs. The help and a mistaken first word need all. */

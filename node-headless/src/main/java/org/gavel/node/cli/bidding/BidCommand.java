@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  gavel-node bid lamp-3 125",
             "  gavel-node bid lamp-3 125,50 --as mika --json",
-            "  gavel-node bid evening-1/12 125      (lot 12 of a sale)",
+            "  # Lot 12 of a sale:",
+            "  gavel-node bid evening-1/12 125",
             "  gavel-node bid evening-1/12 --max 200",
             "  gavel-node bid evening-1/12 --buy-now",
             "  gavel-node bid evening-1/2 --buy-now --count 3"

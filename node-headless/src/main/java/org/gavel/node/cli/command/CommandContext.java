@@ -23,7 +23,7 @@ import picocli.CommandLine.ScopeType;
  * @param byHand      whether that person typed this very command, and not a script of theirs
  */
 @Command(name = "gavel-node", scope = ScopeType.INHERIT, mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class,
-        synopsisSubcommandLabel = "COMMAND", usageHelpAutoWidth = true, sortOptions = false)
+        synopsisSubcommandLabel = "COMMAND", usageHelpAutoWidth = true, sortOptions = false, abbreviateSynopsis = true)
 public record CommandContext(Lines lines, InputStream in, boolean interactive, Map<String, String> environment, Opener opener, ShellSession shell, BooleanSupplier byHand) {
     public CommandContext {
         lines = new ClippedErrors(lines);

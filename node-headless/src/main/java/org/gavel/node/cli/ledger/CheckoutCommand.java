@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  gavel-node checkout 47",
             "  gavel-node checkout 47 --paid cash --collected",
-            "  gavel-node checkout 13 Anna Berger      (if two guests share paddle 13)"
+            "  # If two guests share paddle 13:",
+            "  gavel-node checkout 13 Anna Berger"
         })
 public final class CheckoutCommand extends EntryCommand {
     @Parameters(paramLabel = "PADDLE", arity = "0..*", description = "the guest's paddle, name, or both")

@@ -40,7 +40,8 @@ import picocli.CommandLine.Parameters;
             "  gavel-node web-address",
             "  gavel-node web-address evening-1/12",
             "  gavel-node web-address --save poster.html",
-            "  gavel-node web-address --paddle 47      (signs that guest in on a new phone)"
+            "  # Signs that guest in on a new phone:",
+            "  gavel-node web-address --paddle 47"
         })
 public final class WebAddressCommand extends PersonalCommand {
     @Parameters(

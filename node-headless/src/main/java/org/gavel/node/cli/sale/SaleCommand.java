@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  gavel-node sale evening-1",
-            "  gavel-node sale evening-1 --json      (one line for the sale, then one per lot)"
+            "  # One line for the sale, then one per lot:",
+            "  gavel-node sale evening-1 --json"
         })
 public final class SaleCommand extends PersonalCommand {
     @Parameters(paramLabel = "AUCTION", description = "the sale's ID, as shown by 'list'")

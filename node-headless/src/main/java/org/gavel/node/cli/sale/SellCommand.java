@@ -61,7 +61,8 @@ import picocli.CommandLine.Spec;
             "  gavel-node sell \"Silent auction.xlsx\" --way silent --each 2h --stagger 30s",
             "  gavel-node sell list.csv --way silent --closes 21:30",
             "  gavel-node sell list.csv --way live --premium 10",
-            "  gavel-node sell list.csv --into evening-1      (late lots and corrections)"
+            "  # Late lots and corrections:",
+            "  gavel-node sell list.csv --into evening-1"
         })
 public final class SellCommand extends BidderCommand {
     private static final String DEFAULT_NAME = "sale";

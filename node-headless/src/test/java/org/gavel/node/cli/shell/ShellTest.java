@@ -116,7 +116,7 @@ class ShellTest {
         assertThat(program.run("client")).isZero();
         assertThat(program.err).doesNotContain("there is no auction 'lamp'");
         assertThat(program.house.asked).endsWith("list");
-        assertThat(program.out).anyMatch(line -> line.startsWith("gavel ")).anyMatch(line -> line.contains("join [-hV]"));
+        assertThat(program.out).anyMatch(line -> line.startsWith("gavel ")).anyMatch(line -> line.contains("join [OPTIONS]"));
     }
 
     /** As Ctrl-C does at a prompt. */
@@ -124,7 +124,11 @@ class ShellTest {
     void shouldGoOnWhenAPersonWaitsNoLonger() {
         program.house.endsAtOnce = false;
         program.input = "join lamp-3\nwait lamp-3\nlist\n";
-        Thread.currentThread().interrupt();
+        // This happens at the join's notice, because picocli loses an interrupt while it measures the terminal.
+        program.onError = () -> {
+            program.onError = () -> { };
+            Thread.currentThread().interrupt();
+        };
         assertThat(program.run("client")).isEqualTo(130);
         assertThat(program.err).last().asString().startsWith("you are still a participant in lamp-3");
         assertThat(program.house.asked).endsWith("list", "status");
