@@ -11,6 +11,7 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.wire.DatagramCodec;
+import org.gavel.protocol.wire.Release;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -81,8 +82,8 @@ class UpdateTest {
                 .singleElement()
                 .asString()
                 .startsWith("the node at ")
-                .endsWith(
-                        " runs an incompatible version of Gavel; stop all nodes, then start them all with the same version; no stored data is lost");
+                .contains(" runs Gavel 0.1.0, protocol ", "but this program is Gavel " + Release.name())
+                .endsWith("stop all nodes, upgrade them and start them again; no stored data is lost");
         assertThat(member.refusals).isEmpty();
         assertThat(joining.refusals).isNotEmpty().allMatch(member.otherVersions.get(0)::equals);
     }

@@ -12,6 +12,7 @@ import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.protocol.wire.Release;
 
 /** A datagram's way in: whose is it, what does it acknowledge, is it new, what does it say. */
 final class Inlet {
@@ -60,7 +61,9 @@ final class Inlet {
             }
             case OTHER_VERSION -> refuse(from, DatagramCodec.version(bytes));
             case REFUSAL -> listener.onMessage(PeerId.UNKNOWN, from, Links.NODE_GROUP,
-                    new Message.Refused("version", DatagramCodec.refusal(bytes, length)));
+                    new Message.Refused("version", "the node at " + from + " runs "
+                            + Release.mismatch(DatagramCodec.refusal(bytes, length), DatagramCodec.version(bytes))
+                            + "; use the same version everywhere"));
             case OURS -> {
                 try {
                     DatagramHeader header = DatagramCodec.header(bytes, length);
@@ -80,8 +83,7 @@ final class Inlet {
         long now = host.nowMs();
         if (now >= nextRefusalMs) {
             nextRefusalMs = now + settings.refusalEveryMs();
-            outlet.refusal(from, "this cluster speaks version " + DatagramCodec.VERSION + " of the protocol, you speak " + version
-                    + "; use the same release of Gavel everywhere");
+            outlet.refusal(from, Release.refusal(version));
         }
     }
 

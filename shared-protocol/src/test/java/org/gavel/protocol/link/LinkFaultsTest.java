@@ -16,6 +16,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.protocol.wire.Release;
 import org.junit.jupiter.api.Test;
 
 class LinkFaultsTest {
@@ -314,7 +315,7 @@ class LinkFaultsTest {
         assertThat(b.got).isEmpty();
         assertThat(a.got).hasSize(1);
         assertThat(a.got.get(0).message()).isEqualTo(new Message.Refused("version",
-                "this cluster speaks version " + DatagramCodec.VERSION + " of the protocol, you speak " + (DatagramCodec.VERSION + 1) + "; use the same release of Gavel everywhere"));
+                "the node at " + b.host.address() + " runs " + Release.mismatch(Release.refusal(DatagramCodec.VERSION + 1), DatagramCodec.VERSION) + "; use the same version everywhere"));
         assertThat(a.links.counters().refusals()).as("a refusal is never answered").isZero();
     }
 

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.gavel.node.catalogue.postgres.PostgresConnector;
 import org.gavel.node.cli.command.CommandContext;
-import org.gavel.node.cli.command.ProgramVersion;
 import org.gavel.node.cli.command.Surroundings;
 import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.options.DatabaseOptions;
@@ -33,6 +32,7 @@ import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.wire.Release;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -231,7 +231,7 @@ public final class NodeCommand extends BoundedCommand {
                 new NodeConfig.Storage(plan.data(data), plan.firstFolder(name), storesNothing, moved, context.environment()),
                 new NodeConfig.Protocol(heartbeatMs, minFollowers, founders(bind), extendWindowMs,
                         allowFaults == null ? bind.isLoopback() : allowFaults, !noCrashHints, !noBootstrap, eventTitle),
-                new NodeConfig.Reporting(status, verbose, plan.metrics(metrics), ProgramVersion.number()), plan.web(web),
+                new NodeConfig.Reporting(status, verbose, plan.metrics(metrics), Release.number()), plan.web(web),
                 exitWithParent || nodeNumber != null ? context.in() : null);
     }
 

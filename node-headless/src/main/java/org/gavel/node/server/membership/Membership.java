@@ -342,13 +342,12 @@ public final class Membership {
         } else if (refused.code().equals(Message.Refused.NAME_TAKEN) && phase != Phase.MEMBER) {
             control.onRefused(refused.sentence());
         } else if (refused.code().equals("version")) {
-            onOtherVersion(refuser.address());
+            onOtherVersion(refused.sentence());
         }
     }
 
-    private void onOtherVersion(Address of) {
-        String sentence = "the node at " + of + " runs an incompatible version of Gavel; stop all nodes, then start them all with the same version; "
-            + "no stored data is lost";
+    private void onOtherVersion(String mismatch) {
+        String sentence = mismatch + ": stop all nodes, upgrade them and start them again; no stored data is lost";
         if (phase != Phase.MEMBER) {
             control.onRefused(sentence);
         } else if (!otherVersionHeard) {
