@@ -69,7 +69,7 @@ public final class ConfigCommand implements Callable<Integer> {
             }
         });
         if (!json) {
-            TerminalColumns.aligned(rows).forEach(context.lines()::out);
+            TerminalColumns.alignedWhole(rows).forEach(context.lines()::out);
         }
         settings.all().forEach((name, given) -> {
             if (!options.containsKey(name)) {

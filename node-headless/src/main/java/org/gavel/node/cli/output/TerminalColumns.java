@@ -18,10 +18,20 @@ public final class TerminalColumns {
 
     /** Returns one line per row. All rows must have the same length, and the first is the header. */
     public static List<String> aligned(List<List<String>> rows) {
-        int[] widths = new int[rows.get(0).size()];
-        List<List<String>> cut = rows.stream()
+        return padded(rows.stream()
                 .map(row -> row.stream().map(TerminalColumns::cell).toList())
-                .toList();
+                .toList());
+    }
+
+    /** Does the same without shortening any cell, for values such as paths that are useless unless whole. */
+    public static List<String> alignedWhole(List<List<String>> rows) {
+        return padded(rows.stream()
+                .map(row -> row.stream().map(Tables::plain).toList())
+                .toList());
+    }
+
+    private static List<String> padded(List<List<String>> cut) {
+        int[] widths = new int[cut.get(0).size()];
         for (List<String> row : cut) {
             for (int i = 0; i < widths.length; i++) {
                 widths[i] = Math.max(widths[i], width(row.get(i)));
