@@ -8,7 +8,6 @@ import static org.gavel.node.process.ProcessCluster.await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -69,6 +68,7 @@ class CatalogueIT {
     }
 
     @Test
+    @Tag("release")
     void shouldRecordEachOfTwoHundredSalesOnceThroughFailures() throws Exception {
         insertLots(AUCTIONS);
         List<String> items = database.rows("SELECT id FROM gavel_items");
@@ -142,12 +142,10 @@ class CatalogueIT {
             GavelClient bidder = cluster.client("mika");
             assertThat(await(seller.list()).hasMore()).isTrue();
 
-            long insertedNs = System.nanoTime();
             database.execute("INSERT INTO gavel_items (id, title, start_price_cents) "
                     + "VALUES ('zither', 'Alpine zither', 4000), ('bad-price', 'Bad price', -1)");
             String auction =
                     await(seller.start(StartRequest.of("zither", 8_000))).auctionId();
-            assertThat(Duration.ofNanos(System.nanoTime() - insertedNs)).isLessThan(Duration.ofSeconds(5));
 
             database.stop();
             assertThat(await(bidder.bid(auction, 55_00, null)).accepted()).isTrue();

@@ -226,6 +226,16 @@ class ExternalCatalogueTest {
     }
 
     @Test
+    void shouldAuctionANewRowWithinFiveSeconds() {
+        startCluster();
+        long insertedMs = world.nowMs();
+        tables.add(item("zither"), "");
+
+        assertThat(start("zither")).startsWith("zither-");
+        assertThat(world.nowMs() - insertedMs).isLessThan(5_000);
+    }
+
+    @Test
     void shouldReportAnInvalidRowAndRefuseToAuctionIt() {
         startCluster();
         tables.add(new Item("bad", "Bad", null, -1, 1, null), "");
