@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.gavel</groupId>
   <artifactId>gavel</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Gavel</name>
   <description>A fault-tolerant auction house for the machines of a LAN</description>
@@ -21,14 +21,21 @@
     <!-- Fixed, so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The profiles 'full' and 'campaign' change these. -->
+    <!-- The profiles 'ci', 'full' and 'campaign' change these. -->
     <gavel.full>false</gavel.full>
-    <gavel.excludedTags>full</gavel.excludedTags>
+    <gavel.excludedTags>full | release</gavel.excludedTags>
     <!-- Short tests end before the optimising JIT compiler pays off. -->
     <gavel.testJit>-XX:TieredStopAtLevel=1</gavel.testJit>
+    <gavel.forks>2</gavel.forks>
     <gavel.timeouts>enabled</gavel.timeouts>
     <gavel.forkTimeoutSeconds>3600</gavel.forkTimeoutSeconds>
+    <!-- Tests and the programs that they start get this folder in place of the user's home. -->
+    <gavel.testHome>${project.build.directory}/home</gavel.testHome>
 
+    <!-- The two runnable jars carry their libraries' licences here, and the packages copy them. -->
+    <licences.folder>${project.build.outputDirectory}/META-INF/licences</licences.folder>
+
+    <license-plugin.version>2.7.1</license-plugin.version>
     <gson.version>2.15.0</gson.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.7.0</jline.version>
@@ -109,7 +116,14 @@
 
   <profiles>
     <profile>
-      <!-- Adds the tests that are tagged "full", and runs the seeded tests with all their seeds. -->
+      <!-- Adds the tests that are tagged "full". -->
+      <id>ci</id>
+      <properties>
+        <gavel.excludedTags>release</gavel.excludedTags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Adds the tests that are tagged "full" or "release", and runs the seeded tests with all their seeds. -->
       <id>full</id>
       <properties>
         <gavel.full>true</gavel.full>
@@ -151,14 +165,24 @@
           <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
             <!-- Most classes use one core, or wait. -->
-            <forkCount>2</forkCount>
+            <forkCount>${gavel.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <argLine>-Xms512m -XX:+UseSerialGC ${gavel.testJit}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${gavel.excludedTags}</excludedGroups>
             <!-- JUnit's timeout interrupts a test that waits. This one ends a test that loops. -->
             <forkedProcessTimeoutInSeconds>${gavel.forkTimeoutSeconds}</forkedProcessTimeoutInSeconds>
+            <environmentVariables>
+              <HOME>${gavel.testHome}</HOME>
+              <APPDATA>${gavel.testHome}</APPDATA>
+              <LOCALAPPDATA>${gavel.testHome}</LOCALAPPDATA>
+              <XDG_CONFIG_HOME>${gavel.testHome}</XDG_CONFIG_HOME>
+              <XDG_STATE_HOME>${gavel.testHome}</XDG_STATE_HOME>
+              <XDG_CACHE_HOME>${gavel.testHome}</XDG_CACHE_HOME>
+              <XDG_DATA_HOME>${gavel.testHome}</XDG_DATA_HOME>
+            </environmentVariables>
             <systemPropertyVariables>
+              <user.home>${gavel.testHome}</user.home>
               <gavel.full>${gavel.full}</gavel.full>
               <junit.jupiter.execution.timeout.default>10 m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.mode>${gavel.timeouts}</junit.jupiter.execution.timeout.mode>
@@ -172,14 +196,60 @@
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${gavel.excludedTags}</excludedGroups>
             <forkedProcessTimeoutInSeconds>${gavel.forkTimeoutSeconds}</forkedProcessTimeoutInSeconds>
+            <environmentVariables>
+              <HOME>${gavel.testHome}</HOME>
+              <APPDATA>${gavel.testHome}</APPDATA>
+              <LOCALAPPDATA>${gavel.testHome}</LOCALAPPDATA>
+              <XDG_CONFIG_HOME>${gavel.testHome}</XDG_CONFIG_HOME>
+              <XDG_STATE_HOME>${gavel.testHome}</XDG_STATE_HOME>
+              <XDG_CACHE_HOME>${gavel.testHome}</XDG_CACHE_HOME>
+              <XDG_DATA_HOME>${gavel.testHome}</XDG_DATA_HOME>
+            </environmentVariables>
             <systemPropertyVariables>
+              <user.home>${gavel.testHome}</user.home>
               <gavel.full>${gavel.full}</gavel.full>
               <junit.jupiter.execution.timeout.default>10 m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.mode>${gavel.timeouts}</junit.jupiter.execution.timeout.mode>
             </systemPropertyVariables>
           </configuration>
         </plugin>
-        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin>
+          <artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
+          <executions>
+            <execution>
+              <id>library-notices</id>
+              <phase>prepare-package</phase>
+              <goals><goal>unpack-dependencies</goal></goals>
+              <configuration>
+                <includeScope>runtime</includeScope>
+                <excludeGroupIds>org.gavel</excludeGroupIds>
+                <includes>**/LICENSE*,**/NOTICE*,**/license.txt</includes>
+                <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                <stripVersion>true</stripVersion>
+                <outputDirectory>${licences.folder}/libraries</outputDirectory>
+              </configuration>
+            </execution>
+            <execution>
+              <id>standard-licences</id>
+              <phase>prepare-package</phase>
+              <goals><goal>unpack</goal></goals>
+              <configuration>
+                <artifactItems>
+                  <artifactItem>
+                    <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>${license-plugin.version}</version>
+                    <includes>**/apache_v2/license.*,**/bsd_3/license.*,**/epl_only_v2/license.*,**/gpl_v2/license.*,**/lgpl_v2_1/license.*,**/mit/license.*</includes>
+                    <outputDirectory>${licences.folder}/standard</outputDirectory>
+                    <fileMappers>
+                      <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                        <pattern>.*/([^/]+)/license[^/]*</pattern><replacement>$1.txt</replacement>
+                      </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                    </fileMappers>
+                  </artifactItem>
+                </artifactItems>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin>
           <artifactId>maven-checkstyle-plugin</artifactId><version>3.6.0</version>
@@ -202,7 +272,31 @@
             </java>
           </configuration>
         </plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
+        <plugin>
+          <artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+          <configuration>
+            <archive><manifestEntries><Implementation-Version>${gavel.release}</Implementation-Version></manifestEntries></archive>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>${license-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>library-list</id>
+              <phase>prepare-package</phase>
+              <goals><goal>add-third-party</goal></goals>
+              <configuration>
+                <excludedScopes>test,provided</excludedScopes>
+                <excludedGroups>org.gavel</excludedGroups>
+                <failOnMissing>true</failOnMissing>
+                <fileTemplate>${project.basedir}/../desktop-app/packaging/licences.ftl</fileTemplate>
+                <outputDirectory>${licences.folder}</outputDirectory>
+                <thirdPartyFilename>licences.txt</thirdPartyFilename>
+                <force>true</force>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
@@ -212,6 +306,29 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Sets gavel.release to the version and the commit, or to the version alone without Git or its folder. -->
+            <id>release</id>
+            <phase>initialize</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false" outputproperty="git.commit" errorproperty="git.error" resultproperty="git.exit">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
+                </exec>
+                <mkdir dir="${gavel.testHome}"/>
+                <condition property="gavel.release" value="${project.version} (${git.commit})" else="${project.version}">
+                  <equals arg1="${git.exit}" arg2="0"/>
+                </condition>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>

@@ -2,12 +2,14 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>org.gavel</groupId><artifactId>gavel</artifactId><version>0.1.0</version></parent>
+  <parent><groupId>org.gavel</groupId><artifactId>gavel</artifactId><version>0.2.0</version></parent>
   <artifactId>desktop-app</artifactId>
   <name>Gavel: window</name>
   <description>The JavaFX window: the ring, the auctions, the timeline</description>
 
   <properties>
+    <!-- The tests draw into memory, unless the profile 'watch' is active. -->
+    <gavel.display>-Dglass.platform=Monocle -Dmonocle.platform=Headless -Dheadless.geometry=1920x1200-32 -Dprism.text=t2k -Djava.awt.headless=true -Dtestfx.headless=true</gavel.display>
     <!-- On the class path, for the machine that builds: natives of one system's two processors share their file names. The jar also has every kind in a folder of its own. -->
     <jar.linux>linux</jar.linux>
     <jar.mac>mac</jar.mac>
@@ -52,6 +54,19 @@
   </dependencies>
 
   <profiles>
+    <profile>
+      <!-- Runs this module's tests alone, including the slower ones. -->
+      <id>ui</id>
+      <properties><gavel.excludedTags>release</gavel.excludedTags></properties>
+    </profile>
+    <profile>
+      <!-- Shows the tests' windows on the screen, one test at a time. -->
+      <id>watch</id>
+      <properties>
+        <gavel.display/>
+        <gavel.forks>1</gavel.forks>
+      </properties>
+    </profile>
     <profile>
       <id>arm</id>
       <activation><os><arch>aarch64</arch></os></activation>
@@ -107,7 +122,7 @@
                     <jar destfile="${dist.folder}/program/gavel.jar" manifestencoding="UTF-8" filesetmanifest="merge">
                       <zipfileset src="${project.build.directory}/gavel-desktop.jar" excludes="${dist.foreign}"/>
                     </jar>
-                    <copy file="packaging/licences.txt" todir="${dist.folder}/program"/>
+                    <copy todir="${dist.folder}/program"><fileset dir="${licences.folder}"/></copy>
                     <exec executable="${java.home}/bin/jdeps" outputproperty="dist.modules" logError="true" failonerror="true">
                       <arg line="--print-module-deps --ignore-missing-deps --multi-release 17"/>
                       <arg file="${dist.folder}/program/gavel.jar"/>
@@ -143,7 +158,8 @@
                     <delete dir="${deb.anyFolder}"/>
                     <delete dir="${deb.commonFolder}"/>
                     <copy todir="${deb.commonFolder}/usr/share/doc/gavel"><fileset dir="${dist.manual}"/></copy>
-                    <copy file="packaging/licences.txt" tofile="${deb.commonFolder}/usr/share/doc/gavel/copyright"/>
+                    <copy file="${licences.folder}/licences.txt" tofile="${deb.commonFolder}/usr/share/doc/gavel/copyright"/>
+                    <copy todir="${deb.commonFolder}/usr/share/doc/gavel"><fileset dir="${licences.folder}" excludes="licences.txt"/></copy>
                     <gzip src="../CHANGELOG.md" destfile="${deb.commonFolder}/usr/share/doc/gavel/changelog.gz"/>
                     <copy file="packaging/debian/config" todir="${deb.commonFolder}/etc/gavel"/>
                     <copy file="packaging/debian/gavel-node.service" todir="${deb.commonFolder}/usr/lib/systemd/system"/>
@@ -250,6 +266,7 @@
 
   <build>
     <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId></plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -284,7 +301,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dheadless.geometry=1920x1200-32 -Dprism.order=sw -Dprism.text=t2k -Djava.awt.headless=true -Dtestfx.robot=glass -Dtestfx.headless=true</argLine>
+          <argLine>-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dprism.order=sw -Dtestfx.robot=glass ${gavel.display}</argLine>
           <systemPropertyVariables>
             <!-- Where JavaFX unpacks its natives. Two that do so in one folder at the same time take them from each other. -->
             <javafx.cachedir>${project.build.directory}/javafx-${surefire.forkNumber}</javafx.cachedir>
@@ -323,7 +340,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>org.gavel.desktop.GavelDesktop</mainClass>
                   <manifestEntries>
-                    <Implementation-Version>${project.version}</Implementation-Version>
+                    <Implementation-Version>${gavel.release}</Implementation-Version>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
@@ -334,6 +351,10 @@
                   <!-- JNA is used only on Windows. -->
                   <artifact>net.java.dev.jna:jna</artifact>
                   <includes><include>**/*.class</include><include>com/sun/jna/win32-*/**</include></includes>
+                </filter>
+                <filter>
+                  <artifact>org.gavel:node-headless</artifact>
+                  <excludes><exclude>META-INF/licences/**</exclude></excludes>
                 </filter>
                 <filter>
                   <artifact>com.formdev:flatlaf-fonts-inter</artifact>
@@ -355,6 +376,7 @@
                     <exclude>META-INF/INDEX.LIST</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/substrate/**</exclude>
+                    <!-- These would overwrite each other. META-INF/licences has each in a folder of its own. -->
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                     <exclude>META-INF/DEPENDENCIES</exclude>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>org.gavel</groupId><artifactId>gavel</artifactId><version>0.1.0</version></parent>
+  <parent><groupId>org.gavel</groupId><artifactId>gavel</artifactId><version>0.2.0</version></parent>
   <artifactId>node-headless</artifactId>
   <name>Gavel: node and terminal client</name>
   <description>The server node, the terminal client, the demo and the benchmark</description>
@@ -43,8 +43,17 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
+  <profiles>
+    <profile>
+      <id>ui</id>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+  </profiles>
+
   <build>
     <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId></plugin>
+      <plugin><artifactId>maven-dependency-plugin</artifactId></plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
@@ -89,7 +98,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>org.gavel.node.cli.GavelNode</mainClass>
                   <manifestEntries>
-                    <Implementation-Version>${project.version}</Implementation-Version>
+                    <Implementation-Version>${gavel.release}</Implementation-Version>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
@@ -111,6 +120,7 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <!-- These would overwrite each other. META-INF/licences has each in a folder of its own. -->
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                     <exclude>META-INF/DEPENDENCIES</exclude>

@@ -2,6 +2,7 @@ package org.gavel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.protocol.wire.DatagramCodec;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the pages, headings, protocol sections, decisions and tests that documents and comments cite exist. */
@@ -43,10 +45,26 @@ class DocumentsTest {
                 .isEmpty();
     }
 
+    /** A new protocol number needs a new version, so that users can tell incompatible builds apart. */
+    @Test
+    void shouldBeginTheChangelogWithThisVersionAndItsProtocol() {
+        String version = Pattern.compile("<version>(.*)</version>")
+                .matcher(texts.get(projectRoot.resolve("pom.xml")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+
+        assertThat(texts.get(projectRoot.resolve("CHANGELOG.md")).lines().filter(line -> line.startsWith("## ")))
+                .startsWith("## " + version + ", protocol " + DatagramCodec.VERSION)
+                .filteredOn(heading -> heading.matches("## " + Pattern.quote(version) + "\\b.*"))
+                .hasSize(1);
+    }
+
     @Test
     void shouldNameOnlyPagesThatExist() {
         Set<String> pages = texts.keySet().stream()
-                .map(p -> projectRoot.relativize(p).toString())
+                .map(p -> projectRoot.relativize(p).toString().replace(File.separatorChar, '/'))
                 .filter(p -> p.endsWith(".md"))
                 .collect(Collectors.toSet());
         assertThat(missing("", PAGE, (from, page) -> pages.stream().anyMatch(p -> ("/" + p)
@@ -127,7 +145,7 @@ class DocumentsTest {
             for (Path part :
                     top.filter(p -> !p.getFileName().toString().startsWith(".")).toList()) {
                 try (Stream<Path> files = Files.walk(part)) {
-                    for (Path file : files.filter(f -> !f.toString().contains("/target/")
+                    for (Path file : files.filter(f -> !f.startsWith(part.resolve("target"))
                                     && ENDINGS.contains(ending(f))
                                     && Files.isRegularFile(f))
                             .toList()) {
