@@ -1,9 +1,6 @@
 package org.gavel.node;
 
-/**
- * Chooses the size of a test: small in {@code mvn verify}, and complete in {@code mvn verify -Pfull}. Tag a class that
- * uses it "scaled", so that CI runs it in both sizes.
- */
+/** Chooses the size of a test: small in {@code mvn verify}, and complete in {@code mvn verify -Pfull}. */
 public final class TestProfile {
     private TestProfile() {}
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Starts the demo several times with one cache folder. Linux tells which files a process has mapped. */
-@Tag("full")
+@Tag("release")
 @EnabledOnOs(OS.LINUX)
 class ClassArchivesIT {
     /** The window and seven nodes. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Windows nodes and commands under Wine, in one cluster with Linux nodes. */
-@Tag("full")
+@Tag("release")
 class WindowsIT {
     private static final int BIDS = 10;
     /** Lies between the IDs of the Linux nodes, so that this node starts as a follower and is the first successor. */

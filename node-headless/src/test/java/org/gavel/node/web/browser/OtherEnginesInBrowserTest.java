@@ -21,7 +21,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
 /** Takes a guest from check-in to the bill in the engines that the other browser tests do not use. */
-@Tag("full")
+@Tag("release")
 class OtherEnginesInBrowserTest {
     private RemoteWebDriver page;
 
