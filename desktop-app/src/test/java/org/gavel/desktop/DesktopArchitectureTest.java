@@ -60,17 +60,17 @@ class DesktopArchitectureTest {
         Map.entry("server.replication", List.of("screens.learn.lesson")),
         Map.entry("verification.mutation", List.of("screens.learn")));
 
-    private final JavaClasses window = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.gavel.desktop");
+    private static final JavaClasses WINDOW = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.gavel.desktop");
 
     @Test
     void shouldKeepFeedsAndModelFreeOfTheToolkit() {
         noClasses().that().resideInAnyPackage("org.gavel.desktop.feed..", "org.gavel.desktop.model..", "org.gavel.desktop.screens.learn.lesson..")
-            .should().dependOnClassesThat().resideInAnyPackage("javafx..", "org.controlsfx..", "atlantafx..", "org.kordamp..").check(window);
+            .should().dependOnClassesThat().resideInAnyPackage("javafx..", "org.controlsfx..", "atlantafx..", "org.kordamp..").check(WINDOW);
     }
 
     @Test
     void shouldAssignEveryPackageToALayer() {
-        assertThat(window.stream().map(JavaClass::getPackageName).distinct())
+        assertThat(WINDOW.stream().map(JavaClass::getPackageName).distinct())
             .containsExactlyInAnyOrderElementsOf(LAYERS.stream().map(DesktopArchitectureTest::qualified).toList());
     }
 
@@ -78,18 +78,18 @@ class DesktopArchitectureTest {
     void shouldImportOneWay() {
         for (int layer = 0; layer < LAYERS.size() - 1; layer++) {
             String[] above = LAYERS.stream().skip(layer + 1L).map(DesktopArchitectureTest::qualified).toArray(String[]::new);
-            noClasses().that().resideInAPackage(qualified(LAYERS.get(layer))).should().dependOnClassesThat().resideInAnyPackage(above).check(window);
+            noClasses().that().resideInAPackage(qualified(LAYERS.get(layer))).should().dependOnClassesThat().resideInAnyPackage(above).check(WINDOW);
         }
-        noClasses().that().resideInAPackage("org.gavel.desktop.shell..").should().dependOnClassesThat().resideInAPackage("org.gavel.node.server..").check(window);
+        noClasses().that().resideInAPackage("org.gavel.desktop.shell..").should().dependOnClassesThat().resideInAPackage("org.gavel.node.server..").check(WINDOW);
     }
 
     @Test
     void shouldUseOnlyTheNamedSurfaceOfTheNodeModule() {
         String[] surface = NODE_SURFACE.keySet().stream().map(part -> "org.gavel.node." + part).toArray(String[]::new);
-        noClasses().should().dependOnClassesThat(resideInAnyPackage("org.gavel.node..").and(DescribedPredicate.not(resideInAnyPackage(surface)))).check(window);
+        noClasses().should().dependOnClassesThat(resideInAnyPackage("org.gavel.node..").and(DescribedPredicate.not(resideInAnyPackage(surface)))).check(WINDOW);
         NODE_SURFACE.forEach((part, users) -> noClasses().that()
             .resideOutsideOfPackages(users.stream().map(DesktopArchitectureTest::qualified).toArray(String[]::new))
-            .should().dependOnClassesThat().resideInAPackage("org.gavel.node." + part).allowEmptyShould(true).check(window));
+            .should().dependOnClassesThat().resideInAPackage("org.gavel.node." + part).allowEmptyShould(true).check(WINDOW));
     }
 
     /** The exceptions are older classes and types of the Java client, which keep their names. */
@@ -107,7 +107,7 @@ class DesktopArchitectureTest {
 
     @Test
     void shouldHaveNoCyclesBetweenPackages() {
-        slices().matching("org.gavel.desktop.(**)").should().beFreeOfCycles().check(window);
+        slices().matching("org.gavel.desktop.(**)").should().beFreeOfCycles().check(WINDOW);
     }
 
     @Test
@@ -116,7 +116,7 @@ class DesktopArchitectureTest {
             String[] others = SCREENS.stream().filter(other -> !other.equals(one)).map(other -> qualified("screens." + other + "..")).toArray(String[]::new);
             DescribedPredicate<JavaClass> forbidden = resideInAnyPackage(others);
             noClasses().that().resideInAPackage(qualified("screens." + one + "..")).should()
-                .dependOnClassesThat(forbidden).check(window);
+                .dependOnClassesThat(forbidden).check(WINDOW);
         }
     }
 
@@ -129,21 +129,21 @@ class DesktopArchitectureTest {
         noClasses().that().doNotHaveFullyQualifiedName("org.gavel.desktop.shell.MainWindow").should().accessTargetWhere(
             com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner(com.tngtech.archunit.core.domain.JavaClass.Predicates.type(Platform.class))
                 .and(com.tngtech.archunit.core.domain.JavaAccess.Predicates.target(
-                    com.tngtech.archunit.core.domain.properties.HasName.Predicates.name("runLater")))).check(window);
+                    com.tngtech.archunit.core.domain.properties.HasName.Predicates.name("runLater")))).check(WINDOW);
     }
 
     /** A native window that closes during its own key event can crash the JVM on GTK; see {@code Overlays}. */
     @Test
     void shouldShowDialogsAsOverlays() {
-        noClasses().should().dependOnClassesThat().areAssignableTo(Dialog.class).check(window);
+        noClasses().should().dependOnClassesThat().areAssignableTo(Dialog.class).check(WINDOW);
         noClasses().that().doNotHaveSimpleName("Start").and().doNotHaveSimpleName("ProjectorWindow").should()
-            .callConstructorWhere(targetOwner(assignableTo(Stage.class))).check(window);
-        noClasses().should().callMethodWhere(target(nameMatching("showAndWait|enterNestedEventLoop"))).check(window);
+            .callConstructorWhere(targetOwner(assignableTo(Stage.class))).check(WINDOW);
+        noClasses().should().callMethodWhere(target(nameMatching("showAndWait|enterNestedEventLoop"))).check(WINDOW);
     }
 
     @Test
     void shouldLeaveTheLauncherOutsideTheToolkitsClasses() {
-        classes().that().haveSimpleName("GavelDesktop").should().notBeAssignableTo(javafx.application.Application.class).check(window);
+        classes().that().haveSimpleName("GavelDesktop").should().notBeAssignableTo(javafx.application.Application.class).check(WINDOW);
     }
 
     /**
@@ -154,6 +154,6 @@ class DesktopArchitectureTest {
     void shouldRenameAndDeleteFilesThroughFileNames() {
         noClasses().that().haveNameNotMatching(".*\\.(CachedCopy|LockedFolder)")
             .should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
-            .orShould().callMethod(Files.class, "delete", Path.class).orShould().callMethod(Files.class, "deleteIfExists", Path.class).check(window);
+            .orShould().callMethod(Files.class, "delete", Path.class).orShould().callMethod(Files.class, "deleteIfExists", Path.class).check(WINDOW);
     }
 }

@@ -140,7 +140,7 @@ class CachedCopyTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void shouldKeepNothingInAFolderThatEverybodyCanWrite() throws IOException {
         Path shared = Files.createDirectory(home.resolve("shared"));
         Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -152,7 +152,7 @@ class CachedCopyTest {
 
     /** Only root could give the copy to another user, so this makes it writable instead. */
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void shouldNotUseACopyThatOthersCouldHaveChanged() throws IOException {
         Path earlier = Files.setPosixFilePermissions(earlierRun(), PosixFilePermissions.fromString("rwxrwxrwx"));
 
@@ -163,13 +163,13 @@ class CachedCopyTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
     void shouldUseEachSystemsPlaceForCaches() {
-        assertThat(CachedCopy.cacheFolder(Map.of(), "Linux", "/h")).hasToString("/h/.cache/gavel/app");
+        assertThat(CachedCopy.cacheFolder(Map.of(), "Linux", "/h")).isEqualTo(Path.of("/h/.cache/gavel/app"));
         assertThat(CachedCopy.cacheFolder(Map.of("XDG_CACHE_HOME", "/c"), "Linux", "/h"))
-                .hasToString("/c/gavel/app");
-        assertThat(CachedCopy.cacheFolder(Map.of(), "Mac OS X", "/h")).hasToString("/h/Library/Caches/gavel/app");
+                .isEqualTo(Path.of("/c/gavel/app"));
+        assertThat(CachedCopy.cacheFolder(Map.of(), "Mac OS X", "/h"))
+                .isEqualTo(Path.of("/h/Library/Caches/gavel/app"));
         assertThat(CachedCopy.cacheFolder(Map.of("LOCALAPPDATA", "/l"), "Windows 11", "/h"))
-                .hasToString("/l/gavel/app");
+                .isEqualTo(Path.of("/l/gavel/app"));
     }
 }

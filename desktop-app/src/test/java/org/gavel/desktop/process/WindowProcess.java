@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.gavel.desktop.testing.OwnProcess;
+import org.gavel.node.client.identity.IdentityFile;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** One run of gavel-desktop.jar. Its output is read on a thread; what is left of it ends with {@link #close}. */
@@ -69,6 +71,15 @@ final class WindowProcess implements AutoCloseable {
         return home.resolve("cache");
     }
 
+    /** Returns the folder in which the app looks for its settings on this system. */
+    static Path settingsFolder(Path home) {
+        return IdentityFile.directory(settingsVariables(home), System.getProperty("os.name"), cache(home).toString());
+    }
+
+    private static Map<String, String> settingsVariables(Path home) {
+        return Map.of("XDG_CONFIG_HOME", home.toString(), "APPDATA", home.toString());
+    }
+
     static Path builtJar() {
         String jar = System.getProperty("gavel.desktopJar");
         assertThat(jar).as("system property gavel.desktopJar: the shaded jar").isNotNull();
@@ -89,9 +100,9 @@ final class WindowProcess implements AutoCloseable {
         command.addAll(List.of("-Djava.io.tmpdir=" + home, "-jar", jar.toString()));
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        builder.environment().putAll(settingsVariables(home));
         List.of("XDG_CACHE_HOME", "XDG_STATE_HOME", "LOCALAPPDATA", "HOME").forEach(variable -> builder.environment().put(variable, cache(home).toString()));
-        if (!Files.exists(home.resolve("gavel/config"))) {
+        if (!Files.exists(settingsFolder(home).resolve("config"))) {
             // Without a network in the settings, the start screen would search the real one.
             builder.environment().put("GAVEL_BIND", "loopback");
         }

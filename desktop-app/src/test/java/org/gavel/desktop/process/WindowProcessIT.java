@@ -19,6 +19,7 @@ import org.gavel.protocol.host.udp.BindAddress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,7 +71,7 @@ class WindowProcessIT {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no zombie processes")
     void shouldEndWithTheFirstProcessThoughNobodyCollectsIt() throws Exception {
         try (WindowProcess window = WindowProcess.startUncollected(home, "--port", String.valueOf(NodeProcesses.freePort()))) {
             // One of them has started the other. Whoever reads the program's output to its end, as shells do, collects the first only after the second.
@@ -104,6 +105,7 @@ class WindowProcessIT {
 
     @Tag("full")
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Windows and macOS always have a display")
     void shouldPlayTheDemoInTheTerminalWithoutADisplayAndSaySo() throws Exception {
         try (WindowProcess demo = WindowProcess.start(home, false, "--demo")) {
             demo.awaitOutput("There is no display (neither DISPLAY nor WAYLAND_DISPLAY is set): the demo runs in the terminal.");
@@ -115,6 +117,7 @@ class WindowProcessIT {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Windows and macOS always have a display")
     void shouldSayWhatCanBeDoneWithoutADisplay() throws Exception {
         try (WindowProcess window = WindowProcess.start(home, false)) {
             assertThat(window.awaitExit()).isEqualTo(USAGE);
@@ -147,7 +150,7 @@ class WindowProcessIT {
 
     @Test
     void shouldLookWhereTheSettingsThatStaySayThoughTheirWordsAreForOthers() throws Exception {
-        Files.writeString(Files.createDirectory(home.resolve("gavel")).resolve("config"), "bind = nosuch0\nclass-file = " + home.resolve("not-for-everybody"));
+        Files.writeString(Files.createDirectories(WindowProcess.settingsFolder(home)).resolve("config"), "bind = nosuch0\nclass-file = " + home.resolve("not-for-everybody"));
         try (WindowProcess window = WindowProcess.start(home, false, "--snapshot", home.resolve("nothing.png").toString())) {
             assertThat(window.awaitExit()).isEqualTo(USAGE);
             assertThat(window.output()).contains("there is no network interface 'nosuch0'");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -360,7 +361,7 @@ class CommandsTest {
     })
     void shouldNameTheMistakeInWordsThatNeedNoJava(String line, String sentence) {
         assertThat(program.run(line.split(" +"))).isEqualTo(2);
-        assertThat(program.err).singleElement().asString().startsWith(sentence);
+        assertThat(program.err).singleElement().asString().startsWith(sentence.replace("no/such", "no" + File.separator + "such"));
     }
 
     @Test

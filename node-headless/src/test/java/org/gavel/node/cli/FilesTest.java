@@ -2,6 +2,8 @@ package org.gavel.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +67,9 @@ class FilesTest {
     @Test
     void shouldKeepALinkToAFile() throws IOException {
         Path kept = Files.writeString(directory.resolve("kept.json"), "{\"uid\":\"2a\",\"incarnation\":5}");
-        Path link = Files.createSymbolicLink(directory.resolve("node.json"), kept);
+        Path link = directory.resolve("node.json");
+        Throwable refusal = catchThrowable(() -> Files.createSymbolicLink(link, kept));
+        assumeTrue(Files.isSymbolicLink(link), "Wine makes no symbolic links, and Windows only with a privilege: " + refusal);
         NodeDataDirectory.open(directory, start(null, DRAWN, 1_000)).close();
         assertThat(link).isSymbolicLink();
         assertThat(kept).content().contains("\"incarnation\":1000");
@@ -125,7 +129,7 @@ class FilesTest {
         assertThat(identities.uidOf("jose\u0301")).isEqualTo(jose);
         assertThat(identities.uidOf("JOS\u00c9")).isEqualTo(jose);
         assertThat(identities.uidOf("Jose")).isNotEqualTo(jose);
-        assertThat(directory.resolve("identities.json")).content().contains("\"Jos\u00e9\"");
+        assertThat(directory.resolve("identities.json")).content(StandardCharsets.UTF_8).contains("\"Jos\u00e9\"");
     }
 
     /** A former version took each spelling for a person. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the program with a HOME variable that differs from the home folder of the account. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "Windows has no HOME, and macOS no XDG folders below it")
 @Timeout(120)
 class HomeFolderTest {
     @TempDir

@@ -203,7 +203,7 @@ final class ProcessCluster implements AutoCloseable {
 
     private static ProcessBuilder plainCommand(Path home, String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(program().command(List.of("-XX:TieredStopAtLevel=1", "-Xshare:auto"), List.of(arguments)));
-        List.of("XDG_CONFIG_HOME", "XDG_STATE_HOME", "APPDATA", "LOCALAPPDATA").forEach(name -> builder.environment().put(name, home.toString()));
+        List.of("HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME", "APPDATA", "LOCALAPPDATA").forEach(name -> builder.environment().put(name, home.toString()));
         return builder;
     }
 

@@ -17,7 +17,6 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whole clusters under random trouble: loss, duplicates, reordering, and crashes of every role at random moments while bids flow. Afterwards protocol.md
  * section 13 must hold: nothing lost, nothing doubled, one order, everything whole again. A failure prints its seed; {@code -Dgavel.seed=N} replays it.
  */
-@Tag("scaled")
 class ClusterSeedsTest {
     private static final int SEEDS = Integer.getInteger("gavel.seeds", TestProfile.size(8, 25));
     private static final long CRASH_EVERY_MS = 9_000;

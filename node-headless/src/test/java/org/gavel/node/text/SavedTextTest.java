@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +49,7 @@ class SavedTextTest {
 
     /** Process substitution, such as {@code <(unzip -p history.zip)}, passes a pipe. */
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no pipes among its files")
     void shouldReadAPipe() throws IOException, InterruptedException {
         Path pipe = folder.resolve("pipe");
         assumeThat(new ProcessBuilder(

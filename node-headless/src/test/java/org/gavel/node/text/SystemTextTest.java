@@ -11,6 +11,8 @@ import java.util.List;
 import org.gavel.node.cli.GavelNode;
 import org.gavel.node.cli.Program;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SystemTextTest {
@@ -27,6 +29,7 @@ class SystemTextTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "file names on Windows are not bytes")
     void shouldFindAFileByTheBytesOfItsName() throws IOException {
         Path file = Files.writeString(
                 Files.createDirectories(directory.resolve("K\u00e4se & 100 %")).resolve("L\u00f6s.json"), "x");

@@ -7,14 +7,12 @@ import java.util.SplittableRandom;
 import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random commands against what must always be true (protocol.md section 13, rows 2, 5, 6). One seed:
  * {@code mvn -pl shared-protocol test -Dtest=AuctionPropertyTest -Dgavel.seed=N}.
  */
-@Tag("scaled")
 class AuctionPropertyTest {
     private static final int SEEDS = Boolean.getBoolean("gavel.full") ? 200 : 40;
     private static final int COMMANDS = 300;

@@ -94,7 +94,15 @@ final class Evening {
     }
 
     Ledger ledger() {
-        return Ledger.of(List.copyOf(sales.values()), entries);
+        return Ledger.of(sales(), entries);
+    }
+
+    List<SaleResult> sales() {
+        return List.copyOf(sales.values());
+    }
+
+    List<LedgerEntry> entries() {
+        return List.copyOf(entries);
     }
 
     Changes changes() {

@@ -25,25 +25,28 @@ class UpdatedLedgerTest {
         for (int seed = 1; seed <= SEEDS; seed++) {
             RandomEvent event = new RandomEvent(new Random(seed));
             Ledger kept = Ledger.EMPTY;
+            List<Object> seen = view(kept);
             for (int step = 0; step < 80; step++) {
                 Ledger before = kept;
-                List<Object> seenBefore = view(before);
+                List<Object> seenBefore = seen;
                 event.advance();
-                Ledger scratch = Ledger.of(event.evening.ledger().sales(), event.entries(), event.checkedIn);
+                Ledger scratch = Ledger.of(event.evening.sales(), event.entries(), event.checkedIn);
                 kept = before.updated(scratch.sales(), scratch.entries(), scratch.checkedIn());
 
                 String where = "seed " + seed + ", step " + step;
-                assertThat(view(kept)).as(where).isEqualTo(view(scratch));
+                seen = view(kept);
+                assertThat(seen).as(where).isEqualTo(view(scratch));
                 assertThat(view(before)).as(where).isEqualTo(seenBefore);
                 List<Guest> changed = kept.guestsChangedSince(before).orElse(null);
                 if (changed != null && kept != before) {
                     kept.entries().stream()
                             .skip(before.entries().size())
                             .forEach(one -> revised.add(one.change().getClass()));
+                    Set<Guest> known = new HashSet<>(before.guests());
                     assertThat(changed)
                             .as(where)
                             .containsAll(scratch.guests().stream()
-                                    .filter(guest -> !before.guests().contains(guest)
+                                    .filter(guest -> !known.contains(guest)
                                             || !scratch.bills(guest).equals(before.bills(guest)))
                                     .toList());
                 }
@@ -146,7 +149,7 @@ class UpdatedLedgerTest {
         }
 
         List<LedgerEntry> entries() {
-            return evening.ledger().entries();
+            return evening.entries();
         }
 
         /** A reading may bring several entries at once. */

@@ -22,14 +22,12 @@ import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Agreement while members join, die, are put out alive and come back, each installing views at its own pace or skipping some, as by an image of the state, through loss, overtaking, cuts and links that are renewed. What is judged: whoever
  * has been a member without a break from a message's view to the last delivered it if another such one did; of each stay in order, without a gap, each once.
  */
-@Tag("scaled")
 class ChangingViewsTest {
     private static final int MEMBERS_MAX = 7;
 

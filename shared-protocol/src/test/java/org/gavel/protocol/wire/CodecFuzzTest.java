@@ -7,11 +7,9 @@ import java.util.SplittableRandom;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever the bytes: a message, or a MalformedException with a sentence. */
-@Tag("scaled")
 class CodecFuzzTest {
     private static final int DATAGRAMS = 100_000 / (Boolean.getBoolean("gavel.full") ? 1 : 5);
     private static final long CLUSTER = DatagramCodec.clusterId("gavel");

@@ -29,6 +29,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxToolkit;
@@ -49,6 +50,10 @@ class ProjectorCodeTest {
 
     @ParameterizedTest
     @CsvSource({"timed, true, 1920, 1080", "silent, false, 1024, 768"})
+    @DisabledIfEnvironmentVariable(
+            named = "WINECONFIGDIR",
+            matches = ".*",
+            disabledReason = "JavaFX cannot draw the projector's text with Wine's DirectWrite")
     void shouldShowALargeBlackOnWhiteCodeOfTheLivingAddress(String way, boolean dark, int width, int height)
             throws ReaderException {
         open(way, dark, width, height);

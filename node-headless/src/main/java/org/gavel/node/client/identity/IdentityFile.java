@@ -2,6 +2,7 @@ package org.gavel.node.client.identity;
 
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -59,7 +60,7 @@ public final class IdentityFile {
             return SystemText.path(home).resolve("Library").resolve("Application Support").resolve("gavel");
         }
         String named = environment.getOrDefault(xdg, "");
-        return (named.startsWith("/") ? SystemText.path(named) : SystemText.path(home).resolve(usual)).resolve("gavel");
+        return (named.startsWith("/") || new File(named).isAbsolute() ? SystemText.path(named) : SystemText.path(home).resolve(usual)).resolve("gavel");
     }
 
     /** Who is meant without {@code --as}: the name under which the person is known to this machine, if it will do. */

@@ -180,7 +180,9 @@ public final class LookupHandler {
                 .toList();
     }
 
-    /** A firewall in front of the auctioneer admits its followers, so one on another machine is a client's best relay. */
+    /**
+     * A firewall in front of the auctioneer admits its followers, so one on another machine is a client's best relay.
+     */
     private List<NodeRef> withRelayFirst(List<NodeRef> servers, Message.Lookup lookup, Location auction) {
         if (auction.auctioneer() == null || current.ring() == null) {
             return servers;

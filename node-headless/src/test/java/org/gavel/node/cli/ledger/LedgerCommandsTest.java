@@ -270,7 +270,7 @@ class LedgerCommandsTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Windows has no pipes among its files")
     void shouldWriteIntoAPipeInsteadOfReplacingIt() throws Exception {
         Path pipe = folder.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())

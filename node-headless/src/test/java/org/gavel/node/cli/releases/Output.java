@@ -35,7 +35,7 @@ final class Output {
     static List<String> forPrograms(List<String> lines, Step step, String folder) {
         List<String> kept = new ArrayList<>();
         for (String printed : lines) {
-            String line = printed.replace(folder, "@");
+            String line = printed.replace(folder, "@").replace(folder.replace("\\", "\\\\"), "@");
             if (isJson(line)) {
                 String named = SHORT_ID.matcher(line).replaceAll("\"name\":\"*\"");
                 kept.add(mask(JsonParser.parseString(named), step).toString());

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.gavel.node.cli.releases.Output.Mismatch;
 import org.gavel.node.cli.releases.Step.Detail;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +46,9 @@ class ReleasesTest {
         Replay replay = new Replay(folder);
         try {
             for (Step step : steps) {
+                if (OS.WINDOWS.isCurrentOs() && step.title().contains("/dev/stdout")) {
+                    continue; // Windows has no such file.
+                }
                 List<String> found = breaks(step, replay.perform(step));
                 if (!found.isEmpty()) {
                     breaks.add("\n" + step.title() + " " + replay.errors() + "\n  " + String.join("\n  ", found));

@@ -20,7 +20,6 @@ import org.gavel.node.cli.releases.Launcher.Running;
 import org.gavel.node.cli.releases.Step.Detail;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.GavelClient;
-import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.node.web.WebCluster;
@@ -31,12 +30,10 @@ final class Replay extends ScriptRunner {
     /** Simulated time passes between commands, as real time did while each one started. */
     private static final long BETWEEN_COMMANDS_MS = 3_000;
 
-    private final IdentityFile identities;
     private CommandContext.Opener opener = this::connect;
 
     Replay(Path folder) throws IOException {
         super(folder);
-        identities = new IdentityFile(folder.resolve("config/gavel/identities.json"));
     }
 
     @Override
@@ -78,7 +75,7 @@ final class Replay extends ScriptRunner {
 
     private AuctionHouse connect(ClientOptions options) {
         ClientSettings settings = ClientSettings.defaults(
-                        options.cluster.cluster(), identities.uidOf(options.typedName()), options.as())
+                        options.cluster.cluster(), identities().uidOf(options.typedName()), options.as())
                 .withTimeoutMs(WebCluster.PATIENCE_MS);
         try {
             return GavelClient.open(

@@ -2,6 +2,7 @@ package org.gavel.node.cli.releases;
 
 import java.awt.image.BufferedImage;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.gavel.node.cli.releases.Launcher.Running;
 import org.gavel.node.cli.releases.Step.Detail;
+import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.tools.processes.NodeProcesses;
 import org.gavel.node.web.WebCluster;
 
@@ -50,6 +52,8 @@ abstract class ScriptRunner {
                 "HOME", folder.toString(),
                 "XDG_CONFIG_HOME", folder.resolve("config").toString(),
                 "XDG_STATE_HOME", folder.resolve("state").toString(),
+                "APPDATA", folder.resolve("config").toString(),
+                "LOCALAPPDATA", folder.resolve("state").toString(),
                 "GAVEL_CONFIG", "none",
                 "GAVEL_CLUSTER", CLUSTER,
                 "GAVEL_PORT", String.valueOf(NodeProcesses.freePort()),
@@ -57,6 +61,11 @@ abstract class ScriptRunner {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             variables.put("freePort", String.valueOf(free.getLocalPort()));
         }
+    }
+
+    /** Returns where the script's commands keep their identities. */
+    IdentityFile identities() {
+        return IdentityFile.ofPerson(environment, System.getProperty("os.name"), folder.toString());
     }
 
     abstract Launcher launcher(Step step);
@@ -76,7 +85,7 @@ abstract class ScriptRunner {
             Matcher value = find("\"" + field + "\":\"?([^\",}]*)", lines);
             variables.put(field, value.find() ? value.group(1) : "missing");
         }
-        return Output.forPrograms(lines, step, folder + "/");
+        return Output.forPrograms(lines, step, folder + File.separator);
     }
 
     /** Returns what the last command wrote to standard error. */
@@ -107,7 +116,7 @@ abstract class ScriptRunner {
     private String expand(String text) {
         return VARIABLE.matcher(text)
                 .replaceAll(name -> Objects.requireNonNull(variables.get(name.group(1)), name.group()))
-                .replaceAll("(?<=^|[ =])@", Matcher.quoteReplacement(folder + "/"));
+                .replaceAll("(?<=^|[ =])@", Matcher.quoteReplacement(folder + File.separator));
     }
 
     private Running start(Step step, List<String> arguments) throws IOException {

@@ -55,6 +55,7 @@ class NodeMetricsTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private final CountDownLatch joined = new CountDownLatch(1);
     private NodeMetrics metrics;
+    private FileStore store;
     private UdpHost host;
     private ServerNode node;
 
@@ -63,7 +64,7 @@ class NodeMetricsTest {
         metrics = NodeMetrics.open(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0));
         host = UdpHost.open(
                 UdpHostSettings.of(BindAddress.resolve("loopback"), NodeProcesses.freePort()),
-                new DurableState(thread -> FileStore.open(disk, thread, damage -> {}, failure -> {}), 1));
+                new DurableState(thread -> store = FileStore.open(disk, thread, damage -> {}, failure -> {}), 1));
         NodeSettings settings = new NodeSettings(
                 CLUSTER, new Uid(42), 1, "amber", host.process(), NodeSettings.HEARTBEAT_MS, 2, 3, 0, false, true);
         node = new ServerNode(settings, host, ItemCatalogue.samples().items(), sentence -> {});
@@ -79,9 +80,10 @@ class NodeMetricsTest {
     }
 
     @AfterEach
-    void tearDown() {
+    void tearDown() throws IOException {
         metrics.close();
         host.close();
+        store.close();
     }
 
     private void startTheNode() {

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.node.TestProfile;
 import org.gavel.protocol.host.simulation.Faults;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeded runs with crashes, restarts, cuts, slow links and changes of acceptors; the judge looks after every message. */
-@Tag("scaled")
 class ReplicationSimulationTest {
     private static final int RUNS = Integer.getInteger("gavel.runs", TestProfile.size(20, 60));
     private static final long FIRST_SEED = Long.getLong("gavel.seed", 1);

@@ -16,14 +16,12 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.MalformedException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random entries of the ring's log against what must always be true (protocol.md section 13, rows 2, 7, 9). One seed:
  * {@code mvn -pl node-headless -am test -Dtest=RingPropertyTest -Dsurefire.failIfNoSpecifiedTests=false -Dgavel.seed=N}.
  */
-@Tag("scaled")
 class RingPropertyTest {
     private static final int SEEDS = TestProfile.size(10, 60);
     private static final int COMMANDS = 250;

@@ -1,6 +1,9 @@
 package org.gavel.node.tools.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.tools.processes.FakeNode.FAILING;
+import static org.gavel.node.tools.processes.FakeNode.NODE;
+import static org.gavel.node.tools.processes.FakeNode.STUBBORN;
 
 import java.io.IOException;
 import java.util.List;
@@ -11,28 +14,23 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Supervises shell scripts that stand in for nodes. */
+/** Supervises small programs that stand in for nodes. */
 @Timeout(60)
-@DisabledOnOs(OS.WINDOWS)
 class NodeSupervisorTest {
-    /** Reports that it is ready, and exits with the code that it reads, or with 0 at the end of its input. */
-    private static final String NODE = "echo ready $0; read code; exit ${code:-0}";
-
-    private static final String FAILING = "echo no network >&2; exit 2";
+    private static final int KILLED = OS.WINDOWS.isCurrentOs() ? 1 : 137;
 
     private final BlockingQueue<String> out = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> err = new LinkedBlockingQueue<>();
     private final List<Process> started = new CopyOnWriteArrayList<>();
     private NodeSupervisor supervisor;
 
-    /** Runs two nodes. Each process that is started takes the next script. */
-    private FutureTask<Integer> run(String... scripts) {
+    /** Runs two nodes. Each process that is started takes the next behaviour. */
+    private FutureTask<Integer> run(FakeNode... behaviours) {
         NodeSupervisor.Launcher launcher = (number, restart) -> {
             String label = number + (restart ? "-again" : "");
-            Process process = new ProcessBuilder("sh", "-c", scripts[started.size()], label).start();
+            Process process = behaviours[started.size()].start(label);
             started.add(process);
             return process;
         };
@@ -70,12 +68,12 @@ class NodeSupervisorTest {
 
     @Test
     void shouldKillANodeThatIgnoresTheRequestToStop() throws Exception {
-        run(NODE, "echo ready $0; exec tail -f /dev/null");
+        run(NODE, STUBBORN);
         awaitBoth();
 
         supervisor.stop();
 
-        assertThat(started).extracting(Process::exitValue).containsExactly(0, 137);
+        assertThat(started).extracting(Process::exitValue).containsExactly(0, KILLED);
     }
 
     @Test

@@ -2,7 +2,6 @@ package org.gavel.node.verification.fuzzing;
 
 import java.util.List;
 import org.gavel.node.TestProfile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -10,7 +9,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Hostile bytes on a running auction (docs/internals/testing.md): no exception leaves a callback, memory stays flat, and the auction loses nothing.
  * {@code -Dgavel.hostile=N} says how many datagrams fall in all, {@code -Dgavel.seed=N} replays.
  */
-@Tag("scaled")
 class HostileBytesTest {
     private static final long DATAGRAMS = Long.getLong("gavel.hostile", TestProfile.size(6_000, 150_000));
     private static final long SEED = Long.getLong("gavel.seed", 20_261_122);

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.verification.lab.LabNetwork.Machine;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class LabNetworkTest {
     private static final Machine N1 = LabNetwork.SERVERS.get(0);
@@ -53,6 +55,7 @@ class LabNetworkTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the lab runs a POSIX shell in Linux's network namespaces")
     void shouldSayWhatASystemCommandSaidWhenItFails() {
         assertThatThrownBy(() -> LabNetwork.runInSystem(List.of("sh", "-c", "cat; echo no such card; exit 1"), "rules"))
             .isInstanceOf(LabException.class).hasMessageContaining("no such card").hasMessageContaining("rules");

@@ -3,11 +3,9 @@ package org.gavel.node.verification.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.node.TestProfile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the encryption campaign. Use {@code -Dgavel.seeds=N} for more seeds. */
-@Tag("scaled")
 class EncryptionCampaignTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(8, 30));
 

@@ -13,7 +13,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.gavel.node.TestProfile;
 import org.gavel.node.verification.mutation.Patch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
  * <p>{@code mvn verify} runs a sample, and the profile {@code full} all but the mutations of whole clusters. Those take minutes and are run with {@code -Dgavel.planted.cluster=true}. That their patches
  * still apply is checked here all the same.
  */
-@Tag("scaled")
 class PlantedBugCampaignTest {
     private static final int THREADS = 2;
     private static final Set<String> OF_CLUSTERS = Set.of("cluster", "sales", "guests", "catalogue", "disasters", "events", "liveness");

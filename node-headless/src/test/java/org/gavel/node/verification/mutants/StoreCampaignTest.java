@@ -3,10 +3,8 @@ package org.gavel.node.verification.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.node.TestProfile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("scaled")
 class StoreCampaignTest {
     private static final int SEEDS = Integer.getInteger("gavel.seeds", TestProfile.size(10, 60));
 

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.gavel.node.TestProfile;
 import org.gavel.node.verification.simulation.UnsteadyCluster.Bidding;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that loss, jitter and short stalls never cost a live node its role. Each seed runs for one simulated minute.
  * {@code -Dgavel.calm.minutes} sets the number of seeds, and {@code -Dgavel.seed} the first one.
  */
-@Tag("scaled")
 class NeedlessFailoverTest {
     private static final long MINUTES = Long.getLong("gavel.calm.minutes", TestProfile.size(6, 60));
     private static final long FIRST_SEED = Long.getLong("gavel.seed", 1);

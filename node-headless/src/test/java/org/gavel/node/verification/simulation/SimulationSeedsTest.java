@@ -9,13 +9,11 @@ import org.gavel.node.verification.simulation.campaign.Campaign;
 import org.gavel.node.verification.simulation.campaign.CampaignSettings;
 import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.RunResult;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The campaign at the size that fits into a build: short runs, many seeds, all faults. By hand it is {@code simulate}. */
-@Tag("scaled")
 class SimulationSeedsTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(30, 300));
     private static final long SALE_SEEDS = Math.max(10, SEEDS / 15);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +27,8 @@ class BindAddressTest {
     }
 
     @Test
-    void shouldTakeACardOfThisMachineByItsAddressOrName() {
-        assertThat(BindAddress.resolve("lo")).isEqualTo(BindAddress.resolve("loopback"));
+    void shouldTakeACardOfThisMachineByItsAddressOrName() throws SocketException {
+        String name = NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress()).getName();
+        assertThat(BindAddress.resolve(name)).isEqualTo(BindAddress.resolve("loopback"));
     }
 }

@@ -33,6 +33,7 @@ class ExclusivePortTest {
     }
 
     @Test
+    @NeedsPortUnreachable
     void shouldHintWhenAWatchedPeerHasCrashed() throws Exception {
         Peer watcher = new Peer();
         Peer watched = new Peer();

@@ -32,6 +32,7 @@ class LastWordsTest {
     }
 
     @Test
+    @NeedsPortUnreachable
     void shouldDeliverWhatAPeerHasSentBeforeItsCrashHint() throws Exception {
         UdpHostSettings settings = UdpHostSettings.of(BindAddress.resolve("loopback"), 1_024)
                 .withListenDiscovery(false)

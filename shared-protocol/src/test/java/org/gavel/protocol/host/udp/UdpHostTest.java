@@ -140,6 +140,7 @@ class UdpHostTest {
     }
 
     @Test
+    @NeedsPortUnreachable
     void shouldHintWhenAWatchedPeerHasEnded() throws Exception {
         ask(a, () -> {
             a.watch(b.address());
@@ -156,6 +157,7 @@ class UdpHostTest {
     }
 
     @Test
+    @NeedsPortUnreachable
     void shouldHintOnTheWriteThatMeetsAnEarlierReplyAndStillSend() throws Exception {
         a.execute(() -> a.watch(b.address()));
         b.close();

@@ -90,7 +90,10 @@ final class ProtectionCheck {
         if (!bidding.isEmpty()) {
             Report report = bidding.get(random.nextInt(bidding.size()));
             venue.count("bids tried on " + report.protection().kind());
-            requireBids(bidder(report), report + ", but", sale -> report.protection().level() != Protection.Level.PAUSED || knows(report, sale));
+            requireBids(
+                    bidder(report),
+                    report + ", but",
+                    sale -> report.protection().level() != Protection.Level.PAUSED || knows(report, sale));
         }
     }
 
@@ -102,12 +105,14 @@ final class ProtectionCheck {
                 .anyMatch(node -> node.inside().ringState().auction(sale).isPresent());
     }
 
-    /** A new process that has no node on its own computer searches by broadcast, which a firewall at either end blocks. */
+    /**
+     * A new process that has no node on its own computer searches by broadcast, which a firewall at either end blocks.
+     */
     private SimulatedComputer bidder(Report report) {
         List<SimulatedComputer> connected = venue.computers(one -> one.canTalk() && report.showsConnected(one));
         SimulatedComputer own = report.computer();
-        boolean findsTheEvent = connected.contains(own)
-                || own.isWorking() && connected.stream().anyMatch(SimulatedComputer::isWorking);
+        boolean findsTheEvent =
+                connected.contains(own) || own.isWorking() && connected.stream().anyMatch(SimulatedComputer::isWorking);
         return findsTheEvent || connected.isEmpty() ? own : connected.get(0);
     }
 

@@ -57,7 +57,9 @@ final class Settlement {
         return on.stream().allMatch(computer -> computer.report().isEmpty())
                 && on.stream()
                         .flatMap(computer -> computer.nodes().stream())
-                        .allMatch(node -> node.isAlive() && node.inside().view() != null && !node.inside().isMember());
+                        .allMatch(node -> node.isAlive()
+                                && node.inside().view() != null
+                                && !node.inside().isMember());
     }
 
     private void removeLostComputer(Report report) {

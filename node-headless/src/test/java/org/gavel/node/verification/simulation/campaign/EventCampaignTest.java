@@ -10,7 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs seeds of {@code simulate --mode events}. Every third one is secured. */
-@Tag("scaled")
 class EventCampaignTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(3, 20));
 

@@ -3,14 +3,12 @@ package org.gavel.node.verification.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.node.TestProfile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the fault campaign on secured clusters, because encryption must not affect any protocol. Use
  * {@code -Dgavel.seeds=N} for more seeds.
  */
-@Tag("scaled")
 class SecuredCampaignTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(1, 4));
 
