@@ -176,6 +176,13 @@ final class RingParticipant implements CurrentRing {
             // Its first append arrived after the verdict, and it has answered no probe since.
             session.ring().onDead(manager, false, "it was declared dead earlier");
         }
+        if (isManager() && view() != null) {
+            // A node can be declared dead while the view that admits it is waiting to be committed.
+            view().nodes().stream()
+                    .filter(node ->
+                            context.watchlist().isDead(node) && !session.ring().isDead(node.uid()))
+                    .forEach(node -> onDead(node, false, "it was declared dead earlier"));
+        }
         watch.beat();
     }
 

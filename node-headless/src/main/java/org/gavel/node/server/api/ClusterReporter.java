@@ -177,9 +177,13 @@ final class ClusterReporter {
             return auctioneer == null || !health.isReachable(auctioneer) ? null : auctioneer;
         }
         // Nobody monitors an auctioneer that the ring has evicted, so it counts only for as long as it reports.
-        boolean isReporting =
-                report != null && (!current.isManager() || current.desk().hasRecentReport(auction.auctionId()));
+        boolean isReporting = report != null && isCurrent(auction);
         return isReporting && current.ring().deadOutside(auctioneer.peer()).isEmpty() ? auctioneer : null;
+    }
+
+    /** A manager keeps the last report of an auctioneer, even if that node has restarted as a follower since. */
+    private boolean isCurrent(DirectoryEntry auction) {
+        return !current.isManager() || current.desk().hasRecentReport(auction.auctionId());
     }
 
     List<AuctionInfo> auctions(boolean includeFinished) {
@@ -232,8 +236,10 @@ final class ClusterReporter {
         Message.CopyReport paused = replicas.pauseReport(auction);
         Message.ActiveReport report = replicas.auctioneerReport(auction);
         // An outdated pause report from another replica may still be stored, so the auctioneer's report wins.
-        boolean running =
-                auctioneer != null && report != null && AuctionStatus.of(report.state()) != AuctionStatus.PAUSED;
+        boolean running = auctioneer != null
+                && report != null
+                && isCurrent(auction)
+                && AuctionStatus.of(report.state()) != AuctionStatus.PAUSED;
         if (paused != null && !running) {
             return pausedInfo(auction, auctioneer, followers, paused);
         }

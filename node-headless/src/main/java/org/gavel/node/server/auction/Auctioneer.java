@@ -531,7 +531,7 @@ public final class Auctioneer {
         return attached.keySet().stream().allMatch(p -> deliveredUpTo.getOrDefault(p, 0L) >= replica.endIndex());
     }
 
-    private void reportToManager() {
+    void reportToManager() {
         if (serving) {
             sendReport(state().phase().word());
         }

@@ -33,7 +33,7 @@ public final class ManagerElection extends LeaderElection {
         if (candidates().contains(context().self().uid())) {
             begin(reason);
         } else {
-            scheduleRetry(); // The candidates might never start the election.
+            scheduleRetryIfIdle(); // The candidates might never start the election.
         }
     }
 

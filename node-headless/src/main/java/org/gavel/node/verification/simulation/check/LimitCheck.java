@@ -63,7 +63,9 @@ final class LimitCheck {
             long livesNow = world.nodes().stream().filter(SimulatedNode::isAlive).count() + world.clients().stream().filter(c -> c.host().isAlive()).count();
             // Before the first look, every host has been alive at some time.
             long living = Math.max(secondBeganSteps == 0 ? hosts : livedThen, livesNow);
-            limit("steps in a second", (long) ((steps - secondBeganSteps) / seconds), living * (STEPS_PER_SECOND_MAX + living * STEPS_PER_SECOND_AND_OTHER_MAX));
+            // Survivors also probe the dead members of their view.
+            long others = Math.max(living, world.livingNodes().stream().map(node -> node.inside().view()).mapToInt(view -> view == null ? 0 : view.size()).max().orElse(0));
+            limit("steps in a second", (long) ((steps - secondBeganSteps) / seconds), living * (STEPS_PER_SECOND_MAX + others * STEPS_PER_SECOND_AND_OTHER_MAX));
             secondBeganNs = world.nowNs();
             secondBeganSteps = steps;
             livedThen = livesNow;

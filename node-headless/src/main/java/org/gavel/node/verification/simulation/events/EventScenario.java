@@ -166,7 +166,11 @@ public final class EventScenario {
     private boolean isDeafWithoutMajority() {
         List<SimulatedComputer> counted = venue.computers(one -> one.role() == ComputerRole.MEMBER);
         return counted.stream().anyMatch(one -> one.isOn() && one.fault().equals(Optional.of(MachineFault.DEAF)))
-                && 2 * counted.stream().filter(SimulatedComputer::canTalk).count() <= counted.size();
+                && 2
+                                * counted.stream()
+                                        .filter(one -> one.canTalk() && !one.isRemoved())
+                                        .count()
+                        <= counted.size();
     }
 
     /** A computer can only join an event that it finds on the network. */

@@ -106,14 +106,17 @@ final class ProtectionCheck {
     }
 
     /**
-     * A new process that has no node on its own computer searches by broadcast, which a firewall at either end blocks.
+     * A simulated bidder is a new process without {@code --peer}. It searches by broadcast, and a firewall at either
+     * end blocks that, so it starts where no firewall is in the way, or else beside the event's nodes.
      */
     private SimulatedComputer bidder(Report report) {
         List<SimulatedComputer> connected = venue.computers(one -> one.canTalk() && report.showsConnected(one));
         SimulatedComputer own = report.computer();
-        boolean findsTheEvent =
-                connected.contains(own) || own.isWorking() && connected.stream().anyMatch(SimulatedComputer::isWorking);
-        return findsTheEvent || connected.isEmpty() ? own : connected.get(0);
+        return connected.stream()
+                .filter(SimulatedComputer::isWorking)
+                .findFirst()
+                .map(working -> own.isWorking() ? own : working)
+                .orElse(connected.isEmpty() || connected.contains(own) ? own : connected.get(0));
     }
 
     /** A computer that others cannot reach must be shown as not connected, or as having a blocked page. */

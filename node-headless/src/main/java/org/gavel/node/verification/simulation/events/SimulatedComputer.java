@@ -112,6 +112,10 @@ final class SimulatedComputer {
         return !isOn() && !lost && role != ComputerRole.DESK;
     }
 
+    boolean isRemoved() {
+        return removed;
+    }
+
     boolean isLost() {
         return lost;
     }

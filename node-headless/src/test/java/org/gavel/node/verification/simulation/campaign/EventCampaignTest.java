@@ -76,6 +76,17 @@ class EventCampaignTest {
         assertThat(coverageOfPassing(seed).of("events: removals done: GIVE_UP")).isOne();
     }
 
+    /**
+     * In turn: the acceptors change just before a report; an auctioneer restarts as a follower; a node dies while its
+     * admission is pending; and only a busy node can become the manager while 'forget' is repeated.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {64_006_358, 64_006_388, 64_006_446, 64_006_470})
+    @Tag("full")
+    void shouldStayTrueThroughOverlappingFaults(long seed) {
+        assertThat(coverageOfPassing(seed).of("events: bids accepted")).isPositive();
+    }
+
     private static Coverage coverageOfPassing(long seed) {
         RunResult result = Run.of(new RunSpec(seed, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
         assertThat(result.failed()).as(result.sentence()).isFalse();
