@@ -320,6 +320,7 @@
                 <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false" outputproperty="git.commit" errorproperty="git.error" resultproperty="git.exit">
                   <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
                 </exec>
+                <delete dir="${gavel.testHome}" removeNotFollowedSymlinks="true"/>
                 <mkdir dir="${gavel.testHome}"/>
                 <condition property="gavel.release" value="${project.version} (${git.commit})" else="${project.version}">
                   <equals arg1="${git.exit}" arg2="0"/>

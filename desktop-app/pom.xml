@@ -68,6 +68,19 @@
       </properties>
     </profile>
     <profile>
+      <!-- X11 looks for its key in HOME unless this variable is set, and the tests have another HOME. -->
+      <id>default-x-authority</id>
+      <activation><property><name>!env.XAUTHORITY</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><environmentVariables><XAUTHORITY>${user.home}/.Xauthority</XAUTHORITY></environmentVariables></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>arm</id>
       <activation><os><arch>aarch64</arch></os></activation>
       <properties>

@@ -4,6 +4,9 @@ Gavel includes the libraries below, each under its own licence. The source code 
 The folder "libraries" has the licence files and notices that they ship. For those that ship none, the folder "standard"
 has the usual text of each licence; the copyright holders are the publishers and authors who are named here.
 
+JavaFX and Monocle grant the Classpath Exception to the GPL, whose text is at https://openjdk.org/legal/gplv2+ce.html.
+Ikonli's Feather pack has the Feather icons, which are copyright Cole Bemis and under the MIT licence.
+
 A package with its own Java runtime also includes OpenJDK, whose licences are in the runtime's folder "legal".
 <#list dependencyMap as entry>
 <#assign library = entry.getKey()/>

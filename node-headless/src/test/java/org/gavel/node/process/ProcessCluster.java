@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.tools.demo.BidLedger;
 import org.gavel.node.tools.demo.Bidder;
@@ -201,8 +202,13 @@ final class ProcessCluster implements AutoCloseable {
         }
     }
 
+    /** Adds a flag that replaces the account's home folder, where a node on macOS looks for data whatever HOME says. */
+    static List<String> withHome(Path home, List<String> flags) {
+        return Stream.concat(flags.stream(), Stream.of("-Duser.home=" + home)).toList();
+    }
+
     private static ProcessBuilder plainCommand(Path home, String... arguments) {
-        ProcessBuilder builder = new ProcessBuilder(program().command(List.of("-XX:TieredStopAtLevel=1", "-Xshare:auto"), List.of(arguments)));
+        ProcessBuilder builder = new ProcessBuilder(program().command(withHome(home, List.of("-XX:TieredStopAtLevel=1", "-Xshare:auto")), List.of(arguments)));
         List.of("HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME", "APPDATA", "LOCALAPPDATA").forEach(name -> builder.environment().put(name, home.toString()));
         return builder;
     }

@@ -12,6 +12,8 @@ import org.gavel.node.tools.processes.NodeProcesses;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How node processes end: asked, turned away, left behind. */
@@ -26,6 +28,7 @@ class ProcessEndIT {
     Path home;
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGTERM")
     void shouldEndOnSigtermAndBeMissedAtOnce() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
             cluster.start(3);

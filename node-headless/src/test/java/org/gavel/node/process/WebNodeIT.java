@@ -21,6 +21,7 @@ import org.gavel.node.web.Phone;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real jar as a node, with and without {@code --web}. */
@@ -50,7 +51,7 @@ class WebNodeIT {
         List<String> arguments = new ArrayList<>(List.of(("node " + options).split(" ")));
         Path settings = folder.resolve("config");
         arguments.addAll(List.of("--config", Files.exists(settings) ? settings.toString() : "none"));
-        Process process = new ProcessBuilder(program.command(flags, arguments))
+        Process process = new ProcessBuilder(program.command(ProcessCluster.withHome(folder, flags), arguments))
                 .redirectOutput(folder.resolve("out").toFile())
                 .redirectError(folder.resolve("err").toFile())
                 .start();
@@ -119,7 +120,7 @@ class WebNodeIT {
         try (EventStream stream = phone.checkIn("Anna").events(API + "/events")) {
             assertThat(stream.await("me").get("name").getAsString()).isEqualTo("Anna");
             node.destroy();
-            assertThat(ProcessCluster.exitCode(node)).isEqualTo(143);
+            assertThat(ProcessCluster.exitCode(node)).isEqualTo(OS.WINDOWS.isCurrentOs() ? 1 : 143);
         }
         assertThat(read("err")).doesNotContain("WARN", "Exception", "Error");
     }
