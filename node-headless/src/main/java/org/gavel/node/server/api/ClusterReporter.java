@@ -106,6 +106,7 @@ final class ClusterReporter {
         for (DirectoryEntry auction : current.ring().state().auctionsRunning()) {
             Message.ActiveReport report = replicas.auctioneerReport(auction);
             if (report != null
+                    && isCurrent(auction)
                     && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
                     && auctioneerOf(auction) != null
                     && 2 * reachableAcceptors(report).size()

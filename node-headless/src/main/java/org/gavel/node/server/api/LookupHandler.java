@@ -187,14 +187,20 @@ public final class LookupHandler {
         if (auction.auctioneer() == null || current.ring() == null) {
             return servers;
         }
-        Stream<NodeRef> follower = current.ring().state().auction(lookup.auctionId()).stream()
+        NodeRef follower = current.ring().state().auction(lookup.auctionId()).stream()
                 .flatMap(entry -> entry.group().members().stream())
-                .filter(member -> health.isReachable(member)
+                .filter(member -> current.ring().isMember(member.peer())
+                        && health.isReachable(member)
                         && !context.machineOf(member).equals(context.machineOf(auction.auctioneer())))
-                .limit(1)
-                .map(this::atCurrentAddress);
-        return Stream.concat(follower, servers.stream())
-                .distinct()
+                .findFirst()
+                .map(this::atCurrentAddress)
+                .orElse(null);
+        if (follower == null) {
+            return servers;
+        }
+        // It takes the place of its machine's other nodes, so that the page still names the other machines.
+        return Stream.concat(Stream.of(follower), servers.stream().filter(server -> !context.machineOf(server)
+                        .equals(context.machineOf(follower))))
                 .limit(SERVERS_PER_REPLY)
                 .toList();
     }

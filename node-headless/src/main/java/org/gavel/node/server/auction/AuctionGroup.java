@@ -571,7 +571,7 @@ public final class AuctionGroup {
             if (committed) {
                 adoptMembers(configuration);
                 election.onConfiguration();
-                auctioneer.reportToManager(); // The acceptors decide which failures the auction survives.
+                auctioneer.onConfiguration();
             }
         }
 

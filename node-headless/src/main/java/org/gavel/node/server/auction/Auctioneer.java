@@ -76,6 +76,8 @@ public final class Auctioneer {
     /** The manager that received the latest report, or null if none has. */
     private NodeRef reportedTo;
 
+    private List<Uid> reportedAcceptors = List.of();
+
     private boolean serving;
     private boolean proposedClose;
     /** Whether the lots' extension after an interruption has yet to be taken by the log. No lot closes before that. */
@@ -531,7 +533,14 @@ public final class Auctioneer {
         return attached.keySet().stream().allMatch(p -> deliveredUpTo.getOrDefault(p, 0L) >= replica.endIndex());
     }
 
-    void reportToManager() {
+    /** The manager judges from the acceptors which failures the auction survives, so it must not rely on old ones. */
+    void onConfiguration() {
+        if (serving && !reportedAcceptors.containsAll(replacement.livingAcceptors())) {
+            reportToManager();
+        }
+    }
+
+    private void reportToManager() {
         if (serving) {
             sendReport(state().phase().word());
         }
@@ -545,6 +554,7 @@ public final class Auctioneer {
         NodeRef manager = node.inm();
         if (manager != null) {
             reportedTo = manager;
+            reportedAcceptors = replacement.livingAcceptors();
             Standing standing = state().standing();
             send(
                     manager,
@@ -559,7 +569,7 @@ public final class Auctioneer {
                             standing.bids(),
                             Math.max(0, standing.endsAtMs() - clock.nowMs()),
                             replica.isPaused() && !replica.isOver() ? "paused" : stateName,
-                            replacement.livingAcceptors(),
+                            reportedAcceptors,
                             state().isSale() ? state().terms().item().title() : ""));
         }
     }

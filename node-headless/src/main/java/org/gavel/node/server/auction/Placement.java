@@ -72,12 +72,11 @@ public final class Placement {
     }
 
     /**
-     * Returns the next move that spreads a full group, if the idle nodes make that possible. Every move adds a machine,
-     * so moves cannot undo each other. The auctioneer never moves.
+     * Returns the next move towards spreading a full group, if the ring has enough machines. One move may free the node
+     * that another group needs. Every move adds a machine, so moves cannot undo each other. The auctioneer never moves.
      */
-    public Optional<Move> nextMove(List<NodeRef> members, NodeRef auctioneer, List<NodeRef> idle) {
-        if (isSpread(members)
-                || !isSpread(Stream.concat(members.stream(), idle.stream()).toList())) {
+    public Optional<Move> nextMove(List<NodeRef> members, NodeRef auctioneer, List<NodeRef> idle, List<NodeRef> ring) {
+        if (isSpread(members) || !isSpread(ring) || idle.stream().allMatch(node -> onMachineOf(node, members) > 0)) {
             return Optional.empty();
         }
         List<NodeRef> followers = without(members, auctioneer);

@@ -43,33 +43,37 @@ public final class ReachableReplicas {
      * @param isReachable what the caller knows about which nodes are reachable, in addition to the roster
      */
     Optional<Message.CopyReport> pauseReport(Predicate<NodeRef> isReachable) {
-        return awaitedNodes(isReachable)
-                .filter(missing -> !replica.isOver())
-                .map(missing -> report(replica.stateWithUncommitted(), missing));
+        return withoutQuorum(isReachable)
+                .filter(configuration -> !replica.isOver())
+                .map(configuration ->
+                        report(replica.stateWithUncommitted(), configuration, missing(configuration, isReachable)));
     }
 
     Message.CopyReport committedReport() {
-        return report(replica.state(), List.of());
+        return report(replica.state(), log.committedConfiguration(), List.of());
     }
 
     /** Returns the nodes that the auction is waiting for, or nothing if it has a quorum or has not begun. */
     Optional<List<NodeRef>> awaitedNodes(Predicate<NodeRef> isReachable) {
+        return withoutQuorum(isReachable).map(configuration -> missing(configuration, isReachable));
+    }
+
+    private Optional<Configuration> withoutQuorum(Predicate<NodeRef> isReachable) {
         if (!election.hasEverElected() || (log.isServing() ? !replica.isPaused() : election.auctioneer() != null)) {
             return Optional.empty();
         }
         // An uncommitted configuration may have been committed elsewhere, so an election needs its quorum too.
         return log.configurations().stream()
-                .flatMap(configuration -> awaitedIn(configuration, isReachable).stream())
+                .filter(configuration -> 2 * missing(configuration, isReachable).size()
+                        >= configuration.acceptors().size())
                 .findFirst();
     }
 
-    private Optional<List<NodeRef>> awaitedIn(Configuration configuration, Predicate<NodeRef> isReachable) {
-        List<NodeRef> missing = configuration.acceptors().stream()
+    private List<NodeRef> missing(Configuration configuration, Predicate<NodeRef> isReachable) {
+        return configuration.acceptors().stream()
                 .filter(a -> !isAvailable(a) || !isReachable.test(a.node()))
                 .map(Acceptor::node)
                 .toList();
-        int replicas = configuration.acceptors().size();
-        return replicas - missing.size() > replicas / 2 ? Optional.empty() : Optional.of(missing);
     }
 
     /** The roster does not know an acceptor that only an uncommitted configuration names. */
@@ -79,12 +83,12 @@ public final class ReachableReplicas {
         return context.isSelf(node) || isLiving && !roster.isLost(acceptor);
     }
 
-    private Message.CopyReport report(AuctionState state, List<NodeRef> missing) {
+    private Message.CopyReport report(AuctionState state, Configuration configuration, List<NodeRef> missing) {
         Standing standing = state.standing();
         long timeMs = Math.max(replica.clock().nowMs(), log.lastTimeMs());
         return new Message.CopyReport(
                 replica.auctionId(),
-                log.committedConfiguration().acceptors().size(),
+                configuration.acceptors().size(),
                 missing,
                 standing.priceCents(),
                 standing.leaderName(),

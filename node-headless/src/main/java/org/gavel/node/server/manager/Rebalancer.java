@@ -48,7 +48,11 @@ final class Rebalancer {
         }
         long nowMs = context.host().nowMs();
         placement
-                .nextMove(auction.group().members(), report.active(), idle.unsuspected())
+                .nextMove(
+                        auction.group().members(),
+                        report.active(),
+                        idle.unsuspected(),
+                        ring.view().nodes())
                 .ifPresent(move -> {
                     long sinceMs = before != null && before.move().equals(move) ? before.sinceMs() : nowMs;
                     if (nowMs - sinceMs < STEADY_HEARTBEATS * context.settings().heartbeatMs()) {

@@ -7,6 +7,7 @@ import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.discovery.BroadcastSchedule;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -283,6 +284,11 @@ public final class Membership {
         ownRingSilent = false;
         if (context.isSelf(reply.inm())) {
             sayWhoIsHere(reply.member(), reply.view().foundation());
+            return;
+        }
+        if (phase == Phase.JOINING && !listener.view().isNone() && !EpochGeneration.isPlausible(reply.view().epoch(), listener.view().epoch())) {
+            // Its unfinished replica would ignore that manager for ever, whereas an empty one accepts any epoch.
+            reset("the ring has gone through many generations since this node began to join it");
             return;
         }
         if (phase == Phase.JOINING) {

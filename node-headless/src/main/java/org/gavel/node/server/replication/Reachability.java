@@ -1,8 +1,7 @@
 package org.gavel.node.server.replication;
 
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Acceptor;
@@ -18,25 +17,38 @@ final class Reachability {
     }
 
     /**
-     * Returns the log IDs of the replicas that an operator has removed, if no quorum is reachable while they count.
-     * Otherwise the result is empty, because the operator's command is not needed and must change nothing.
+     * Returns the log IDs of the replicas that an operator has removed, if a quorum is reachable only without them.
+     * Otherwise the result is empty. The operator's command is then not needed, or would only start another generation
+     * for a futile election.
      */
     Set<Long> excludedLogIds() {
         Set<Long> logIds = givenUp();
-        return logIds.isEmpty() || isQuorumReachable(Set.of()) ? Set.of() : logIds;
+        return logIds.isEmpty() || isQuorumReachable(Set.of()) || !isQuorumReachable(logIds) ? Set.of() : logIds;
     }
 
-    /** An operator sees only which nodes are missing, so the command also covers replicas that living nodes lack. */
+    /**
+     * An operator sees only which nodes are missing. Once all of those are forgotten, the command also covers replicas
+     * that living nodes lack. Until then, a missing node may have what such a replica had.
+     */
     private Set<Long> givenUp() {
-        Set<Long> logIds = replica.configurations().all().stream()
-                .flatMap(c -> c.acceptors().stream())
-                .map(Acceptor::logId)
-                .collect(Collectors.toSet());
-        if (Collections.disjoint(logIds, links.forgottenLogs())) {
-            return Set.of();
+        Set<Long> forgotten = new HashSet<>();
+        Set<Long> dropped = new HashSet<>();
+        boolean isAnyAwaited = false;
+        for (Configuration configuration : replica.configurations().all()) {
+            for (Acceptor acceptor : configuration.acceptors()) {
+                if (links.forgottenLogs().contains(acceptor.logId())) {
+                    forgotten.add(acceptor.logId());
+                } else if (links.isDropped(acceptor.logId())) {
+                    dropped.add(acceptor.logId());
+                } else {
+                    isAnyAwaited |= acceptor.logId() != replica.logId() && !links.isUp(acceptor);
+                }
+            }
         }
-        logIds.removeIf(logId -> !links.forgottenLogs().contains(logId) && !links.isDropped(logId));
-        return logIds;
+        if (!forgotten.isEmpty() && !isAnyAwaited) {
+            forgotten.addAll(dropped);
+        }
+        return forgotten;
     }
 
     /**

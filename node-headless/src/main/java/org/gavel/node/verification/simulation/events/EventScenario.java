@@ -29,9 +29,6 @@ public final class EventScenario {
     private static final long BUSY_MS = 15_000;
     private static final long STALL_MS_MAX = 1_500;
 
-    /** A deaf node still sends, so it may be merely slow. Nodes that cannot replace it wait that much longer. */
-    private static final long DEAF_EXTRA_MS = 8_000;
-
     /** Five computers can lose two, and more would only make a run slower. */
     private static final int COMPUTERS_MAX = 5;
 
@@ -158,7 +155,7 @@ public final class EventScenario {
         Optional<SimulatedComputer> chosen = venue.pick(possible, random);
         chosen.ifPresent(computer -> {
             action.accept(computer);
-            venue.disturb(isDeafWithoutMajority() ? DEAF_EXTRA_MS : 0);
+            venue.disturb(isDeafWithoutMajority() ? ProtectionCheck.DEAF_EXTRA_MS : 0);
         });
         return chosen.isPresent();
     }

@@ -24,7 +24,10 @@ final class Organiser {
     /** A removal gives up by itself after a minute and one more attempt. */
     private static final long REMOVAL_MS = 120_000;
 
-    /** A new manager refuses a release until the auctioneers have had time to report. */
+    /**
+     * A new manager refuses a release until the auctioneers have had time to report, and the removal may be followed by
+     * several.
+     */
     private static final int RELEASE_ATTEMPTS = 10;
 
     private static final long RELEASE_PAUSE_MS = 3_000;

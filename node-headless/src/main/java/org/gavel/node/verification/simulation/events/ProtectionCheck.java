@@ -22,6 +22,12 @@ final class ProtectionCheck {
     /** A silent computer is presumed dead after three heartbeats, and the sales report that within one more. */
     static final long NOTICE_MS = 12_000;
 
+    /**
+     * A deaf node still sends, so it may be merely slow. Nodes that cannot replace it wait that much longer. To a mute
+     * computer, all others seem deaf.
+     */
+    static final long DEAF_EXTRA_MS = 8_000;
+
     private final Venue venue;
     private final Sales sales;
 
@@ -49,7 +55,8 @@ final class ProtectionCheck {
     }
 
     private boolean isSettled(Report report) {
-        return report.askedAtMs() >= venue.disturbedAtMs() + NOTICE_MS;
+        return report.askedAtMs()
+                >= venue.disturbedAtMs() + NOTICE_MS + (report.computer().canTalk() ? 0 : DEAF_EXTRA_MS);
     }
 
     /** Cuts the power of one computer at once, and requires that the event still takes bids and changes. */
@@ -112,6 +119,9 @@ final class ProtectionCheck {
     private SimulatedComputer bidder(Report report) {
         List<SimulatedComputer> connected = venue.computers(one -> one.canTalk() && report.showsConnected(one));
         SimulatedComputer own = report.computer();
+        if (!own.canTalk()) {
+            return own;
+        }
         return connected.stream()
                 .filter(SimulatedComputer::isWorking)
                 .findFirst()

@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation.events;
 
 import java.util.List;
 import java.util.SplittableRandom;
+import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
@@ -54,7 +55,9 @@ final class Settlement {
     /** The ring had evicted the surviving nodes, and was lost while it admitted them again. They must claim nothing. */
     private boolean isOnlyRejoining() {
         List<SimulatedComputer> on = venue.computers(SimulatedComputer::isOn);
-        return on.stream().allMatch(computer -> computer.report().isEmpty())
+        return venue.computers(SimulatedComputer::isLost).stream().anyMatch(lost -> lost.role() == ComputerRole.MEMBER)
+                && !on.isEmpty()
+                && on.stream().allMatch(computer -> computer.report().isEmpty())
                 && on.stream()
                         .flatMap(computer -> computer.nodes().stream())
                         .allMatch(node -> node.isAlive()

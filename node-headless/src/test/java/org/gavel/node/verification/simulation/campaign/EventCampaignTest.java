@@ -78,10 +78,11 @@ class EventCampaignTest {
 
     /**
      * In turn: the acceptors change just before a report; an auctioneer restarts as a follower; a node dies while its
-     * admission is pending; and only a busy node can become the manager while 'forget' is repeated.
+     * admission is pending; only a busy node can become the manager while 'forget' is repeated; a joining node misses a
+     * minute of such repeats; and two sales can only be spread by taking turns.
      */
     @ParameterizedTest
-    @ValueSource(longs = {64_006_358, 64_006_388, 64_006_446, 64_006_470})
+    @ValueSource(longs = {64_006_358, 64_006_388, 64_006_446, 64_006_470, 64_007_353, 64_007_720})
     @Tag("full")
     void shouldStayTrueThroughOverlappingFaults(long seed) {
         assertThat(coverageOfPassing(seed).of("events: bids accepted")).isPositive();
