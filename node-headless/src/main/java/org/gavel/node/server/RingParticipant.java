@@ -290,7 +290,6 @@ final class RingParticipant implements CurrentRing {
     /** A view that includes this node was installed. */
     void onView(RingView view) {
         detector.helpers(view.nodes());
-        context.links().relays(view.nodes());
         watch.monitorPeers();
     }
 

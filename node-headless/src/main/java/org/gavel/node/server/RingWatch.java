@@ -124,5 +124,10 @@ final class RingWatch {
         auctions.monitored().forEach(n -> wanted.putIfAbsent(n, "member of the auction"));
         wanted.keySet().removeIf(context::isSelf);
         context.watchlist().set(wanted.keySet());
+        if (view != null) {
+            // An auction may run on nodes that a ring without a quorum cannot admit again.
+            Stream<NodeRef> ofAuction = auctions.current() == null ? Stream.empty() : auctions.current().livingMembers().stream();
+            context.links().relays(Stream.concat(view.nodes().stream(), ofAuction.filter(n -> !view.contains(n.peer()))).toList());
+        }
     }
 }

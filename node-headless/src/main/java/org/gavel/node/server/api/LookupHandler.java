@@ -187,11 +187,15 @@ public final class LookupHandler {
         if (auction.auctioneer() == null || current.ring() == null) {
             return servers;
         }
-        NodeRef follower = current.ring().state().auction(lookup.auctionId()).stream()
+        Stream<NodeRef> listed = current.ring().state().auction(lookup.auctionId()).stream()
                 .flatMap(entry -> entry.group().members().stream())
-                .filter(member -> current.ring().isMember(member.peer())
-                        && health.isReachable(member)
-                        && !context.machineOf(member).equals(context.machineOf(auction.auctioneer())))
+                .filter(member -> current.ring().isMember(member.peer()) && health.isReachable(member));
+        // The auctioneer's own list is right even while the ring cannot record changes.
+        Stream<NodeRef> own = context.isSelf(auction.auctioneer())
+                ? auctions.byAuctionId(lookup.auctionId()).livingMembers().stream()
+                : Stream.empty();
+        NodeRef follower = Stream.concat(listed, own)
+                .filter(member -> !context.machineOf(member).equals(context.machineOf(auction.auctioneer())))
                 .findFirst()
                 .map(this::atCurrentAddress)
                 .orElse(null);

@@ -117,7 +117,8 @@ final class ProtectionCheck {
      * end blocks that, so it starts where no firewall is in the way, or else beside the event's nodes.
      */
     private SimulatedComputer bidder(Report report) {
-        List<SimulatedComputer> connected = venue.computers(one -> one.canTalk() && report.showsConnected(one));
+        List<SimulatedComputer> connected =
+                venue.computers(one -> one.canTalk() && !one.isRemoved() && report.showsConnected(one));
         SimulatedComputer own = report.computer();
         if (!own.canTalk()) {
             return own;

@@ -79,10 +79,11 @@ class EventCampaignTest {
     /**
      * In turn: the acceptors change just before a report; an auctioneer restarts as a follower; a node dies while its
      * admission is pending; only a busy node can become the manager while 'forget' is repeated; a joining node misses a
-     * minute of such repeats; and two sales can only be spread by taking turns.
+     * minute of such repeats; two sales can only be spread by taking turns; and only an evicted follower can relay to
+     * the auctioneer.
      */
     @ParameterizedTest
-    @ValueSource(longs = {64_006_358, 64_006_388, 64_006_446, 64_006_470, 64_007_353, 64_007_720})
+    @ValueSource(longs = {64_006_358, 64_006_388, 64_006_446, 64_006_470, 64_007_353, 64_007_720, 64_008_215})
     @Tag("full")
     void shouldStayTrueThroughOverlappingFaults(long seed) {
         assertThat(coverageOfPassing(seed).of("events: bids accepted")).isPositive();
