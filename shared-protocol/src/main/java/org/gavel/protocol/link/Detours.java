@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
@@ -38,6 +39,11 @@ final class Detours {
     private static final int MISSED_MAX = 3;
 
     private static final int MACHINES_PER_ROUND = 3;
+
+    /** These rounds of a search check all nodes of their machines, because a firewall may admit only one of them. */
+    private static final Set<Integer> WIDE_ROUNDS = Set.of(2, 4);
+
+    private static final int WIDE_MAX = 16;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     /** What is known about the way to one address. */
@@ -169,7 +175,14 @@ final class Detours {
         checked.add(path.relay);
         checked.add(suggested);
         if (suggested == null && (path.relay == null || path.missed > 0)) {
-            checked.addAll(candidates(peer));
+            List<Address> chosen = candidates(peer);
+            checked.addAll(chosen);
+            if (WIDE_ROUNDS.contains(path.missed)) {
+                usable(peer)
+                        .filter(relay -> chosen.stream().anyMatch(one -> one.ipv4() == relay.ipv4()))
+                        .limit(WIDE_MAX)
+                        .forEach(checked::add);
+            }
         }
         if (path.missed >= MISSED_MAX) {
             path.relay = null;
@@ -186,8 +199,7 @@ final class Detours {
 
     /** Returns one relay on each of a few machines. Every other round includes the most promising one. */
     private List<Address> candidates(Address peer) {
-        List<Address> usable = new ArrayList<>(relays.get());
-        usable.removeIf(relay -> relay.equals(peer) || relay.equals(host.address()) || isUnanswered(relay));
+        List<Address> usable = new ArrayList<>(usable(peer).toList());
         if (usable.isEmpty()) {
             return usable;
         }
@@ -202,6 +214,11 @@ final class Detours {
         Collections.rotate(usable, rounds);
         usable.forEach(relay -> byMachine.putIfAbsent(relay.ipv4(), relay));
         return byMachine.values().stream().limit(MACHINES_PER_ROUND).toList();
+    }
+
+    private Stream<Address> usable(Address peer) {
+        return relays.get().stream()
+                .filter(relay -> !relay.equals(peer) && !relay.equals(host.address()) && !isUnanswered(relay));
     }
 
     /** Returns true if this endpoint's own checks do not reach the peer directly. */

@@ -141,7 +141,7 @@ public final class LookupHandler {
                                 view == null ? ViewId.NONE : view.id(),
                                 atCurrentAddress(context.self()),
                                 atCurrentAddress(managerWithQuorum()),
-                                withRelayFirst(servers(view, lookup.requestId()), lookup, auction),
+                                withRelaysFirst(servers(view, lookup.requestId()), lookup, auction),
                                 lookup.auctionId(),
                                 auction.state() == null ? null : auction.state().word(),
                                 auction.group(),
@@ -181,9 +181,10 @@ public final class LookupHandler {
     }
 
     /**
-     * A firewall in front of the auctioneer admits its followers, so one on another machine is a client's best relay.
+     * A firewall in front of the auctioneer admits its followers, so those on other machines are a client's best
+     * relays.
      */
-    private List<NodeRef> withRelayFirst(List<NodeRef> servers, Message.Lookup lookup, Location auction) {
+    private List<NodeRef> withRelaysFirst(List<NodeRef> servers, Message.Lookup lookup, Location auction) {
         if (auction.auctioneer() == null || current.ring() == null) {
             return servers;
         }
@@ -194,17 +195,16 @@ public final class LookupHandler {
         Stream<NodeRef> own = context.isSelf(auction.auctioneer())
                 ? auctions.byAuctionId(lookup.auctionId()).livingMembers().stream()
                 : Stream.empty();
-        NodeRef follower = Stream.concat(listed, own)
+        List<NodeRef> followers = Stream.concat(listed, own)
                 .filter(member -> !context.machineOf(member).equals(context.machineOf(auction.auctioneer())))
-                .findFirst()
                 .map(this::atCurrentAddress)
-                .orElse(null);
-        if (follower == null) {
-            return servers;
-        }
-        // It takes the place of its machine's other nodes, so that the page still names the other machines.
-        return Stream.concat(Stream.of(follower), servers.stream().filter(server -> !context.machineOf(server)
-                        .equals(context.machineOf(follower))))
+                .distinct()
+                .toList();
+        // They take the place of their machines' other nodes, so that the page still names the other machines.
+        List<MachineId> named = followers.stream().map(context::machineOf).toList();
+        return Stream.concat(
+                        followers.stream(),
+                        servers.stream().filter(server -> !named.contains(context.machineOf(server))))
                 .limit(SERVERS_PER_REPLY)
                 .toList();
     }

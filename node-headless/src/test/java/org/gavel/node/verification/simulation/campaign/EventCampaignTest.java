@@ -60,6 +60,14 @@ class EventCampaignTest {
         assertThat(coverageOfPassing(64_001_359).of("events: NETWORK_FAULT")).isEqualTo(3);
     }
 
+    /** The auctioneer and the first follower that a reply names are both behind firewalls. */
+    @Test
+    @Tag("full")
+    void shouldLetANewClientBidThroughAnotherFollower() {
+        assertThat(coverageOfPassing(64_009_585).of("events: bids tried on PROTECTED"))
+                .isPositive();
+    }
+
     /** The first of two computers has the quorum and gets a firewall, which admits only one node of the other. */
     @Test
     @Tag("full")
