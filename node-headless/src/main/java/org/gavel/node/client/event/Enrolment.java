@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventChange;
@@ -141,7 +142,13 @@ public final class Enrolment {
     }
 
     private CompletableFuture<Void> handOver(AuctionHouse house) {
-        return house.status().thenCompose(status -> switch (handover.check(new Presence(status))) {
+        // The stopped nodes may be the only ones that are left to answer.
+        CompletableFuture<ClusterStatus> answer = house.status().whenComplete((status, failure) -> {
+            if (failure != null) {
+                handover = null;
+            }
+        });
+        return answer.thenCompose(status -> switch (handover.check(new Presence(status))) {
             case UNDER_WAY -> completedFuture(null);
             case COMPLETE ->
                 house.changeEvent(new EventChange.RemoveComputer(id)).thenRun(() -> role = ComputerRole.DESK);

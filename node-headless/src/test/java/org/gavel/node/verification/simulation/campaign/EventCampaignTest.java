@@ -60,6 +60,13 @@ class EventCampaignTest {
         assertThat(coverageOfPassing(64_001_359).of("events: NETWORK_FAULT")).isEqualTo(3);
     }
 
+    /** The computer that was taking over is lost, and no other node can answer. */
+    @Test
+    @Tag("full")
+    void shouldStartItsNodesAgainIfTheEventFallsSilentDuringAHandover() {
+        assertThat(coverageOfPassing(64_010_079).of("events: removals done: GIVE_UP")).isOne();
+    }
+
     /** The auctioneer and the first follower that a reply names are both behind firewalls. */
     @Test
     @Tag("full")
