@@ -64,7 +64,8 @@ class EventCampaignTest {
     @Test
     @Tag("full")
     void shouldStartItsNodesAgainIfTheEventFallsSilentDuringAHandover() {
-        assertThat(coverageOfPassing(64_010_079).of("events: removals done: GIVE_UP")).isOne();
+        assertThat(coverageOfPassing(64_010_079).of("events: removals done: GIVE_UP"))
+                .isOne();
     }
 
     /** The auctioneer and the first follower that a reply names are both behind firewalls. */
