@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
@@ -15,6 +16,7 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Acceptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -80,6 +82,47 @@ class SaleRecoveryTest {
 
         event.bid(event.clientOn(survivor));
         assertThat(auction().auctionState().standing().bids()).isEqualTo(2);
+    }
+
+    /**
+     * The returning computers restore the committed configuration's quorum, but an election needs the next one's too.
+     */
+    @Test
+    void shouldOfferARecoveryIfAnUncommittedConfigurationHasLostItsQuorum() {
+        begin(new Computers(1, false), "olive");
+        SimulatedNode auctioneer = world.active(event.auctionId);
+        List<String> others = event.computers.stream()
+                .filter(computer -> !computer.equals(auctioneer.machine()))
+                .toList();
+        event.nodesOn(others.get(0)).forEach(SimulatedNode::powerOff);
+        assertThat(world.runUntil(
+                        () -> isChangingAcceptors(others.get(1)) && isChangingAcceptors(auctioneer.machine()),
+                        NOTICED_MS))
+                .isTrue();
+        List<Acceptor> next =
+                auctioneer.inside().auctionGroup().latestConfiguration().acceptors();
+        String withQuorum = event.computers.stream()
+                .max(Comparator.comparingLong(computer -> event.nodesOn(computer).stream()
+                        .filter(node ->
+                                next.stream().anyMatch(one -> node.self().sameStart(one.node())))
+                        .count()))
+                .orElseThrow();
+
+        world.livingNodes().forEach(SimulatedNode::kill);
+        world.nodes().stream()
+                .filter(node -> !node.machine().equals(withQuorum))
+                .forEach(node -> world.restart(node, true, true));
+        world.run(2 * NOTICED_MS);
+
+        operator = event.clientOn(others.get(0)).client();
+        assertThat(onlySurvivor().auctionId()).isEqualTo(event.auctionId);
+    }
+
+    private boolean isChangingAcceptors(String computer) {
+        return event.nodesOn(computer).stream()
+                .map(SimulatedNode::inside)
+                .anyMatch(node -> node.auctionId() != null
+                        && node.auctionGroup().configurations().size() > 1);
     }
 
     /** The lost computers were only cut off, and took bids of which the survivor knows nothing. */

@@ -30,7 +30,7 @@ class ElectionWorldTest {
         }
     }
 
-    @Tag("full")
+    @Tag("release")
     @ParameterizedTest
     @CsvSource({"3,1,2", "3,2,2", "4,1,6", "4,2,2", "5,1,24"})
     void shouldElectOneLivingLeaderWhereverSomeCrash(int n, int crashes, int rings) {

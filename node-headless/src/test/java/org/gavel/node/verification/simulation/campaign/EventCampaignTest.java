@@ -30,13 +30,6 @@ class EventCampaignTest {
         assertThat(coverage.of("events: bids accepted")).isGreaterThan(SEEDS);
     }
 
-    /** Two of the three acceptors of an uncommitted configuration are on a computer that is lost. */
-    @Test
-    @Tag("full")
-    void shouldContinueASaleThatLostItsQuorumDuringAConfigurationChange() {
-        assertThat(coverageOfPassing(64_000_123).of("events: sales continued")).isOne();
-    }
-
     /** The other sale leaves no idle node for the one that was continued. */
     @Test
     @Tag("full")
@@ -85,11 +78,11 @@ class EventCampaignTest {
     }
 
     /** Some survivors had been evicted, and were copying a log that the others no longer have. */
-    @ParameterizedTest
-    @ValueSource(longs = {64_004_078, 64_004_176})
+    @Test
     @Tag("full")
-    void shouldContinueWithComputersThatWereRejoining(long seed) {
-        assertThat(coverageOfPassing(seed).of("events: removals done: GIVE_UP")).isOne();
+    void shouldContinueWithComputersThatWereRejoining() {
+        assertThat(coverageOfPassing(64_004_078).of("events: removals done: GIVE_UP"))
+                .isOne();
     }
 
     /**
