@@ -267,7 +267,8 @@
           <!-- .ci/format selects the files. -->
           <configuration>
             <java>
-              <includes><include>**/*.java</include></includes>
+              <!-- The scan stays out of 'target', which a build may be changing at the same time. -->
+              <includes><include>*/src/**/*.java</include><include>*/packaging/**/*.java</include><include>docs/**/*.java</include></includes>
               <palantirJavaFormat><version>2.71.0</version><formatJavadoc>true</formatJavadoc></palantirJavaFormat>
             </java>
           </configuration>

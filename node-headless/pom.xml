@@ -137,8 +137,8 @@
           <execution>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration>
-              <!-- These tests mostly wait for processes, so two run at once. Alphabetical order starts the longest first. -->
-              <forkCount>2</forkCount>
+              <!-- These tests mostly wait for processes, so three run at once. -->
+              <forkCount>3</forkCount>
               <runOrder>alphabetical</runOrder>
               <systemPropertyVariables>
                 <gavel.nodeJar>${project.build.directory}/gavel-node.jar</gavel.nodeJar>

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Checks that {@code --replay FILE --snapshot FILE.png} terminates for any recording. */
-@Tag("full")
+@Tag("release")
 class RecordedPictureTest {
     private static final long TIMEOUT_S = 60;
 

@@ -55,6 +55,7 @@ class EventCommandsIT {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldPrepareWithoutANetworkAndContinueAtTheVenue() throws Exception {
         run(1, 0, "ip addr flush dev eth0");

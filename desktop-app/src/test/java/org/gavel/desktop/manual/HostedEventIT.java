@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a whole event in real windows on three networked computers, as the organiser's guide describes it. */
-@Tag("full")
+@Tag("release")
 class HostedEventIT {
     private static final String PROTECTED = "Protected: any one computer may fail";
     private static final int PHONE = 4;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks every tick of simulated elections, restarts and power cuts, and their replays, for the order of the seats. */
+@Tag("full")
 class SeatsTest {
     private static final int JUMPS = 12;
 
@@ -43,7 +44,7 @@ class SeatsTest {
         play(1);
     }
 
-    @Tag("full")
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("manySeeds")
     void shouldFollowTheRingWithManySeeds(long seed) throws IOException {

@@ -24,6 +24,7 @@ import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that is used after it was freed crashes the app every time. Monocle, which the other tests use, has no such windows.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag("full")
 class ReadmeTourIT {
     private static final int NODES = 7;
     /** Seven JVMs start at once, which takes long on an overloaded machine. */

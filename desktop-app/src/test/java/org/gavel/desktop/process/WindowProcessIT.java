@@ -24,6 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the program begins and ends, and that it leaves no process behind. */
+@Tag("full")
 class WindowProcessIT {
     private static final int DEMO_NODES = 7;
     /** Those and the window itself, which is the second of two processes: the first has bounded its memory. */
@@ -35,7 +36,7 @@ class WindowProcessIT {
     @TempDir
     Path home;
 
-    @Tag("full")
+    @Tag("release")
     @Test
     void shouldTakeItsNodesAlongWhenItIsKilled() throws Exception {
         // Without a cache folder, the app runs from a temporary copy.
@@ -59,7 +60,7 @@ class WindowProcessIT {
         }
     }
 
-    @Tag("full")
+    @Tag("release")
     @Test
     void shouldTakeItsNodesAlongWhenOnlyTheWindowsOwnProcessIsKilled() throws Exception {
         try (WindowProcess window = WindowProcess.start(home, true, "--demo")) {
@@ -92,7 +93,7 @@ class WindowProcessIT {
         return Integer.parseInt(arguments.get(arguments.indexOf("--port") + 1));
     }
 
-    @Tag("full")
+    @Tag("release")
     @Test
     void shouldTakeItsNodesAlongWhenItIsAskedToEndWhileTheyStart() throws Exception {
         try (WindowProcess window = WindowProcess.start(home, true, "--demo")) {
@@ -103,7 +104,7 @@ class WindowProcessIT {
         }
     }
 
-    @Tag("full")
+    @Tag("release")
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "Windows and macOS always have a display")
     void shouldPlayTheDemoInTheTerminalWithoutADisplayAndSaySo() throws Exception {
@@ -157,7 +158,7 @@ class WindowProcessIT {
         }
     }
 
-    @Tag("full")
+    @Tag("release")
     @Test
     void shouldDrawAScreenWithoutADisplayWhileItsJarIsReplacedInAFolderWithAnOddName() throws Exception {
         Path picture = home.resolve("auctions.png");

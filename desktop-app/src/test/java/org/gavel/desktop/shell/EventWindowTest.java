@@ -37,11 +37,13 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.wire.ClusterListing;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 
 /** Hosts, joins and runs an event in a window whose events and cluster are faked. */
+@Tag("full")
 class EventWindowTest {
     private final FakeEvent event = new FakeEvent();
     private final FxRobot robot = new FxRobot();

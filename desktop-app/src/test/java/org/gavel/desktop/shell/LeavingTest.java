@@ -22,10 +22,12 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Checks that the app asks before it stops or leaves anything, and that renaming changes only the name. */
+@Tag("full")
 class LeavingTest {
     private static final FeedSettings NAMELESS =
             new FeedSettings("test", 45_454, "loopback", List.of(), new Uid(7), "", null);

@@ -20,9 +20,11 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.AuctionList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
+@Tag("full")
 class MainWindowTest {
     private final FxRobot robot = new FxRobot();
     private final FakeFeed feed = FakeFeed.ringOf(6);

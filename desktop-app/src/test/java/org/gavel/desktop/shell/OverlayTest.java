@@ -26,10 +26,12 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.glossary.GlossarySheet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Dialogs stay inside the main window and have its keyboard and mouse to themselves. */
+@Tag("full")
 class OverlayTest {
     private static final String QUESTION = "test-question";
     private static final String NODE = Ids.Cluster.node(Statuses.uid(2));

@@ -20,10 +20,12 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Tests going from an election's summary to its replay and back. */
+@Tag("full")
 class RewindControllerTest {
     private final FxRobot robot = new FxRobot();
 

@@ -25,6 +25,7 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.ClusterListing;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
 /** Tests the first screen in a window whose searches and connections are faked. */
+@Tag("full")
 class StartScreenTest {
     private static final String PASSPHRASE = "amber kite lemon otter wire";
 

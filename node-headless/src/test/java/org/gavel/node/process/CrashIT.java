@@ -20,7 +20,7 @@ class CrashIT {
         killWhileBidding("active");
     }
 
-    @Tag("full")
+    @Tag("release")
     @ParameterizedTest(name = "shouldKeepEveryAcceptedBidThroughKillOf [{0}]")
     @ValueSource(strings = {"follower", "inm", "idle"})
     void shouldKeepEveryAcceptedBidThroughKillOf(String role) throws Exception {

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Lets 300 guests bid on 800 lots through three web nodes, as fast as they are answered, while one web node and the
  * auctioneer are killed. The nodes are real processes with 64 MB of heap.
  */
-@Tag("full")
+@Tag("release")
 class CrowdIT {
     /** A manager, an auctioneer and two followers start before the web nodes, which so cannot be the auctioneer. */
     private static final int OTHER_NODES = 4;

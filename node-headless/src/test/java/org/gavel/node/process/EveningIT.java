@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * auctioneer and then the manager, and the silent sale suffers a power cut. The final bills must match the answers that
  * the bidders received.
  */
-@Tag("full")
+@Tag("release")
 class EveningIT {
     private static final int NODES = 7;
     private static final int BIDDERS = 40;

@@ -24,10 +24,12 @@ import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.wire.Json;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives real nodes contact details and short codes, and searches everything that they show for them. */
+@Tag("full")
 class GuestSecretsIT {
     private static final int NODES = 4;
     private static final String PHONE = "0171 5550123";

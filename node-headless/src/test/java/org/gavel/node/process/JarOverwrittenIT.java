@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies a new version over the jar from which nodes and a client are running. */
-@Tag("full")
+@Tag("release")
 class JarOverwrittenIT {
     private static final int NODES = 6;
     /** The auction outlasts the test on any machine. */

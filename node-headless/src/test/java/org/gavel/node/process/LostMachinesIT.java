@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs three machines of two real nodes, and reads the bills with the program's commands after machines are lost. */
-@Tag("full")
+@Tag("release")
 class LostMachinesIT {
     private static final int NODES = 6;
 

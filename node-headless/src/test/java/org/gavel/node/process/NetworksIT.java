@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the jar on awkward networks: without loopback broadcasts, behind firewalls, beside a container's network
  * interface, and with changing addresses.
  */
+@Tag("full")
 class NetworksIT {
     @TempDir
     Path home;
@@ -40,7 +41,7 @@ class NetworksIT {
         }
     }
 
-    @Tag("full")
+    @Tag("release")
     @Test
     void shouldSellAcrossFirewallsAndFollowWhoMoves() throws Exception {
         try (VirtualLan lan = VirtualLan.orSkip(home)) {

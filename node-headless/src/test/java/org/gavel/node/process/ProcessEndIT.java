@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How node processes end: asked, turned away, left behind. */
+@Tag("full")
 class ProcessEndIT {
     /** What the Java machine reports after SIGTERM: 128 + 15. */
     private static final int TERMINATED = 143;
@@ -43,7 +44,6 @@ class ProcessEndIT {
     }
 
     /** Nobody sits at its terminal, for it has none. */
-    @Tag("full")
     @Test
     void shouldSayHowItGoesInPlainLinesAndLeaveAsAServiceDoes() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
@@ -62,7 +62,6 @@ class ProcessEndIT {
         }
     }
 
-    @Tag("full")
     @Test
     void shouldTurnAwayASecondNodeWithTheSameUidAndKeepTheFirst() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
@@ -117,7 +116,6 @@ class ProcessEndIT {
         }
     }
 
-    @Tag("full")
     @Test
     void shouldEndAWatcherWithoutAReaderAndTellWhoeverStopsWatchingWhatBecameOfThem() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {

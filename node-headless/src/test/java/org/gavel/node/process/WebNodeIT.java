@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real jar as a node, with and without {@code --web}. */
+@Tag("full")
 class WebNodeIT {
     private static final String WEB = "web url=";
 
@@ -137,7 +138,6 @@ class WebNodeIT {
         }
     }
 
-    @Tag("full")
     @Test
     void shouldServeOnEachNodeOfAMachineAndTellPhonesOfAnIsolation() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
@@ -154,7 +154,6 @@ class WebNodeIT {
         }
     }
 
-    @Tag("full")
     @Test
     void shouldFollowItsMachineToAnotherAddress() throws Exception {
         try (VirtualLan lan = VirtualLan.orSkip(folder)) {

@@ -14,6 +14,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * One auction from its start over bids, a take-over and a replacement to its end, again and again; each time the node that takes the n-th traced step
  * crashes at that very step. Every role so dies at every step that it traces. {@code -Dgavel.step=N} repeats one.
  */
+@Tag("full")
 class CrashAtEachStepTest {
     /** What belongs to the life of an auction; heartbeats and discovery run all the time and would only repeat each other. */
     private static final Set<String> PROTOCOLS = Set.of("election", "replication", "ring", "auction");

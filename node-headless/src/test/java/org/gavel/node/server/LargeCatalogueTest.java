@@ -12,12 +12,14 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.text.Money;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests a catalogue of the maximum size, with the longest texts and the characters that take the most bytes to encode.
  */
+@Tag("full")
 class LargeCatalogueTest {
     private static final int ITEMS = ItemCatalogue.ITEMS_MAX;
 

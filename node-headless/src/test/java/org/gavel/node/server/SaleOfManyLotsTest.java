@@ -23,9 +23,11 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a sale of many lots on nodes that crash, from the point of view of its clerk and its bidders. */
+@Tag("full")
 class SaleOfManyLotsTest {
     private static final String EVENING = "evening-1";
 

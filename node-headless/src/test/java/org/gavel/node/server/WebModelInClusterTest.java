@@ -30,11 +30,13 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a web node's model shows and does, on a simulated cluster. */
+@Tag("full")
 class WebModelInClusterTest {
     private static final String PICTURE = "ab".repeat(16);
 

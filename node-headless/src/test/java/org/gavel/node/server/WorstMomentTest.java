@@ -16,6 +16,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * newcomer assigned. The campaign draws such moments rarely. One node at most is ended before the cluster is whole again. {@code -Dgavel.seed=N} runs one seed,
  * {@code -Dgavel.seeds=N} so many.
  */
+@Tag("full")
 class WorstMomentTest {
     private static final Set<String> DECISIONS = Set.of("nominated", "elected", "promised", "serving", "assigned", "left", "joined", "dead", "no-copy", "take-over-failed",
         "suspected", "searching", "refused", "cleared", "founding", "view", "learner", "draining", "forgotten", "token-passed", "token-swallowed");

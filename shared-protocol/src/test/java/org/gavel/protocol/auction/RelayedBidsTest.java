@@ -288,7 +288,7 @@ class RelayedBidsTest {
      * have the most digits, and names consist of the character that takes the most bytes in a message.
      */
     @Test
-    @Tag("full")
+    @Tag("release")
     void shouldFitTheSnapshotOfAFullSaleIntoAMessage() throws MalformedException {
         openSale(IntStream.range(0, SaleWord.LOTS_MAX)
                 .mapToObj(i -> lot("lot-no-" + (10_000 + i), "d".repeat(1_070)))

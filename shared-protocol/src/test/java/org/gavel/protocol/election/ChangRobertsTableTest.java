@@ -13,10 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Message counts up to 64 members, over the real link layer on the simulated host: Chang and Roberts 1979, theorem and analysis; protocol.md section 6. */
+@Tag("full")
 class ChangRobertsTableTest {
     private static final int SAMPLES = 30;
 
-    @Tag("full")
     @Test
     void shouldSendExactlyTwoNMinusOneTokensAtBestAndNTimesNPlusOneHalvesAtWorst() {
         for (int n = 2; n <= 64; n++) {

@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares a ledger that is kept up to date with one that is computed from scratch. */
+@Tag("full")
 class UpdatedLedgerTest {
     private static final int SEEDS = Integer.getInteger("gavel.seeds", 60);
     private static final List<String> SALES = List.of("live", "silent", "tokyo");

@@ -19,6 +19,7 @@ import org.gavel.protocol.wire.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class BidFormTest extends AuctionsWindow {
     private static final String TOO_LOW =
             "Bid rejected: €60 is not enough: the price is €70 and the increment is €5; bid at least €75";
@@ -34,7 +35,6 @@ class BidFormTest extends AuctionsWindow {
                         .toString()));
     }
 
-    @Tag("full")
     @Test
     void shouldNotTypeTheShortcutKeyIntoTheAmount() {
         openOnLamp();
@@ -63,7 +63,6 @@ class BidFormTest extends AuctionsWindow {
         assertThat(house.bids).hasSize(1);
     }
 
-    @Tag("full")
     @Test
     void shouldReportTheAnswerAfterTheUserSelectedAnotherAuction() {
         open(
@@ -82,7 +81,6 @@ class BidFormTest extends AuctionsWindow {
     }
 
     /** All nodes were restarted, so a new auction has the same ID. */
-    @Tag("full")
     @Test
     void shouldClearTheAnswerWhenANewAuctionReusesTheId() {
         openOnLamp();
@@ -152,7 +150,6 @@ class BidFormTest extends AuctionsWindow {
         });
     }
 
-    @Tag("full")
     @Test
     void shouldNotMoveTheButtonWhenTheMessageChanges() {
         openOnLamp();
@@ -164,7 +161,6 @@ class BidFormTest extends AuctionsWindow {
         assertThat(house.bids).isEmpty();
     }
 
-    @Tag("full")
     @Test
     void shouldKeepTheFocusOnTheAmountAfterABidByKeyboard() {
         openOnLamp();
@@ -182,7 +178,6 @@ class BidFormTest extends AuctionsWindow {
     }
 
     /** The client's request timed out, but the bid is still in flight. */
-    @Tag("full")
     @Test
     void shouldResolveATimedOutBidFromTheAuctionsEvents() {
         openOnLamp();
@@ -196,7 +191,6 @@ class BidFormTest extends AuctionsWindow {
         TestWindow.await("the late answer", () -> message().equals("Your bid of €60 was accepted."));
     }
 
-    @Tag("full")
     @Test
     void shouldReportATimedOutBidInANoticeOnceTheFormHasMovedOn() {
         openOnLamp();
@@ -212,7 +206,6 @@ class BidFormTest extends AuctionsWindow {
                 () -> robot.lookup("Your bid of €60 was accepted").tryQuery().isPresent());
     }
 
-    @Tag("full")
     @Test
     void shouldLeaveWhatWasTypedWhenThePriceMoves() {
         openOnLamp();
@@ -253,7 +246,6 @@ class BidFormTest extends AuctionsWindow {
         TestWindow.await("the message is shown", () -> message().equals("The auction is about to start."));
     }
 
-    @Tag("full")
     @Test
     void shouldWaitThroughAFailoverAndShowWhyTheBidWasRejected() {
         openOnLamp();

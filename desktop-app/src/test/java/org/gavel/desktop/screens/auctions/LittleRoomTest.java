@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Auctions screen where there is little room for it. A window of 600 px leaves as much as one of 700 px with the simulation's bar in two rows. */
-@Tag("full")
+@Tag("release")
 class LittleRoomTest {
     /** A table makes each of its columns whole pixels wide. */
     private static final double ROUNDED = 2;

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class SaleOnBoardTest extends AuctionsWindow {
     private static AuctionInfo running() {
         return new AuctionInfo(
@@ -62,7 +63,6 @@ class SaleOnBoardTest extends AuctionsWindow {
         house.listeners.get("evening-1").onSale(sale);
     }
 
-    @Tag("full")
     @Test
     void shouldBidTheMinimumWithOneClickAndShowTheStatus() {
         SampleSale lots = SampleSale.waiting("live", 3, SampleSale.NOA).open(1).bid(1, SampleSale.NOA, 2_000);
@@ -90,7 +90,6 @@ class SaleOnBoardTest extends AuctionsWindow {
      * A user who joins late receives the whole sale at once. Its view is built while another screen is open, and no
      * other view is laid out with it.
      */
-    @Tag("full")
     @Test
     void shouldBuildTheSalesViewBeforeItIsOpened() {
         open(false, running());
@@ -112,7 +111,6 @@ class SaleOnBoardTest extends AuctionsWindow {
     }
 
     /** The next lot may open at the moment of the click. */
-    @Tag("full")
     @Test
     void shouldNotBidOnALotThatHasJustTakenThePlaceOfAnother() {
         SampleSale lots = SampleSale.waiting("live", 3, SampleSale.NOA).open(1).bid(1, SampleSale.NOA, 2_000);
@@ -130,7 +128,6 @@ class SaleOnBoardTest extends AuctionsWindow {
         assertThat(house.said).extracting(said -> said.word().lot()).containsExactly("2");
     }
 
-    @Tag("full")
     @Test
     void shouldFindLotsByKeyboard() {
         openOn(SampleSale.waiting("silent", 30, SampleSale.NOA).open(7).info());
@@ -177,7 +174,6 @@ class SaleOnBoardTest extends AuctionsWindow {
         assertThat(window.find(Ids.Sale.CLERK_LINE, TextField.class).getText()).isEmpty();
     }
 
-    @Tag("full")
     @Test
     void shouldSendAHugeBidOnlyAfterATypedYes() {
         openOn(SampleSale.waiting("live", 3, SampleSale.ME).open(1).info());
@@ -195,7 +191,6 @@ class SaleOnBoardTest extends AuctionsWindow {
         assertThat(house.said.get(0).word()).isEqualTo(SaleWord.bid("1", 90_000, 17));
     }
 
-    @Tag("full")
     @Test
     void shouldNotBecomeAClerkByOpeningTheTab() {
         openOn(SampleSale.waiting("live", 3, SampleSale.NOA).open(1).info());
@@ -216,7 +211,6 @@ class SaleOnBoardTest extends AuctionsWindow {
                                 .contains("its operator alone"));
     }
 
-    @Tag("full")
     @Test
     void shouldCreateASaleFromALotList(@TempDir Path folder) throws IOException {
         open(false);
@@ -246,7 +240,6 @@ class SaleOnBoardTest extends AuctionsWindow {
         house.said.get(0).answer().complete(answer(2, "accepted", 0, ""));
     }
 
-    @Tag("full")
     @Test
     void shouldEndANewSaleThatRefusesItsList(@TempDir Path folder) {
         open(false);
@@ -266,7 +259,6 @@ class SaleOnBoardTest extends AuctionsWindow {
         assertThat(house.said).extracting(said -> said.word().type()).containsExactly("lots", "end");
     }
 
-    @Tag("full")
     @Test
     void shouldLetTheUserTryAgainAfterEitherStepTimedOut(@TempDir Path folder) {
         open(false);
@@ -294,7 +286,6 @@ class SaleOnBoardTest extends AuctionsWindow {
     }
 
     /** The answer may be late on busy machines, and the user must not have to start the sale twice. */
-    @Tag("full")
     @Test
     void shouldSendTheLotsToASaleWhoseStartTimedOut(@TempDir Path folder) throws IOException {
         open(false);
@@ -313,7 +304,6 @@ class SaleOnBoardTest extends AuctionsWindow {
         assertThat(house.said.get(0).word().lots()).extracting(SaleLot::title).containsExactly("Lamp");
     }
 
-    @Tag("full")
     @Test
     void shouldAddAndCorrectLotsAfterAConfirmation(@TempDir Path folder) {
         openOn(SampleSale.waiting("live", 3, SampleSale.ME).open(1).info());

@@ -14,11 +14,13 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The user of the app has started the auction elsewhere, for example in a terminal. */
 @Timeout(240)
+@Tag("full")
 class SellerTest extends AuctionsWindow {
     private static final String OWN_ITEM = "You can't bid on your own item.";
 

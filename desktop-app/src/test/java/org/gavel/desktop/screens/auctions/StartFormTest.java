@@ -21,8 +21,8 @@ import org.gavel.protocol.client.StartResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class StartFormTest extends AuctionsWindow {
-    @Tag("full")
     @Test
     void shouldStartAnAuctionByKeyboardAlone() {
         open(false);
@@ -52,7 +52,6 @@ class StartFormTest extends AuctionsWindow {
         TestWindow.await("the form is gone", () -> !isThere(Ids.Auctions.START_FORM));
     }
 
-    @Tag("full")
     @Test
     void shouldKeepTheFocusOfAUserWhoLeftTheForm() {
         openOnLamp();
@@ -182,7 +181,6 @@ class StartFormTest extends AuctionsWindow {
                 .isEqualTo(Ids.Auctions.START_ITEM);
     }
 
-    @Tag("full")
     @Test
     void shouldChooseAnItemBySearchingAndPressingEnter() {
         open(false);

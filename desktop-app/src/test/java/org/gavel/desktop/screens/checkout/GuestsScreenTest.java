@@ -15,9 +15,11 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.web.GuestContact;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses the Guests screen of a faked event. */
+@Tag("full")
 class GuestsScreenTest {
     private final FakeEvent event = new FakeEvent();
     private final TestWindow window =

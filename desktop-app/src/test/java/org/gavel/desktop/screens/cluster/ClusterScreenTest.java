@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
+@Tag("full")
 class ClusterScreenTest {
     private static final int RING = 6;
     private static final Path PICTURES = Path.of("target", "pictures");
@@ -80,7 +81,6 @@ class ClusterScreenTest {
         }), PICTURES.resolve(name + ".png"));
     }
 
-    @Tag("full")
     @Test
     void shouldWalkRoundTheRingByArrowKeysAndInspectByEnter() {
         open();
@@ -165,7 +165,6 @@ class ClusterScreenTest {
     }
 
     /** Whoever was killed seldom answers, and with its disk it may be back, as the same, before its answer is given up. */
-    @Tag("full")
     @Test
     void shouldCallAKillFailedOnlyWhereTheNodeLivedOn() {
         open();
@@ -181,7 +180,6 @@ class ClusterScreenTest {
         assertThat(robot.lookup("Kill amber failed").tryQuery()).isEmpty();
     }
 
-    @Tag("full")
     @Test
     void shouldPauseForAsLongAsThePersonSays() {
         open();
@@ -210,7 +208,6 @@ class ClusterScreenTest {
         TestWindow.await("the command", () -> feed.asked.equals(List.of("isolate bccd 20000")));
     }
 
-    @Tag("full")
     @Test
     void shouldForgetOnlyADeadNodeAndOnlyAfterTheQuestion() {
         open();
@@ -290,7 +287,6 @@ class ClusterScreenTest {
         }
     }
 
-    @Tag("full")
     @Test
     void shouldSayWhyANodeWithoutAllowFaultsCannotBeKilled() {
         feed.say(Statuses.allowingFaults(Statuses.member(1, RING), false));
@@ -303,7 +299,6 @@ class ClusterScreenTest {
         assertThat(robot.lookup("#" + Ids.Cluster.QUESTION).tryQuery()).isEmpty();
     }
 
-    @Tag("full")
     @Test
     void shouldOfferNothingThatChangesAnythingInAReadOnlyWindow() {
         open(feed, TestWindow.preferences(), true, RING);

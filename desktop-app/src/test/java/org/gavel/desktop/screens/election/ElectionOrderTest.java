@@ -34,7 +34,7 @@ class ElectionOrderTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("release")
     void shouldNeverShowTheNewLeaderBeforeItsPromisesInManyElections() {
         LongStream.range(COMBINATIONS, 5 * COMBINATIONS).forEach(ElectionOrderTest::check);
     }

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class ElectionPlayerTest {
     private final SteppedCluster cluster = new SteppedCluster(3, 7);
     private final ElectionPlayer player = cluster.player();
@@ -262,7 +263,6 @@ class ElectionPlayerTest {
     }
 
     @Test
-    @Tag("full")
     void shouldNotCountAHealedPartitionInTheTimeOfAHandOver() {
         cluster.run(world -> world.manager().isolate(30_000));
         cluster.pass(60_000);

@@ -21,6 +21,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Plays random sequences of kills, restarts, partitions and power cuts, many of them while an election is played, and
  * compares every frame and every result card with what the simulated nodes really did.
  */
+@Tag("full")
 class FaultSequenceTest {
     private static final String AUCTION = "lamp-1";
     private static final int FAULTS = 5;

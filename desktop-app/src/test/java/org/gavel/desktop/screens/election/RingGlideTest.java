@@ -19,9 +19,11 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Restarts an auctioneer while its election is played, and follows its figure to its new place on the ring. */
+@Tag("full")
 class RingGlideTest {
     private final WatchedWorld watched = new WatchedWorld(1);
     private long clockMs;

@@ -12,10 +12,12 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Steps through a manager's election in the window, with the mouse and the keyboard. */
+@Tag("full")
 class SteppedElectionTest {
     private final FxRobot robot = new FxRobot();
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Locale;
 import org.gavel.protocol.auction.SaleTerms;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("full")
 class HostingInputTest {
     @ParameterizedTest
     @CsvSource({"de-DE, €", "en-GB, £", "en-US, $", "de-CH, CHF", "en, ''", "en-AQ, ''"})

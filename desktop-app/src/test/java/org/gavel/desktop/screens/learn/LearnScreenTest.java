@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class LearnScreenTest {
     /** A lesson with no long waits. */
     private static final String LESSON =
@@ -49,7 +50,6 @@ class LearnScreenTest {
     }
 
     @Test
-    @Tag("full")
     void shouldWithholdTheAnswerWhileTheElectionIsStepped() {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
             TestWindow.run(() -> window.window().open(ScreenId.LEARN));

@@ -21,6 +21,7 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares what each built-in lesson says with its ring and its diagram. A lesson is played until every outcome that it
  * can have has occurred. {@code -Dgavel.seeds=100} plays it at least 100 times.
  */
+@Tag("full")
 class LessonClaimsTest {
     private static final int SEEDS_MIN = Integer.getInteger("gavel.seeds", 2);
     private static final int SEEDS_MAX = Math.max(SEEDS_MIN, 20);

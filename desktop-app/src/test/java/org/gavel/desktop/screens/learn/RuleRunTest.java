@@ -27,9 +27,11 @@ import org.gavel.node.verification.mutation.LogFrame;
 import org.gavel.node.verification.mutation.RuleSearch;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the app shows a broken rule. */
+@Tag("full")
 class RuleRunTest {
     private static final BrokenRule RULE = BrokenRule.named("answer-at-once").orElseThrow();
     /** Without the rule, this scenario loses a bid. */

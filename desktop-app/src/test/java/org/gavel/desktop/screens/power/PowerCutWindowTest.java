@@ -19,9 +19,11 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
+@Tag("full")
 class PowerCutWindowTest {
     private static final int NODES = 5;
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Draws rings of many sizes and checks that nothing is covered. The pictures are left in target/pictures. */
-@Tag("full")
+@Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RingPicturesTest {
     private static final Path PICTURES = Path.of("target", "pictures");

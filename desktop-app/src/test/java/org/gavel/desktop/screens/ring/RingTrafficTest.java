@@ -15,9 +15,11 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the heartbeats, bids and links that the ring draws with what simulated nodes really do. */
+@Tag("full")
 class RingTrafficTest {
     private static final String AUCTION = "lamp-1";
 

@@ -16,10 +16,12 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Tests that the diagram, the log and the controls work together in a window. */
+@Tag("full")
 class TimelineScreenTest {
     private final FxRobot robot = new FxRobot();
     private final FakeFeed feed = FakeFeed.ringOf(3);

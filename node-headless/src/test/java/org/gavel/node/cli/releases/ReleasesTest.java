@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.cli.releases.Output.Mismatch;
 import org.gavel.node.cli.releases.Step.Detail;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that today's build gives programs everything that each release gave them. */
+@Tag("full")
 class ReleasesTest {
     private static final Path RECORDINGS = Path.of("src/test/resources/org/gavel/node/cli/releases");
 

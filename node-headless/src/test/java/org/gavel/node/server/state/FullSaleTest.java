@@ -24,9 +24,11 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.web.WebLimits;
 import org.gavel.protocol.wire.MessageCodec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that strangers with phones can neither fill a sale nor make its result too large for the ring. */
+@Tag("full")
 class FullSaleTest {
     private static final Uid CLERK = new Uid(0xc);
     private static final String NAME = "\"".repeat(Participant.NAME_CHARS_MAX);

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The search by itself: right histories pass, whatever the overlap; long ones in seconds; what cannot be decided is no 'ok'. */
+@Tag("full")
 class LinearizabilityTest {
     private static final Uid A = new Uid(0xA);
     private static final Uid B = new Uid(0xB);
@@ -127,7 +128,7 @@ class LinearizabilityTest {
         assertThat(new HistoryChecker(10_000).check(new AuctionHistory("lamp-1", Terms.of(4_000, 500), operations)).verdict()).isEqualTo(Verdict.VIOLATION);
     }
 
-    @Tag("full")
+    @Tag("release")
     @ParameterizedTest
     @CsvSource({"4,0", "64,0", "16,1"})
     void shouldJudgeAHundredThousandOperations(int processes, int lostPerMille) {
@@ -140,7 +141,7 @@ class LinearizabilityTest {
         assertThat(checker.check(bare(new RandomHistory(1, 110_000, 16, 0).make())).verdict()).isEqualTo(Verdict.OK);
     }
 
-    @Tag("full")
+    @Tag("release")
     @Test
     void shouldFindOneWrongAnswerAmongFiftyThousand() {
         AuctionHistory history = new RandomHistory(2, 50_000, 16, 0).withFault(RandomHistory.Fault.LOST, 30_000).make();

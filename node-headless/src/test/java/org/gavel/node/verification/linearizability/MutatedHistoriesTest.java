@@ -7,11 +7,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.gavel.node.verification.linearizability.AuctionVerdict.Verdict;
 import org.gavel.node.verification.linearizability.Contradiction.Role;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Histories that are wrong in exactly one place: each must be found. */
+@Tag("full")
 class MutatedHistoriesTest {
     private static final int SEEDS = 30;
     private static final int OPERATIONS = 120;

@@ -28,10 +28,12 @@ import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Plays seeded bidding against the production rules, and compares them with an {@link OfferList} after every step. */
+@Tag("full")
 class MaximumBidPropertyTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(300, 3_000));
     private static final long SEEDS_PER_MISTAKE = 300;

@@ -18,6 +18,7 @@ import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * counts the messages on the network. It runs whole clusters under all of the campaign's faults; use
  * {@code -Dgavel.seeds=1000} for more seeds.
  */
+@Tag("full")
 class ElectionExplanationTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(10, 40));
 

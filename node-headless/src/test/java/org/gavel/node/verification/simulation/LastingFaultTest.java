@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.gavel.protocol.ledger.Ledger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One of three computers gets a fault that never ends, and the guests on the other two keep bidding. */
+@Tag("full")
 class LastingFaultTest {
     private static final long SEED = Long.getLong("gavel.seed", 1);
     private static final long OBSERVED_MS = 40_000;

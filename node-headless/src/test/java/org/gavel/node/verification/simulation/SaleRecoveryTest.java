@@ -17,11 +17,13 @@ import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An operator continues an auction whose quorum is lost permanently from the best replica that is left. */
+@Tag("full")
 class SaleRecoveryTest {
     private static final long NOTICED_MS = 15_000;
 

@@ -9,6 +9,7 @@ import org.gavel.node.verification.simulation.campaign.Campaign;
 import org.gavel.node.verification.simulation.campaign.CampaignSettings;
 import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.RunResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ class SimulationSeedsTest {
      * Not rebuilt by hand: an acceptor put out within a moment; an active whose next start the ring watched in its place; a ring that lost power while it was founded, and
      * whose newcomers gave up copies that its view counts.
      */
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1412, 3841, 25984})
     void shouldHoldForWhatFailedOnce(long seed) throws InterruptedException {
@@ -55,6 +57,7 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("answered SAY")).isGreaterThan(20 * SALE_SEEDS);
     }
 
+    @Tag("full")
     @Test
     void shouldSurviveTheLossOfAnyOneOfThreeMachines() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2));
@@ -62,6 +65,7 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldServeAMajorityOfMachinesWhateverTheOthersDo(boolean secured) throws InterruptedException {
@@ -72,6 +76,7 @@ class SimulationSeedsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void shouldDestroyNothingAndWarnWhenMostMachinesAreLost() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, DISASTER_SEEDS, 90_000, 6, 6, 1, 2, null, 2, true, 0, 0, 2, false, false, Mode.DISASTERS, false));
@@ -80,6 +85,7 @@ class SimulationSeedsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void shouldWriteEachResultOnceToADatabaseThatFails() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, CATALOGUE_SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, true));
@@ -88,6 +94,7 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("database calls: late")).isPositive();
     }
 
+    @Tag("full")
     @Test
     void shouldApplyEachKeyOfAGuestOnceWhileWebNodesCrash() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, GUEST_SEEDS, DURATION_MS, 9, 10, 1, 2, null, 2, true, 0, 1, 0, false, true));

@@ -11,10 +11,12 @@ import java.util.stream.LongStream;
 import org.gavel.node.TestProfile;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.StartResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes with a twentieth of a core serve a bid a second, and the polls of four web nodes. */
+@Tag("full")
 class SlowMachinesTest {
     private static final int NODES = 6;
     private static final int WEB_NODES = 4;

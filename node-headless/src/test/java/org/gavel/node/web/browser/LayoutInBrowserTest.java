@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Measures every state of the real page on the narrowest phone. */
-@Tag("full")
+@Tag("release")
 class LayoutInBrowserTest {
     /** A phone widens its viewport to fit what overflows, so the limit is not read from the window. */
     private static final String OVERFLOWING =

@@ -23,6 +23,7 @@ import org.gavel.desktop.screens.learn.lesson.LessonView.Line;
 import org.gavel.desktop.screens.learn.lesson.LessonView.State;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Plays each built-in lesson once for every possible prediction, and compares its statements with what happened in the
  * nodes. {@code -Dgavel.seeds=100} plays each lesson 100 times.
  */
+@Tag("full")
 class LessonsTest {
     /** The true answer for each kind of question. A new question needs a new entry. */
     private static final Map<Pattern, ToLongFunction<GroundTruth>> TRUE_ANSWERS = Map.of(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads workbooks at and beyond each documented limit, in a JVM with a heap of 128 MB. */
-@Tag("full")
+@Tag("release")
 class WorkbookLimitsTest {
     private static final String HEADER = row(1, text("title") + text("start price"));
     private static final String LIST = HEADER + row(2, text("Lamp") + "<c><v>40</v></c>");

@@ -48,7 +48,7 @@ class ElectionWorldTest {
     }
 
     /** What the reductions leave out must change nothing. */
-    @Tag("full")
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void shouldComeToRestAsTheSearchThatLeavesOutNothing(int crashes) {

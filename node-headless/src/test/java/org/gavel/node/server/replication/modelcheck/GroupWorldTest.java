@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every interleaving of small replicated groups, and what the same search says of rules broken on purpose (docs/internals/model-checking.md). */
+@Tag("full")
 class GroupWorldTest {
     private static final Search.Limits WHOLE = new Search.Limits(3_000_000, 10_000, Double.POSITIVE_INFINITY);
 
@@ -25,7 +26,7 @@ class GroupWorldTest {
     }
 
     /** What the reductions leave out must change nothing: everything that can be at rest is found either way, but for the followers' names. */
-    @Tag("full")
+    @Tag("release")
     @ParameterizedTest
     @CsvSource({"1,0,1,1,0", "0,1,2,1,0", "0,2,3,0,0", "0,0,1,1,1"})
     void shouldComeToRestAsTheSearchThatLeavesOutNothing(int bids, int takeOvers, int epochsMax, int crashes, int changes) {
@@ -41,7 +42,7 @@ class GroupWorldTest {
         assertThat(reduced.rules.rests).isNotEmpty().isEqualTo(whole.rules.rests);
     }
 
-    @Tag("full")
+    @Tag("release")
     @Test
     void shouldHoldInTheFirstFiftyThousandStatesOfTheWholeWorld() {
         Search.Outcome outcome = Search.run(Worlds.WHOLE.open(), new Search.Limits(50_000, 10_000, Double.POSITIVE_INFINITY), line -> { });
@@ -50,7 +51,7 @@ class GroupWorldTest {
     }
 
     /** Those that take less than 20,000 states; the others by the long run. */
-    @Tag("full")
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("fastMutations")
     void shouldFindAPlantedBug(Mutation bug) {

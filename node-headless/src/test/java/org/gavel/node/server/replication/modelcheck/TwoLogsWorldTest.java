@@ -14,10 +14,11 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Model checks the start of an auction across the ring's log and its own. {@link TwoLogsCampaign} covers configuration
  * changes (docs/internals/model-checking.md).
  */
+@Tag("full")
 class TwoLogsWorldTest {
     private static final Search.Limits WHOLE = new Search.Limits(5_000_000, 10_000, 120);
 
-    @Tag("full")
+    @Tag("release")
     @Test
     void shouldLoseNoBidAndSellNothingTwice() {
         Search.Outcome outcome = Search.run(new TwoLogsWorld(Set.of(), new Bounds(false, 2, 1, 1)), WHOLE, line -> {});

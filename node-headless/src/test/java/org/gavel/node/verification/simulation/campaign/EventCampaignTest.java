@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs seeds of {@code simulate --mode events}. Every third one is secured. */
+@Tag("full")
 class EventCampaignTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(3, 20));
 
@@ -32,7 +33,6 @@ class EventCampaignTest {
 
     /** The other sale leaves no idle node for the one that was continued. */
     @Test
-    @Tag("full")
     void shouldRemoveAComputerWhileASaleHasASingleReplica() {
         assertThat(coverageOfPassing(64_001_189).of("events: removals done: UNLIST"))
                 .isOne();
@@ -40,7 +40,6 @@ class EventCampaignTest {
 
     /** A new manager hears that the sale is paused before it hears which replicas are missing. */
     @Test
-    @Tag("full")
     void shouldSayThatBiddingIsPausedRightAfterANewManagerIsElected() {
         assertThat(coverageOfPassing(64_001_223).of("events: removals done: HAND_OVER"))
                 .isOne();
@@ -48,14 +47,12 @@ class EventCampaignTest {
 
     /** The manager's computer gets a firewall, and its other nodes miss the broadcasts of the successor. */
     @Test
-    @Tag("full")
     void shouldReadmitEvictedNodesBehindAFirewall() {
         assertThat(coverageOfPassing(64_001_359).of("events: NETWORK_FAULT")).isEqualTo(3);
     }
 
     /** The computer that was taking over is lost, and no other node can answer. */
     @Test
-    @Tag("full")
     void shouldStartItsNodesAgainIfTheEventFallsSilentDuringAHandover() {
         assertThat(coverageOfPassing(64_010_079).of("events: removals done: GIVE_UP"))
                 .isOne();
@@ -63,7 +60,6 @@ class EventCampaignTest {
 
     /** The auctioneer and the first follower that a reply names are both behind firewalls. */
     @Test
-    @Tag("full")
     void shouldLetANewClientBidThroughAnotherFollower() {
         assertThat(coverageOfPassing(64_009_585).of("events: bids tried on PROTECTED"))
                 .isPositive();
@@ -71,7 +67,6 @@ class EventCampaignTest {
 
     /** The first of two computers has the quorum and gets a firewall, which admits only one node of the other. */
     @Test
-    @Tag("full")
     void shouldLetANewClientBidThroughAFollower() {
         assertThat(coverageOfPassing(64_003_311).of("events: bids tried on TWO_COMPUTERS"))
                 .isPositive();
@@ -79,7 +74,6 @@ class EventCampaignTest {
 
     /** Some survivors had been evicted, and were copying a log that the others no longer have. */
     @Test
-    @Tag("full")
     void shouldContinueWithComputersThatWereRejoining() {
         assertThat(coverageOfPassing(64_004_078).of("events: removals done: GIVE_UP"))
                 .isOne();
@@ -93,7 +87,6 @@ class EventCampaignTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {64_006_358, 64_006_388, 64_006_446, 64_006_470, 64_007_353, 64_007_720, 64_008_215})
-    @Tag("full")
     void shouldStayTrueThroughOverlappingFaults(long seed) {
         assertThat(coverageOfPassing(seed).of("events: bids accepted")).isPositive();
     }
