@@ -2,6 +2,7 @@ package org.gavel.protocol.host.udp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -170,6 +171,8 @@ class SecuredHostsTest {
 
     @Test
     void shouldAdmitANewPeerDuringAFloodAndThenLoseNoneOfItsDatagrams() throws IOException, InterruptedException {
+        assumeTrue(
+                KernelFeatures.sortsBySender(), "Windows cannot sort datagrams by sender, so a flood displaces them");
         Inbox inbox = new Inbox();
         UdpHost bert = host(inbox, hall(KEY));
         List<String> bids = IntStream.range(0, 300).mapToObj(i -> "bid " + i).toList();
