@@ -317,8 +317,9 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <exportAntProperties>true</exportAntProperties>
-              <target>
-                <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false" outputproperty="git.commit" errorproperty="git.error" resultproperty="git.exit">
+              <target xmlns:if="ant:if">
+                <available file="${maven.multiModuleProjectDirectory}/.git" property="git.present"/>
+                <exec if:set="git.present" executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false" outputproperty="git.commit" errorproperty="git.error" resultproperty="git.exit">
                   <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
                 </exec>
                 <delete dir="${gavel.testHome}" removeNotFollowedSymlinks="true"/>
