@@ -25,7 +25,6 @@ import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.lots.Meaning;
 import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.web.GuestContacts;
@@ -34,14 +33,21 @@ import org.gavel.protocol.web.GuestContacts;
 final class GuestImport {
     static final String ID = "checkout-import";
     private static final String REASON = "guest list";
+    private static final String NO_PADDLES =
+            "This list has no paddles. Let Gavel number the guests, or choose the column of paddles below.";
     private static final double WIDTH_EM = 44;
     private static final double GAP_PX = 10;
     private static final int GUESTS_SHOWN = 5;
 
-    /** How a file was read. Without entries or contacts, the text says why there is nothing to import. */
-    record Preview(Reading reading, List<Change> entries, List<GuestList.Guest> withContacts, String text) {
+    /**
+     * How a file was read. Without entries or contacts, the text says why there is nothing to import.
+     *
+     * @param numbered the preview after numbering the guests who have no paddle, or null if there are none
+     */
+    record Preview(
+            Reading reading, List<Change> entries, List<GuestList.Guest> withContacts, String text, Preview numbered) {
         Preview(Reading reading, String text) {
-            this(reading, List.of(), List.of(), text);
+            this(reading, List.of(), List.of(), text, null);
         }
 
         boolean isEmpty() {
@@ -61,7 +67,7 @@ final class GuestImport {
 
     void choose() {
         FileChooser chooser = new FileChooser();
-        chooser.setTitle("Choose the guest list, with a column of paddles and one of names");
+        chooser.setTitle("Choose the guest list, with a column of names");
         chooser.getExtensionFilters()
                 .setAll(
                         new FileChooser.ExtensionFilter("Guest lists", "*.xlsx", "*.ods", "*.csv", "*.tsv", "*.txt"),
@@ -85,25 +91,23 @@ final class GuestImport {
     }
 
     static Preview read(Path file, LotsFile.Hints hints, Ledger ledger, GuestContacts known) {
-        GuestList list;
         try {
-            list = LotsFile.readGuests(file, hints);
+            return preview(LotsFile.readGuests(file, hints), ledger, known);
         } catch (LotsFileException e) {
             return new Preview(e.reading(), e.getMessage());
         }
+    }
+
+    private static Preview preview(GuestList list, Ledger ledger, GuestContacts known) {
         try {
-            List<Change> entries = ledger.changes()
-                    .guestList(list.guests().stream()
-                            .map(guest -> new Changes.Listed(guest.paddle(), guest.name()))
-                            .toList());
+            List<Change> entries = list.namings(ledger);
             List<GuestList.Guest> contacts = list.withContacts();
+            Preview numbered = list.unnumbered().isEmpty() ? null : preview(list.numbered(ledger), ledger, known);
+            String text = entries.isEmpty() && contacts.isEmpty() && numbered == null
+                    ? "All these guests are known already."
+                    : summary(list, list.renames(ledger, known));
             return new Preview(
-                    list.reading(),
-                    entries,
-                    contacts,
-                    entries.isEmpty() && contacts.isEmpty()
-                            ? "All these guests are known already."
-                            : summary(list, list.renames(ledger, known)));
+                    list.reading(), entries, contacts, list.guests().isEmpty() ? NO_PADDLES : text, numbered);
         } catch (LedgerException e) {
             return new Preview(list.reading(), LedgerModel.sentence(e));
         }
@@ -116,6 +120,7 @@ final class GuestImport {
                 .map(guest -> guest.name() + " (" + guest.paddle() + ")")
                 .collect(Collectors.joining(", "));
         List<String> notes = new ArrayList<>(list.notes());
+        list.unnumberedNote().ifPresent(notes::add);
         renames.stream().limit(GUESTS_SHOWN).forEach(notes::add);
         if (renames.size() > GUESTS_SHOWN) {
             notes.add("in all, " + renames.size() + " paddles change their names");
@@ -142,11 +147,18 @@ final class GuestImport {
             open(file, sheet.getValue(), sameSheet ? columns : Map.of());
         });
         again.setDisable(reading.columns().isEmpty() && reading.sheets().size() < 2);
+        List<Button> asShown = new ArrayList<>();
+        if (preview.numbered() != null) {
+            Button number = overlay.addButton("Number the guests", () -> show(file, preview.numbered()));
+            number.setId(ID + "-number");
+            asShown.add(number);
+        }
         Button accept = overlay.addButton("Import", () -> record(preview));
         accept.setId(Ids.yes(ID));
         accept.setDisable(preview.isEmpty());
+        asShown.add(accept);
         // What is imported must be what the preview shows, so a changed choice has to be read first.
-        sheet.setOnAction(changed -> accept.setDisable(true));
+        sheet.setOnAction(changed -> asShown.forEach(button -> button.setDisable(true)));
         List<String> meanings = Meaning.OF_GUESTS.stream().map(Meaning::words).toList();
         for (Reading.Column column : reading.columns()) {
             ChoiceBox<String> meaning =
@@ -154,7 +166,7 @@ final class GuestImport {
             columns.put(column.key(), column.meaning());
             meaning.setOnAction(changed -> {
                 columns.put(column.key(), Meaning.OF_GUESTS.get(meanings.indexOf(meaning.getValue())));
-                accept.setDisable(true);
+                asShown.forEach(button -> button.setDisable(true));
             });
             grid.addRow(grid.getRowCount(), Labels.of(column.label(), "strong"), meaning);
         }

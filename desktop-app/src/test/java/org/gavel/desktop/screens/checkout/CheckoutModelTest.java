@@ -218,4 +218,15 @@ class CheckoutModelTest {
         assertThat(GuestImport.read(file, hints, source.ledger(), known).text())
                 .containsSubsequence("from Tove to Ulla, and keeps its contact details", "from Ada to Bea");
     }
+
+    @Test
+    void shouldOfferToNumberAGuestListWithoutPaddles(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("guests.csv"), "Name,Table\nAda,1\nBen,1\nTove,2\n");
+
+        GuestImport.Preview preview = GuestImport.read(file, LotsFile.Hints.NONE, source.ledger(), GuestContacts.NONE);
+
+        assertThat(preview.isEmpty()).isTrue();
+        assertThat(preview.text()).contains("number the guests");
+        assertThat(preview.numbered().text()).startsWith("3 guests: Ada (2), Ben (1), Tove (3)");
+    }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +42,9 @@ final class Columns {
             Meaning.PADDLE,
             Meaning.NAME);
 
+    /** These words make a limit one for each guest. */
+    private static final Set<String> PER_GUEST = Set.of("per", "pro", "je", "each", "person", "guest", "bidder");
+
     private record Column(int index, String header, Vocabulary.Match match, Content content) {
         int score(Meaning meaning) {
             return match.score(meaning) == 0 ? 0 : match.score(meaning) - content.penalty(meaning);
@@ -70,6 +74,9 @@ final class Columns {
     /** Holds the close second choices for the meanings that are not essential. */
     private final Map<Meaning, Column> runnersUp = new EnumMap<>(Meaning.class);
 
+    /** Holds the columns after the first for the meanings that a list may have several times. */
+    private final Map<Column, Meaning> further = new LinkedHashMap<>();
+
     private final Set<Column> chosenByUser = new HashSet<>();
     private final List<ListQuestion> questions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -98,6 +105,7 @@ final class Columns {
             assignByScore();
             if (kind == ListKind.LOTS) {
                 completeLots();
+                askAboutUnusedPrices();
                 settleValue();
             } else {
                 completeGuests();
@@ -126,6 +134,10 @@ final class Columns {
                     found);
         } else if (!kind.meanings().contains(meaning)) {
             ask("cannot have a column for the " + meaning.words(), "choose another meaning", found);
+        } else if (has(meaning) && assigned.get(meaning) != found.get(0) && meaning.isContact()) {
+            chosenByUser.add(found.get(0));
+            assigned.values().remove(found.get(0));
+            further.put(found.get(0), meaning);
         } else if (has(meaning) && assigned.get(meaning) != found.get(0)) {
             ask(
                     "can have only one " + meaning.words() + ", but "
@@ -135,6 +147,7 @@ final class Columns {
         } else {
             chosenByUser.add(found.get(0));
             assigned.values().remove(found.get(0));
+            further.remove(found.get(0));
             if (meaning != Meaning.IGNORE) {
                 assigned.put(meaning, found.get(0));
             }
@@ -181,7 +194,7 @@ final class Columns {
                     .ifPresent(column -> assigned.put(Meaning.LOT, column));
         }
         settleBuyNow();
-        settleFixedPrice();
+        settleLimit();
         Column description = assigned.get(Meaning.DESCRIPTION);
         List<Column> texts =
                 unknown().stream().filter(column -> column.content().isText()).toList();
@@ -293,27 +306,72 @@ final class Columns {
         }
     }
 
-    /** A price beside the terms of an auction is not one at which many can buy, unless the user says so. */
-    private void settleFixedPrice() {
-        Column column = assigned.get(Meaning.FIXED_PRICE);
-        if (column == null || chosenByUser.contains(column)) {
+    /** A 'Limit' is the reserve in German. Beside a fixed price, which has no reserve, it is the quantity. */
+    private void settleLimit() {
+        Column limit = assigned.get(Meaning.RESERVE);
+        if (limit == null || chosenByUser.contains(limit) || limit.content().isMoney()) {
             return;
         }
-        rows.stream().filter(this::hasFixedPriceBesideBids).findFirst().ifPresent(row -> {
-            assigned.remove(Meaning.FIXED_PRICE);
-            notes.add("'" + column.label() + "' was left out, because row " + row.number() + " also has prices for"
-                    + " bidding; remove those if many can buy such a lot, or add " + option(column, Meaning.BUY_NOW));
-        });
+        List<String> words = Vocabulary.words(limit.header());
+        Map<Boolean, List<Row>> byFixedPrice = rows.stream()
+                .filter(row -> !Prices.isEmptyOrZero(in(row, Meaning.RESERVE)))
+                .collect(Collectors.partitioningBy(row -> !Prices.isEmptyOrZero(in(row, Meaning.FIXED_PRICE))));
+        if (!words.contains("limit") || byFixedPrice.get(true).isEmpty()) {
+            return;
+        }
+        assigned.remove(Meaning.RESERVE);
+        if (byFixedPrice.get(false).stream()
+                .anyMatch(row -> !row.cell(limit.index()).text().equals("1"))) {
+            ask(
+                    "has numbers in '" + limit.label() + "' that could be quantities or reserves",
+                    "give each its own column, or choose with " + option(limit, Meaning.QUANTITY) + " or "
+                            + option(limit, Meaning.RESERVE),
+                    List.of(limit));
+        } else if (has(Meaning.QUANTITY) || words.stream().anyMatch(PER_GUEST::contains)) {
+            notes.add("'" + limit.label() + "' was left out, because Gavel has no limit per guest; if it is the"
+                    + " number for sale, add " + option(limit, Meaning.QUANTITY));
+        } else {
+            assigned.put(Meaning.QUANTITY, limit);
+        }
     }
 
-    private boolean hasFixedPriceBesideBids(Row row) {
-        String fixed = in(row, Meaning.FIXED_PRICE).text();
-        return Content.isNumber(in(row, Meaning.FIXED_PRICE))
-                && Stream.of(Meaning.START_PRICE, Meaning.BUY_NOW, Meaning.STEP, Meaning.RESERVE)
-                        .filter(meaning -> in(row, meaning).text().matches(".*[1-9].*"))
-                        .anyMatch(meaning -> meaning == Meaning.STEP
-                                || meaning == Meaning.RESERVE
-                                || !in(row, meaning).text().equals(fixed));
+    /** Only the user may leave out a column that is named as a price, because its lots would sell for too little. */
+    private void askAboutUnusedPrices() {
+        if (!questions.isEmpty()) {
+            return;
+        }
+        for (Column column : free()) {
+            if (isUnusedPrice(column)) {
+                boolean fixed = !has(Meaning.FIXED_PRICE) && column.match().score(Meaning.BUY_NOW) == 0;
+                ask(
+                        "has a column '" + column.label() + "' that is named as a price, but "
+                                + (column.content().hasDigits() ? "is not used" : "holds no amounts"),
+                        (column.content().hasDigits()
+                                        ? "choose what it holds"
+                                                + (fixed ? ", such as " + option(column, Meaning.FIXED_PRICE) : "")
+                                        : "write the prices into it")
+                                + ", or leave it out with " + option(column, Meaning.IGNORE),
+                        List.of(column));
+            }
+        }
+    }
+
+    /** A vague 'Price' beside a start price is usually what the lot is worth, unless it is the lot's only price. */
+    private boolean isUnusedPrice(Column column) {
+        Vocabulary.Match match = column.match();
+        if (Stream.of(Meaning.START_PRICE, Meaning.BUY_NOW, Meaning.FIXED_PRICE)
+                .anyMatch(meaning -> match.score(meaning) >= DEFINITE)) {
+            return match.score(Meaning.FIXED_PRICE) > 0
+                    ? !column.content().isBlank()
+                    : column.content().hasPrice();
+        }
+        return match.score(Meaning.START_PRICE) >= SCORE_MIN
+                && rows.stream()
+                        .filter(row -> !in(row, Meaning.TITLE).isEmpty()
+                                && !Layout.isTotalLabel(in(row, Meaning.TITLE).text()))
+                        .anyMatch(row -> Content.isPrice(row.cell(column.index()))
+                                && Prices.isEmptyOrZero(in(row, Meaning.START_PRICE))
+                                && Prices.isEmptyOrZero(in(row, Meaning.FIXED_PRICE)));
     }
 
     private void settleValue() {
@@ -379,17 +437,20 @@ final class Columns {
         }
     }
 
+    /** A list without paddles is complete, because its guests can be numbered. */
     private void completeGuests() {
-        if (!has(Meaning.PADDLE)) {
-            askFor(
-                    Meaning.PADDLE,
-                    free().stream()
-                            .filter(column -> column.content().isNumbers())
-                            .toList());
-        } else if (!has(Meaning.NAME) && !has(Meaning.FIRST_NAME) && !has(Meaning.LAST_NAME)) {
+        if (!hasNames()) {
             askFor(
                     Meaning.NAME,
                     free().stream().filter(column -> column.content().isText()).toList());
+        }
+        for (Meaning meaning : List.of(Meaning.PHONE, Meaning.EMAIL)) {
+            if (has(meaning) && !chosenByUser.contains(assigned.get(meaning))) {
+                free().stream()
+                        .filter(column -> column.score(meaning) >= DEFINITE
+                                && column.content().hasContact())
+                        .forEach(column -> further.put(column, meaning));
+            }
         }
     }
 
@@ -426,7 +487,7 @@ final class Columns {
     }
 
     private boolean isFree(Column column) {
-        return !chosenByUser.contains(column) && !assigned.containsValue(column);
+        return !chosenByUser.contains(column) && !assigned.containsValue(column) && !further.containsKey(column);
     }
 
     private List<Column> free() {
@@ -484,8 +545,28 @@ final class Columns {
         return notes;
     }
 
+    /** Returns the cell with this meaning. A fixed price comes without a remark such as 'each'. */
     Row.Cell in(Row row, Meaning meaning) {
-        return has(meaning) ? row.cell(assigned.get(meaning).index()) : Row.EMPTY;
+        Row.Cell cell = has(meaning) ? row.cell(assigned.get(meaning).index()) : Row.EMPTY;
+        return meaning == Meaning.FIXED_PRICE ? Prices.withoutUnit(cell) : cell;
+    }
+
+    /** Returns the cells of all columns with this meaning, each with its header, and the best column first. */
+    List<Map.Entry<String, Row.Cell>> allIn(Row row, Meaning meaning) {
+        return Stream.concat(
+                        Stream.ofNullable(assigned.get(meaning)),
+                        further.keySet().stream().filter(column -> further.get(column) == meaning))
+                .map(column -> Map.entry(column.label(), row.cell(column.index())))
+                .toList();
+    }
+
+    /** Returns the option that gives the column with one meaning another. */
+    String option(Meaning present, Meaning wanted) {
+        return option(assigned.get(present), wanted);
+    }
+
+    boolean hasNames() {
+        return has(Meaning.NAME) || has(Meaning.FIRST_NAME) || has(Meaning.LAST_NAME);
     }
 
     /** Returns the cell to the right of the one with this meaning. */
@@ -511,7 +592,7 @@ final class Columns {
                         assigned.keySet().stream()
                                 .filter(meaning -> assigned.get(meaning) == column)
                                 .findFirst()
-                                .orElse(Meaning.IGNORE)))
+                                .orElse(further.getOrDefault(column, Meaning.IGNORE))))
                 .toList();
         return new Reading(sheets, table.sheet(), header.firstRow(), columns, rows);
     }

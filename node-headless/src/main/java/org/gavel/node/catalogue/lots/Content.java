@@ -15,6 +15,7 @@ final class Content {
     private static final Pattern CODE = Pattern.compile(
             "[A-Z]|(?i:(?:lot|los|no|nr|live|silent)\\.?[- ]?|[a-z]{1,3}[-.]?)?#?\\d{1,8}(?:[-./]\\d{1,4})?[-.]?[a-zA-Z]?");
     private static final Pattern PLAIN_INTEGER = Pattern.compile("\\d{1,6}");
+    private static final Pattern CONTACT = Pattern.compile("@|(?:\\d\\D{0,2}){5}");
     private static final Pattern WORDS = Pattern.compile("\\D*\\p{Ll}{2}\\D*");
     /** A form's 'Title' column may hold these. */
     private static final Pattern FORM_OF_ADDRESS =
@@ -45,6 +46,11 @@ final class Content {
         return cell.number() != null || NUMBER.matcher(cell.text()).matches();
     }
 
+    /** Returns whether a cell holds an amount above zero, which may be followed by a remark such as 'each'. */
+    static boolean isPrice(Row.Cell cell) {
+        return isNumber(Prices.withoutUnit(cell)) && !Prices.isEmptyOrZero(cell);
+    }
+
     /** Returns whether a cell looks like a lot number, such as 12, 12a or S-101. */
     static boolean isCode(Row.Cell cell) {
         return CODE.matcher(cell.text()).matches();
@@ -63,7 +69,7 @@ final class Content {
                         : (isText() && !mostlyMatch(FORM_OF_ADDRESS) ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);
             case START_PRICE, STEP, RESERVE ->
                 mostly(cell -> isNumber(cell) || Prices.isEmpty(cell)) ? 0 : DOUBTFUL / 2;
-            case BUY_NOW, FIXED_PRICE -> hasNumber() || isBlank() ? 0 : IMPOSSIBLE;
+            case BUY_NOW, FIXED_PRICE -> hasDigits() || isBlank() ? 0 : IMPOSSIBLE;
             default -> meaning.isFreeText() && !isText() ? DOUBTFUL : 0;
         };
     }
@@ -124,6 +130,19 @@ final class Content {
 
     boolean hasNumber() {
         return cells.stream().anyMatch(Content::isNumber);
+    }
+
+    boolean hasDigits() {
+        return cells.stream().anyMatch(cell -> cell.text().chars().anyMatch(Character::isDigit));
+    }
+
+    boolean hasPrice() {
+        return cells.stream().anyMatch(Content::isPrice);
+    }
+
+    /** Returns whether any cell could be a phone number or an e-mail address. */
+    boolean hasContact() {
+        return cells.stream().anyMatch(cell -> CONTACT.matcher(cell.text()).find());
     }
 
     boolean isNumbers() {

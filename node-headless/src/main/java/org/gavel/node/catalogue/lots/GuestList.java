@@ -1,11 +1,23 @@
 package org.gavel.node.catalogue.lots;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
 
@@ -13,10 +25,11 @@ import org.gavel.protocol.web.GuestContacts;
  * A parsed guest list.
  *
  * @param guests the guests in the list's order, with unique paddles
+ * @param unnumbered the guests for whom the list gives no paddle; their paddle is 0
  * @param notes messages about what was skipped or assumed
  * @param reading which sheet was read and which column became what
  */
-public record GuestList(List<Guest> guests, List<String> notes, Reading reading) {
+public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String> notes, Reading reading) {
     /**
      * One guest.
      *
@@ -31,7 +44,52 @@ public record GuestList(List<Guest> guests, List<String> notes, Reading reading)
 
     public GuestList {
         guests = List.copyOf(guests);
+        unnumbered = List.copyOf(unnumbered);
         notes = List.copyOf(notes);
+    }
+
+    /**
+     * Returns this list with a paddle for every guest. A guest whose name already has a paddle of the room keeps it, so
+     * that importing a list again changes nothing. The others get the lowest free paddles, in the list's order.
+     */
+    public GuestList numbered(Ledger ledger) {
+        Set<Integer> taken = guests.stream().map(Guest::paddle).collect(Collectors.toCollection(HashSet::new));
+        Map<String, Queue<Integer>> held = new HashMap<>();
+        ledger.unmerged().guests().stream()
+                .filter(known -> !known.reference().isClient() && !taken.contains(known.paddle()))
+                .forEach(known -> held.computeIfAbsent(Names.key(known.name()), any -> new PriorityQueue<>())
+                        .add(known.paddle()));
+        ledger.guests().forEach(known -> taken.addAll(known.paddles()));
+        Iterator<Integer> free = Stream.iterate(1, paddle -> paddle + 1)
+                .filter(paddle -> !taken.contains(paddle))
+                .iterator();
+        List<Guest> all = new ArrayList<>(guests);
+        for (Guest guest : unnumbered) {
+            Queue<Integer> own = held.get(Names.key(guest.name()));
+            int paddle = own == null || own.isEmpty() ? free.next() : own.remove();
+            all.add(new Guest(paddle, guest.name(), guest.row(), guest.contact()));
+        }
+        all.sort(Comparator.comparingInt(Guest::row));
+        return new GuestList(all, List.of(), notes, reading);
+    }
+
+    /** Returns the entries that give these guests' paddles their names. */
+    public List<Change> namings(Ledger ledger) {
+        return ledger.changes()
+                .guestList(guests.stream()
+                        .map(guest -> new Changes.Listed(guest.paddle(), guest.name()))
+                        .toList());
+    }
+
+    /** Returns a note that names the guests who are skipped unless they are {@link #numbered}. */
+    public Optional<String> unnumberedNote() {
+        List<String> each = unnumbered.stream()
+                .map(guest -> guest.row() + " (" + guest.name() + ")")
+                .toList();
+        return each.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "skipped (no paddle): row" + (each.size() == 1 ? " " : "s ") + Findings.listed(each, ", "));
     }
 
     /** Returns the guests for whom the list has contact details. */

@@ -10,11 +10,9 @@ import org.gavel.node.catalogue.lots.GuestList.Guest;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.text.Names;
-import org.gavel.protocol.web.GuestContact;
 
 /**
- * Converts the rows below the header to guests. A total, or a row without a paddle or a name, is skipped and reported
- * in a note.
+ * Converts the rows below the header to guests. A total, or a row without a name, is skipped and reported in a note.
  */
 final class GuestRows {
     private static final Pattern PADDLE = Pattern.compile("#?(\\d{1,9})(?:[.,]0{1,2})?");
@@ -22,11 +20,13 @@ final class GuestRows {
     private final Columns columns;
     private final Findings findings;
     private final Map<Integer, Guest> guests = new LinkedHashMap<>();
-    private final List<String> oddContacts = new ArrayList<>();
+    private final List<Guest> unnumbered = new ArrayList<>();
+    private final ContactCells contacts;
 
     GuestRows(Columns columns) {
         this.columns = columns;
         findings = new Findings(columns);
+        contacts = new ContactCells(columns);
     }
 
     /**
@@ -37,21 +37,21 @@ final class GuestRows {
     GuestList list(String name, Reading reading) throws LotsFileException {
         List<Row> rows = findings.rows();
         int last = rows.size() - 1;
-        while (last > 0 && columns.in(rows.get(last), Meaning.PADDLE).text().isBlank()) {
+        while (last > 0
+                && columns.has(Meaning.PADDLE)
+                && columns.in(rows.get(last), Meaning.PADDLE).text().isBlank()) {
             last--;
         }
         for (int i = 0; i < rows.size(); i++) {
             add(rows.get(i), i >= last);
         }
         findings.requireNoMistakes(name, reading);
-        if (guests.isEmpty()) {
-            throw new LotsFileException(name + " has no row with both a paddle and a name", reading);
+        if (guests.isEmpty() && unnumbered.isEmpty()) {
+            throw new LotsFileException(name + " has no row with a guest's name", reading);
         }
-        List<String> notes = new ArrayList<>(findings.notes("paddle with a name"));
-        if (!oddContacts.isEmpty()) {
-            notes.add("left out (no phone number or e-mail address): " + Findings.listed(oddContacts, "; "));
-        }
-        return new GuestList(List.copyOf(guests.values()), notes, reading);
+        List<String> notes = new ArrayList<>(findings.notes("guest"));
+        notes.addAll(contacts.notes());
+        return new GuestList(List.copyOf(guests.values()), unnumbered, notes, reading);
     }
 
     private void add(Row row, boolean isLast) {
@@ -59,8 +59,12 @@ final class GuestRows {
         String name = name(row);
         // Above the last row, a word such as Suma beside a paddle is a guest's name.
         boolean isTotal = Layout.isTotalLabel(paddle) || isLast && Layout.isTotalLabel(name);
-        if (paddle.isEmpty() || name.isEmpty() || isTotal) {
+        if (name.isEmpty() || isTotal) {
             findings.skip(row);
+            return;
+        }
+        if (paddle.isEmpty()) {
+            addUnnumbered(row, name);
             return;
         }
         Matcher digits = PADDLE.matcher(paddle);
@@ -73,7 +77,8 @@ final class GuestRows {
             return;
         }
         try {
-            Guest before = guests.putIfAbsent(number, new Guest(number, Names.parse(name), row.number(), contact(row)));
+            Guest before =
+                    guests.putIfAbsent(number, new Guest(number, Names.parse(name), row.number(), contacts.read(row)));
             if (before != null && !Names.isSame(before.name(), name)) {
                 findings.mistake(
                         row,
@@ -86,17 +91,11 @@ final class GuestRows {
         }
     }
 
-    private GuestContact contact(Row row) {
-        return contact(row, Meaning.PHONE).orElse(contact(row, Meaning.EMAIL));
-    }
-
-    /** A cell such as 'ask her son' is noted, but is no reason to refuse the list. Either column may hold either. */
-    private GuestContact contact(Row row, Meaning meaning) {
+    private void addUnnumbered(Row row, String name) {
         try {
-            return GuestContact.parse(columns.in(row, meaning).text());
+            unnumbered.add(new Guest(0, Names.parse(name), row.number(), contacts.read(row)));
         } catch (IllegalArgumentException e) {
-            oddContacts.add("row " + row.number() + ", " + columns.name(meaning));
-            return GuestContact.NONE;
+            findings.skip(row);
         }
     }
 

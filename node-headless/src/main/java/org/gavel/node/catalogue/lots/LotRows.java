@@ -98,12 +98,12 @@ final class LotRows {
         String number = number(row);
         Long fixed = cents(row, Meaning.FIXED_PRICE);
         if (fixed != null && fixed > 0) {
-            requireNoOtherPrice(row, fixed, increment);
+            requireNoOtherPrice(row, fixed);
             return new Lot(
                     number, texts, null, null, null, row.number(), null, fixed, quantity(row), value(row, number));
         }
         String quantity = TableHeader.oneLine(columns.in(row, Meaning.QUANTITY).text());
-        if (!quantity.matches("(?:1(?:[.,]0+)?(?: ?\\p{L}+\\.?)?|-)?")) {
+        if (!quantity.matches("(?:[01](?:[.,]0+)?(?: ?\\p{L}+\\.?)?|-)?")) {
             quantities.add(number + " (" + quantity + ")");
         }
         Long start = cents(row, Meaning.START_PRICE);
@@ -121,17 +121,17 @@ final class LotRows {
                 value(row, number));
     }
 
-    /** A start price or a buy-now price may repeat the fixed price. */
-    private void requireNoOtherPrice(Row row, long fixedCents, Long incrementCents) {
-        for (Meaning meaning : List.of(Meaning.START_PRICE, Meaning.STEP, Meaning.RESERVE, Meaning.BUY_NOW)) {
-            Long cents = meaning == Meaning.STEP ? incrementCents : cents(row, meaning);
-            boolean mayRepeat = meaning == Meaning.START_PRICE || meaning == Meaning.BUY_NOW;
-            if (cents != null && cents != 0 && !(mayRepeat && cents == fixedCents)) {
+    /** A start price or a buy-now price may repeat the fixed price. An increment is often filled down the list. */
+    private void requireNoOtherPrice(Row row, long fixedCents) {
+        for (Meaning meaning : List.of(Meaning.START_PRICE, Meaning.RESERVE, Meaning.BUY_NOW)) {
+            Long cents = cents(row, meaning);
+            if (cents != null && cents != 0 && (meaning == Meaning.RESERVE || cents != fixedCents)) {
                 findings.mistake(
                         row,
                         meaning,
                         "must be empty, because a lot with a fixed price takes no bids; clear this cell or the one under '"
-                                + columns.name(Meaning.FIXED_PRICE) + "'");
+                                + columns.name(Meaning.FIXED_PRICE) + "', or leave that column out with "
+                                + columns.option(Meaning.FIXED_PRICE, Meaning.IGNORE));
             }
         }
     }
@@ -139,7 +139,7 @@ final class LotRows {
     private Integer quantity(Row row) {
         try {
             return findings.isUsable(row, Meaning.QUANTITY)
-                    ? Quantities.parse(findings.line(row, Meaning.QUANTITY))
+                    ? Quantities.parse(findings.line(row, Meaning.QUANTITY), columns.isDefinite(Meaning.QUANTITY))
                     : null;
         } catch (IllegalArgumentException e) {
             findings.mistake(row, Meaning.QUANTITY, e.getMessage());

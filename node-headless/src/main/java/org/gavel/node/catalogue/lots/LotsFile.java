@@ -64,7 +64,7 @@ public final class LotsFile {
     }
 
     /**
-     * Reads a guest list, which has paddles and names.
+     * Reads a guest list, which has names and usually paddles.
      *
      * @throws LotsFileException with every mistake, by row and column
      */
@@ -164,7 +164,7 @@ public final class LotsFile {
     }
 
     private static Likeness likeness(Columns sheet) {
-        if (sheet.rows().isEmpty() || !sheet.has(Meaning.TITLE) && !sheet.has(Meaning.PADDLE)) {
+        if (sheet.rows().isEmpty() || !sheet.has(Meaning.TITLE) && !sheet.has(Meaning.PADDLE) && !sheet.hasNames()) {
             return Likeness.NONE;
         }
         boolean clear = sheet.isDefinite(Meaning.START_PRICE)
@@ -174,6 +174,8 @@ public final class LotsFile {
         if (clear) {
             return Likeness.CLEAR;
         }
-        return sheet.has(Meaning.START_PRICE) ? Likeness.PRICED : Likeness.POSSIBLE;
+        boolean priced =
+                sheet.has(Meaning.START_PRICE) || sheet.isDefinite(Meaning.TITLE) && sheet.has(Meaning.FIXED_PRICE);
+        return priced ? Likeness.PRICED : Likeness.POSSIBLE;
     }
 }

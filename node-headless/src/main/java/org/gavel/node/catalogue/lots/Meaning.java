@@ -55,6 +55,11 @@ public enum Meaning {
         return this == DESCRIPTION || this == SELLER;
     }
 
+    /** Returns true for a way to reach a guest, of which a list may have several columns. */
+    boolean isContact() {
+        return this == PHONE || this == EMAIL;
+    }
+
     /** Returns true for a price. A stated value is none: it decides nothing about a row, and may be in words. */
     boolean isAmount() {
         return this == START_PRICE || this == STEP || this == RESERVE || this == BUY_NOW || this == FIXED_PRICE;

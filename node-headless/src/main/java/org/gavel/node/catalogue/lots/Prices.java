@@ -36,6 +36,13 @@ final class Prices {
                     + "|ningun[oa]|geen|n\\.?v\\.?t\\.?|nessun[oa]|senza riserva",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 
+    private static final Pattern ZERO =
+            Pattern.compile("(?:\\p{Sc}|[A-Z]{3})?\\h?0+(?:[.,](?:0+|-))?\\h?(?:\\p{Sc}|[A-Z]{3})?");
+    /** Matches what follows the price of one piece. A number, as in '10 for 3', would make it another price. */
+    private static final Pattern UNIT = Pattern.compile(
+            "(?:each|ea\\.?|apiece|p\\.?\\h?p\\.?|chacune?|(?:/\\h?|(?:per|an?|pro|je|par|por|cada)\\h)(?!cent)\\p{L}+\\.?)$",
+            Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+
     private final char decimalMark;
     /** An amount that was read as thousands only because the list is separated by commas, or null. */
     private final String assumed;
@@ -113,6 +120,18 @@ final class Prices {
     /** Returns whether the cell is empty, a dash, a currency symbol alone, or words such as 'no reserve'. */
     static boolean isEmpty(Row.Cell cell) {
         return NOTHING.matcher(cell.text()).matches();
+    }
+
+    /** Returns whether the cell is {@link #isEmpty empty} or zero, as spreadsheets often write an empty cell. */
+    static boolean isEmptyOrZero(Row.Cell cell) {
+        return isEmpty(cell) || ZERO.matcher(cell.text()).matches();
+    }
+
+    /** Returns a price such as '$5 each' or '40 per person' without those words, and any other cell as it is. */
+    static Row.Cell withoutUnit(Row.Cell cell) {
+        String amount = UNIT.matcher(cell.text()).replaceFirst("").replaceFirst("\\h+$", "");
+        Row.Cell bare = new Row.Cell(amount, cell.number(), cell.kind(), cell.merged());
+        return Content.isNumber(bare) ? bare : cell;
     }
 
     private static long cents(BigDecimal amount, String text) {

@@ -6,7 +6,7 @@
  * {@code Header} finds its header. {@code Columns} gives each column a meaning by its words ({@code Vocabulary},
  * {@code columns.txt}) and its cells ({@code Content}), or asks. {@code Layout} tells lots from headings and totals,
  * {@code LotRows} converts them, and {@code Prices} infers the decimal mark from the whole list. {@code GuestRows}
- * reads a guest list through the same steps.
+ * reads a guest list through the same steps, with {@code ContactCells}.
  *
  * <p>An ambiguous amount is an error and is never guessed. No row is skipped silently, and all mistakes are reported at
  * once.

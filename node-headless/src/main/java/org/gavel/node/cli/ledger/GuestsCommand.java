@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.GuestList;
+import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ListOptions;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.StandingBids;
+import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.GuestContact;
@@ -58,6 +59,9 @@ public final class GuestsCommand extends EntryCommand {
             paramLabel = "FILE",
             description = "a spreadsheet with paddles, names and any contact details")
     Path file;
+
+    @Option(names = "--number-guests", description = "with --import: give free paddles to the guests who have none")
+    boolean numberGuests;
 
     @Option(
             names = "--block",
@@ -132,8 +136,7 @@ public final class GuestsCommand extends EntryCommand {
             warnOfChanges(
                     ledger, recordAndShow(house, ledger.changes().merge(ledger.guest(merge), ledger.guest(into))));
         } else if (file != null) {
-            GuestList guests = list.readGuests(file);
-            importList(house, await(house.ledger()), guests);
+            importList(house, list.readGuests(file));
         } else if (who != null) {
             edit(house);
         } else {
@@ -151,6 +154,10 @@ public final class GuestsCommand extends EntryCommand {
                 .count();
         if (changes + (closeCheckIn ? 1 : 0) + (openCheckIn ? 1 : 0) > 1) {
             throw CliException.usage("'guests' makes one change at a time; run a command for each");
+        }
+        if (numberGuests && file == null) {
+            throw CliException.usage(
+                    "--number-guests needs a list, as in 'guests --import guests.xlsx --number-guests'");
         }
         if ((merge == null) != (into == null)) {
             throw CliException.usage("--merge and --into go together, as in 'guests --merge 5 --into 4'");
@@ -251,12 +258,31 @@ public final class GuestsCommand extends EntryCommand {
         }
     }
 
-    private void importList(AuctionHouse house, Ledger before, GuestList guests) {
-        guests.report().forEach(this::notice);
-        List<Change> changes = before.changes()
-                .guestList(guests.guests().stream()
-                        .map(guest -> new Changes.Listed(guest.paddle(), guest.name()))
-                        .toList());
+    /** A list that has some paddles is imported as it is, because its other rows may be guests who are not coming. */
+    private GuestList withPaddles(AuctionHouse house, GuestList guests) {
+        if (numberGuests || guests.guests().isEmpty() && wantsNumbers(guests)) {
+            return guests.numbered(await(house.ledger()));
+        }
+        if (guests.guests().isEmpty()) {
+            throw CliException.usage(SystemText.name(file) + " has no paddles; add --number-guests to give each guest"
+                    + " a free one, or name the column that has them with --column \"HEADER=paddle\"");
+        }
+        return guests;
+    }
+
+    private boolean wantsNumbers(GuestList guests) {
+        String doubt = SystemText.name(file) + " has "
+                + LedgerTables.count(guests.unnumbered().size(), "guest")
+                + ", but no paddles. Gavel can give each guest a free one.";
+        return Question.isWelcome(context) && Question.isYes(context, doubt, "Number the guests?");
+    }
+
+    private void importList(AuctionHouse house, GuestList listed) {
+        listed.report().forEach(this::notice);
+        GuestList guests = withPaddles(house, listed);
+        guests.unnumberedNote().ifPresent(note -> notice(note + "; --number-guests gives them paddles"));
+        Ledger before = await(house.ledger());
+        List<Change> changes = guests.namings(before);
         if (changes.isEmpty()) {
             notice("all guests on the list already have their names");
         }

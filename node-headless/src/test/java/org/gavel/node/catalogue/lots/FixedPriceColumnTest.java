@@ -50,7 +50,7 @@ class FixedPriceColumnTest {
 
     @Test
     void shouldReadQuantitiesAsPeopleWriteThem() throws Exception {
-        LotList list = read("Item;Fixed price;Qty~Oak;5;~Elm;5;Unlimited~Ash;5;10 tickets~Fir;5;1,000~Yew;5;12.0");
+        LotList list = read("Item;Fixed price;Qty~Oak;5;None~Elm;5;Unlimited~Ash;5;10 tickets~Fir;5;1,000~Yew;5;12.0");
 
         assertThat(list.lots()).extracting(Lot::quantity).containsExactly(null, null, 10, 1_000, 12);
         assertThat(list.notes()).containsExactly("any number can be bought of lot 1, 2; a quantity sets a limit");
@@ -75,23 +75,74 @@ class FixedPriceColumnTest {
     void shouldKeepTheMeaningOfListsWithoutLotsForMany() throws Exception {
         assertThat(read("Item,Start,Qty~Kite,8,3").lots().get(0).toSell().hasFixedPrice())
                 .isFalse();
-        LotList beside = read("Item,Start,Fixed price~Kite,8,30~Drum,5,");
-        assertThat(beside.lots()).extracting(Lot::fixedPriceCents).containsOnlyNulls();
-        assertThat(beside.notes()).anyMatch(note -> note.startsWith("'Fixed price' was left out"));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "Item,Start,Ticket price,Qty~Opera for two,40,85,2",
-                "Item,Start,Fixed price~Kite,8,30~Drum,,20",
-                "Item,Start,Reserve,Fixed price,Seats~Dinner,,9,25,4"
+                "Item,Start,Fixed price,Qty~Kite,$8,,~Supper,,$25 each,10",
+                "Item,Start,Fixed price,Qty~Kite,8,,~Supper,,25.00 per person,10",
+                "Item,Start,Fixed price,Qty~Kite,8,,~Supper,,£25/ticket,10",
+                "Item,Start,Fixed price,Qty~Kite,8,,~Supper,,£25pp,10",
+                "Artikel;Startpreis;Festpreis;Anzahl~Kite;8;;~Supper;;25,00 € pro Person;10",
+                "Item,Start,Reserve,Fixed price,Qty~Kite,8,0,0,0~Supper,0,0,25,10",
+                "Item,Start,Fixed price,Qty~Kite,8,$0.00,1~Supper,$25.00,25,10",
+                "Item,Start,Increment,Fixed price,Qty~Kite,8,2,,1~Supper,,2,25,10",
+                "Item,Start,Fixed price,Limit~Kite,8,,~Supper,,25,10",
+                "Item,Start,Fixed price,Ticket limit~Kite,8,,1~Supper,,25,10",
+                "Item,Start,Fixed price,Qty,Limit~Kite,8,,,~Supper,,25,10,2"
             })
-    void shouldReadAListWithPricesForBiddingAsAnAuctionAndSaySo(String rows) throws Exception {
-        LotList list = read(rows);
+    void shouldReadAFixedPriceHoweverTheListIsFilledIn(String rows) throws Exception {
+        assertThat(read(rows).lots())
+                .extracting(Lot::startPriceCents, Lot::reserveCents, Lot::fixedPriceCents, Lot::quantity)
+                .satisfiesExactly(
+                        kite -> assertThat(kite.toList().get(0)).isEqualTo(8_00L),
+                        supper -> assertThat(supper.toList()).containsExactly(null, null, 25_00L, 10));
+    }
 
-        assertThat(list.lots()).extracting(Lot::fixedPriceCents).containsOnlyNulls();
-        assertThat(list.notes()).anyMatch(note -> note.contains("was left out, because row 2"));
+    @Test
+    void shouldTellALimitOnTicketsFromAReserveAndFromALimitPerGuest() throws Exception {
+        assertThat(read("Item,Fixed price,Limit~Supper,25,10~Tree,5,none").lots())
+                .extracting(Lot::quantity)
+                .containsExactly(10, null);
+        assertThat(read("Item,Start,Limit,Fixed price~Kite,8,12,~Supper,,,25").lots())
+                .extracting(Lot::reserveCents)
+                .containsExactly(12_00L, null);
+        LotList perGuest = read("Item,Fixed price,Limit per guest~Supper,25,2");
+        assertThat(perGuest.lots()).extracting(Lot::quantity).containsOnlyNulls();
+        assertThat(perGuest.notes()).anyMatch(note -> note.startsWith("'Limit per guest' was left out"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            Item,Start,Ticket price,Qty~Opera for two,40,85,2        | --column "Ticket price=ignore"
+            Item,Start,Fixed price~Kite,8,30~Drum,,20                | row 2, Start: must be empty
+            Item,Start,Reserve,Fixed price,Seats~Dinner,,9,25,4      | row 2, Reserve: must be empty
+            Item,Fixed price~Raffle,$10 for 3                        | row 2, Fixed price: '$10 for 3'
+            Item,Fixed price~Raffle,5 per cent                       | row 2, Fixed price: '5 per cent'
+            Item,Start,Fixed price~Kite,8,no~Supper,25,yes           | --column "Fixed price=ignore"
+            Item,Start,Buy now~Kite,8,$30 or so                      | row 2, Buy now: '$30 or so'
+            Item,Fixed price,Child ticket price~Supper,25,10         | --column "Child ticket price=ignore"
+            Item,Start,Price each~Kite,8,~Supper,,25                 | --column "Price each=fixed price"
+            Item,Start,Limit,Fixed price~Kite,8,12,~Supper,,10,25    | --column "Limit=quantity"
+            Item,Fixed price,In stock~Mug,5,none                     | 'none' is not a quantity
+            """)
+    void shouldRefuseAPriceThatItCannotUseInsteadOfDroppingIt(String rows, String message) {
+        assertThatThrownBy(() -> read(rows)).hasMessageContaining(message);
+    }
+
+    @Test
+    void shouldLeaveOutAPriceWhenTheUserSaysSo() throws Exception {
+        LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of("Ticket price", Meaning.IGNORE));
+
+        assertThat(LotsFile.read(file("Item,Start,Ticket price~Opera for two,40,85"), chosen)
+                        .lots())
+                .extracting(Lot::startPriceCents)
+                .containsExactly(40_00L);
     }
 
     @Test

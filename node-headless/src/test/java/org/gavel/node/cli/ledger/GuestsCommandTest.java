@@ -193,4 +193,45 @@ class GuestsCommandTest {
                 .containsPattern("4 +Anna Berger +90.00")
                 .containsPattern("5 +Ben Berger +200.00");
     }
+
+    @Test
+    void shouldNumberAListWithoutPaddlesOnRequestAndOnlyOnce() throws IOException {
+        Files.writeString(
+                folder.resolve("guests.csv"),
+                "Guest,Table,Email\nCy Roth,1,cy@example.org\nBen Berger,1,\nDi Voss,2,\nDi Voss,2,\nEd Lund,3,\nTotal,5,\n");
+        assertThat(terminal.run(2, "guests --import @guests.csv")).contains("--number-guests");
+
+        terminal.run("guests --import @guests.csv --number-guests");
+
+        assertThat(terminal.run("guests"))
+                .containsPattern("1 +Cy Roth +cy@example.org")
+                .containsPattern("2 +Di Voss")
+                .containsPattern("3 +Di Voss")
+                .containsPattern("4 +Anna Berger")
+                .containsPattern("5 +Ben Berger")
+                .containsPattern("6 +Ed Lund")
+                .doesNotContain("Total");
+        assertThat(terminal.run("guests --import @guests.csv --number-guests")).contains("already have their names");
+    }
+
+    @Test
+    void shouldOfferAPersonToNumberTheGuests() throws IOException {
+        Files.writeString(folder.resolve("guests.csv"), "Name\nCy Roth\n");
+        terminal.program.interactive = true;
+
+        terminal.program.input = "no\n";
+        assertThat(terminal.run(2, "guests --import @guests.csv")).contains("Number the guests?");
+        terminal.program.input = "yes\n";
+        assertThat(terminal.run("guests --import @guests.csv")).contains("named paddle 1 as Cy Roth");
+    }
+
+    @Test
+    void shouldNumberTheRestOfAListOnlyOnRequest() throws IOException {
+        Files.writeString(folder.resolve("guests.csv"), "Paddle,Name\n,Cy Roth\n1,Di Voss\n");
+
+        assertThat(terminal.run("guests --import @guests.csv")).contains("row 2 (Cy Roth)", "--number-guests");
+        assertThat(terminal.run("guests --import @guests.csv --number-guests"))
+                .contains("named paddle 2 as Cy Roth")
+                .doesNotContain("skipped");
+    }
 }
