@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.DescribedLot;
@@ -97,6 +98,19 @@ class ArchitectureTest {
         slices().matching("org.gavel.protocol.client.(*)").should().beFreeOfCycles().check(CLASSES);
         slices().matching("org.gavel.protocol.(*)..").should().beFreeOfCycles()
                 .ignoreDependency(DescribedPredicate.alwaysTrue(), named("TraceEvent", Set.of(TRACE_EVENT))).check(CLASSES);
+    }
+
+    /** The sources are read, because the compiler inlines constants and so hides an import that serves only one. */
+    @Test
+    void shouldKeepTheClientsPartsFromKnowingTheClassesThatAssembleThem() throws IOException {
+        Pattern entryPoint = Pattern.compile("import (static )?org\\.gavel\\.protocol\\.client\\.(AuctionClient|AuctionRelay|ItemCalls|WebCalls)\\b");
+        try (Stream<Path> files = Files.walk(sourceRoots().get(0).resolve("org/gavel/protocol/client"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(Files.readAllLines(file)).as("%s", file).noneMatch(entryPoint.asPredicate());
+            }
+        }
+        noClasses().that().resideInAPackage(PROTOCOL + "client..").and().haveNameNotMatching(".*\\.AuctionClient(\\$.*)?").should()
+                .dependOnClassesThat().haveSimpleName("AuctionClient").check(CLASSES);
     }
 
     /** Every package is a slice of its own, so that nesting hides no cycle. */

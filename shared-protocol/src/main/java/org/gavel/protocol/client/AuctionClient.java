@@ -2,7 +2,6 @@ package org.gavel.protocol.client;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.function.Supplier;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.requests.Answers;
 import org.gavel.protocol.client.requests.ErasureCalls;
 import org.gavel.protocol.client.requests.FaultCalls;
 import org.gavel.protocol.client.requests.LedgerReader;
@@ -237,7 +237,10 @@ public final class AuctionClient {
     public AuctionRelay relay(String auctionId, long group, RelayListener listener) {
         giveUpNamesake(auctionId, group);
         forgetEndedSessions();
-        return session(auctionId).relay(listener);
+        AuctionSession session = session(auctionId);
+        AuctionRelay relay = new AuctionRelay(context.host(), auctionId, session.replica(), listener, session::submitRelayed);
+        session.observe(relay.observer());
+        return relay;
     }
 
     /** Returns who owes what, for all sales and single auctions. One running node is enough. */
@@ -367,15 +370,7 @@ public final class AuctionClient {
     }
 
     public static <T> T read(String body, Class<T> type) {
-        try {
-            T value = GSON.fromJson(body, type);
-            if (value != null) {
-                return value;
-            }
-        } catch (JsonParseException e) {
-            throw new NoAnswerException("the manager's answer cannot be read: " + e.getMessage());
-        }
-        throw new NoAnswerException("the manager's answer is empty");
+        return Answers.read(body, type);
     }
 
     /** From the link layer to whom it concerns; decides nothing else. */

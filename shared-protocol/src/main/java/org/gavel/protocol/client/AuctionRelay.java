@@ -12,6 +12,7 @@ import org.gavel.protocol.client.relay.RelayBids;
 import org.gavel.protocol.client.relay.RelayedLots;
 import org.gavel.protocol.client.session.LogReplica;
 import org.gavel.protocol.client.session.SessionObserver;
+import org.gavel.protocol.client.view.SingleLot;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
@@ -23,7 +24,7 @@ import org.gavel.protocol.wire.LogEntry;
  */
 public final class AuctionRelay {
     /** The number under which the item of a single auction is reported. */
-    public static final String ONLY_LOT = "1";
+    public static final String ONLY_LOT = SingleLot.NUMBER;
 
     private final Host host;
     private final RelayListener listener;

@@ -16,7 +16,6 @@ import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleTerms;
-import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
@@ -178,7 +177,7 @@ public final class RelayedLots {
     }
 
     private String lotNumber(String inState) {
-        return state.isSale() ? inState : AuctionRelay.ONLY_LOT;
+        return state.isSale() ? inState : SingleLot.NUMBER;
     }
 
     public long seq() {

@@ -1,13 +1,10 @@
 package org.gavel.protocol.client.requests;
 
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.JsonFields;
-import org.gavel.protocol.wire.MalformedException;
 
 /** Keeps a copy of the web directory, and asks the cluster only for what has changed. The copy never goes back. */
 public final class WebDirectoryReader {
@@ -72,7 +69,7 @@ public final class WebDirectoryReader {
         String argument =
                 Json.add(before.position().toJson(), "anyNode", fromAnyNode).toString();
         return calls.call("web", argument).thenCompose(body -> {
-            DirectoryPage page = parse(body, DirectoryPage::fromJson);
+            DirectoryPage page = Answers.parse(body, DirectoryPage::fromJson);
             WebDirectory after = before.with(page);
             if (lacksPages && after == before) {
                 throw new NoAnswerException("the nodes that answer are out of date; try again");
@@ -85,13 +82,5 @@ public final class WebDirectoryReader {
             }
             return CompletableFuture.completedFuture(latest);
         });
-    }
-
-    public static <T> T parse(String body, JsonFields.Reader<T> reader) {
-        try {
-            return reader.read(JsonFields.parse(body.getBytes(StandardCharsets.UTF_8), "the answer"));
-        } catch (MalformedException e) {
-            throw new NoAnswerException("the cluster's answer cannot be read: " + e.getMessage());
-        }
     }
 }

@@ -6,7 +6,6 @@ import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionListener;
-import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.JoinResult;
@@ -15,7 +14,6 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
-import org.gavel.protocol.client.RelayListener;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.identity.NodeRef;
@@ -173,13 +171,20 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         return commands.submit(command);
     }
 
-    /** Creates the session's relay, which takes the place of any earlier one. */
-    public AuctionRelay relay(RelayListener listener) {
+    /** Follows the auction for an observer, which takes the place of any earlier one. */
+    public void observe(SessionObserver next) {
         observer.onEnd();
-        AuctionRelay relay = new AuctionRelay(context.host(), auctionId, replica, listener, body -> submit(Command.bid(body, 0), false));
-        observer = relay.observer();
+        observer = next;
         rejoin();
-        return relay;
+    }
+
+    public LogReplica replica() {
+        return replica;
+    }
+
+    /** Submits a guest's bid without joining. */
+    public CompletableFuture<BidResult> submitRelayed(byte[] body) {
+        return submit(Command.bid(body, 0), false);
     }
 
     public CompletableFuture<LeaveResult> leave() {

@@ -9,13 +9,15 @@ import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.Standing;
-import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.identity.Uid;
 
 /** Shows the item of a single auction as a lot, without its reserve or anybody else's maximum. */
 public final class SingleLot {
+    /** The number under which the item is reported. */
+    public static final String NUMBER = "1";
+
     private SingleLot() {}
 
     /** Returns the item of an auction that has been opened. */
@@ -54,7 +56,7 @@ public final class SingleLot {
         boolean open = phase == LotPhase.OPEN;
         long buyNowCents = open ? PriceRules.of(item).buyNowOffer(standing.bids(), standing.priceCents()) : 0;
         return new LotInfo(
-                AuctionRelay.ONLY_LOT,
+                NUMBER,
                 item == null ? LotTexts.of("", null) : LotTexts.of(item.title(), item.description()),
                 phase.word(),
                 item == null ? reserveMet : reserveMet(item, standing),
